@@ -53,6 +53,16 @@ def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, o
     expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
 
 
+def test_a_node_that_loses_its_quorum_as_the_page_arrives_costs_no_draft(desk, node, other):
+    desk.get_by_role("textbox", name="Answer").fill("half a sentence")
+    refusal = {"code": "no_quorum", "title": "The cluster has no majority"}
+    desk.route("**/sign-in/move", lambda route: route.fulfill(status=503, json=refusal), times=1)
+    node.cut()
+    desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
+    desk.get_by_role("button", name="Try again").click()
+    expect(desk.get_by_role("textbox", name="Answer")).to_have_value("half a sentence")
+
+
 def test_what_was_sent_as_the_node_died_is_looked_for_at_the_next(desk, node, other):
     desk.route("**/reply", lambda route: route.abort())
     send(desk, "Lost on the way")

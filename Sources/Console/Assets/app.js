@@ -27,8 +27,7 @@ watch(headline);
 whenArrived(notify);
 start();
 
-async function start(isFresh = false) {
-    const luggage = arrived();
+async function start(isFresh = false, luggage = arrived()) {
     readRoute();
     try {
         if (luggage) await goOn(luggage);
@@ -36,7 +35,9 @@ async function start(isFresh = false) {
         await enter(luggage);
     } catch (problem) {
         if (problem.status === 401) return openSignIn(page, { onDone: () => start(true) });
-        openSignIn(page, { onDone: () => start(true), problem, retry: () => start() });
+        openSignIn(page, {
+            onDone: () => start(true, luggage), problem, retry: () => start(false, luggage),
+        });
     }
 }
 

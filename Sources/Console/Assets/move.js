@@ -131,6 +131,7 @@ export function arrived() {
 /**
  * Shows the ticket: the browser is signed in here then, if the cookie did not follow or another tab
  * was quicker. Where it does not count, what came along is dropped: any site can make up a link.
+ * Throws where the node can't tell just now: the luggage is good for another try.
  */
 export async function goOn(luggage) {
     hasSeen(Number.isSafeInteger(luggage.index) ? luggage.index : 0);
@@ -142,7 +143,8 @@ export async function goOn(luggage) {
             if (problem.code === 'behind') return show();
             throw problem;
         });
-    } catch {
+    } catch (problem) {
+        if (problem.status === 0 || problem.status >= 500) throw problem;
         luggage.talks = {};
         luggage.isStrange = true;
     }
