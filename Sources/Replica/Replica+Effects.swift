@@ -94,6 +94,9 @@ extension Replica {
     private mutating func apply(_ entries: [Entry], into effects: inout Effects) {
         guard !entries.isEmpty else { return }
         var digest = Digest64(mark.digest)
+        // What a message that opens a session makes.
+        effects.rows.reserveCapacity(5 * entries.count)
+        effects.events.reserveCapacity(2 * entries.count)
         for entry in entries {
             if entry.kind == .command {
                 guard apply(entry, &digest, into: &effects) else { break }

@@ -33,6 +33,16 @@ extension ByteReader {
         return value
     }
 
+    /// Moves past so many varints.
+    mutating func skipNumbers(_ number: Int) throws(WireError) {
+        for _ in 0..<number { _ = try varint() }
+    }
+
+    /// Moves past so many counted texts.
+    mutating func skipTexts(_ number: Int) throws(WireError) {
+        for _ in 0..<number { try skip(count()) }
+    }
+
     /// The error for a tag that this version does not know, which was read at `start`.
     func unknown(_ tag: UInt8, at start: Int) -> WireError {
         WireError(.unknownTag(UInt64(tag)), offset: start)

@@ -171,7 +171,7 @@ extension RoutingState {
         _ moment: Moment, barring: Reasons
     ) -> Bool {
         var cursor = decision.cursorBefore
-        let preference = rooms[slot].preference(of: question.session)
+        let preference = preference(of: question.session, in: slot)
         var tier: UInt8?
         if let preference {
             tier = bestTier(decision.candidates, preference, in: slot, barring: barring)

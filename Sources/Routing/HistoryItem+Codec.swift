@@ -3,7 +3,7 @@ import Wire
 extension HistoryItem {
     /// The value of the item's row.
     public func encoded() -> [UInt8] {
-        var writer = ByteWriter(capacity: 160)
+        var writer = ByteWriter(capacity: 320)
         writer.put(index)
         writer.put(at)
         writer.put(decision)

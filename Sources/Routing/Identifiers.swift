@@ -38,6 +38,8 @@ public struct SessionID: Identifier {
     public let rawValue: Int64
     /// The session with this number.
     @inlinable public init(_ rawValue: Int64) { self.rawValue = rawValue }
+    /// Sessions that open one after the other share a shard, which is in the processor's cache.
+    @inlinable public var shardBits: UInt64 { UInt64(bitPattern: rawValue) >> 8 }
 }
 /// A magic link.
 public struct LinkID: Identifier {

@@ -22,7 +22,7 @@ public struct PlainMessage {
             user = try reader.take()
             try reader.skipTexts(2)  // Name and username.
             language = try reader.text()
-            _ = try reader.zigzag()  // Telegram's number.
+            try reader.skipNumbers(1)  // Telegram's number.
             try reader.skipTexts(3)  // Kind, text and file.
             let isStart = try reader.bool()
             guard !isStart, reader.isAtEnd else { return nil }
@@ -36,12 +36,5 @@ public struct PlainMessage {
         let message = InboundMessage(
             user: user, name: "", language: language, messageID: 0, kind: "", text: "")
         writer.put(.update, project, updateID, PlainMessage.content, message)
-    }
-}
-
-extension ByteReader {
-    /// Moves past so many counted texts.
-    fileprivate mutating func skipTexts(_ number: Int) throws(WireError) {
-        for _ in 0..<number { try skip(count()) }
     }
 }

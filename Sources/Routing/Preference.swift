@@ -33,10 +33,18 @@ struct Preference {
     }
 }
 
+extension RoutingState {
+    /// Whom a session would rather have; nil: everybody alike.
+    func preference(of session: Session, in slot: Int) -> Preference? {
+        // Asked first, since the room is copied for the call.
+        if rooms[slot].tags.isEmpty, session.prefer.agents.isEmpty { return nil }
+        return rooms[slot].preference(of: session)
+    }
+}
+
 extension ProjectRoom {
     /// Whom a session would rather have; nil: everybody alike.
     func preference(of session: Session) -> Preference? {
-        if tags.isEmpty, session.prefer.agents.isEmpty { return nil }
         var preference = Preference()
         var divides = false
         if !session.prefer.isEmpty {
@@ -117,8 +125,9 @@ extension ProjectRoom {
     /// Whether a tier's turn is its own; the project's always is.
     func hasCursor(_ key: Int64) -> Bool { key == 0 || tierCursor(key) != nil }
 
-    /// The value of a cursor's row; nil: there is none.
-    func encodedCursor(_ key: Int64) -> [UInt8]? {
+    /// The value of a cursor's row; nil: there is none. Changes nothing: it is `mutating` so
+    /// that the room is not copied for the call.
+    mutating func encodedCursor(_ key: Int64) -> [UInt8]? {
         guard key != 0 else { return cursor.map { $0.encodedAlone() } }
         guard let tier = tierCursor(key) else { return nil }
         var writer = ByteWriter(capacity: 16)

@@ -55,7 +55,7 @@ extension RoutingState {
     /// Which cursor a decision looked at and moves.
     private func cursorKey(_ decision: Decision, _ session: Session, in slot: Int) -> Int64 {
         guard decision.pool != nil || decision.tier != nil else { return 0 }
-        let preference = decision.tier == nil ? nil : rooms[slot].preference(of: session)
+        let preference = decision.tier == nil ? nil : preference(of: session, in: slot)
         return rooms[slot].cursorKey(pool: decision.pool, tier: decision.tier, preference)
     }
 
@@ -156,7 +156,7 @@ extension RoutingState {
 
     /// Keeps a changed session.
     mutating func store(_ session: Session) {
-        sessions[session.id] = session
+        sessions.put(session)
         draft.sessions.note(session.id)
         let slot = roomSlots[session.project]!
         if session.isAlerted, session.state != .completed {

@@ -30,7 +30,8 @@ extension Session {
 
     /// The row's value. Times are written as distances from the opening.
     func encoded() -> [UInt8] {
-        var writer = ByteWriter(capacity: 208)
+        let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
+        var writer = ByteWriter(capacity: 56 + texts + 40 * touches.count)
         let fields = fields
         writer.u8(fields.rawValue)
         let more = more
@@ -217,18 +218,36 @@ extension Session {
         }
     }
 
+    /// The state, and the bits that stand beside it.
+    private static func takeState(
+        from reader: inout ByteReader
+    ) throws(WireError) -> (State, bits: UInt8, isLonger: Bool) {
+        let start = reader.offset
+        let (number, isLonger) = try reader.u8OrLonger()
+        let bits = earlierBit | movingBit | asidesBit | deliveryBit | restBit
+        guard let state = State(rawValue: number & ~bits) else {
+            throw reader.unknown(number, at: start)
+        }
+        return (state, number & bits, isLonger)
+    }
+
+    /// `state` and `lastOwner` of a row.
+    static func standing(in row: [UInt8]) throws(WireError) -> (state: State, agent: AgentID?) {
+        var reader = ByteReader(row)
+        let fields = Fields(rawValue: try reader.u8())
+        let (state, _, _) = try takeState(from: &reader)
+        if fields.isDisjoint(with: [.owner, .lastOwner]) { return (state, nil) }
+        try reader.skipNumbers(2)  // Project and user.
+        try reader.skipTexts(3)  // Name, username and language.
+        try reader.skipNumbers(5)  // Version, opening, place, unread and the history's length.
+        return (state, try AgentID(from: &reader))
+    }
+
     /// The session of a row.
     init(id: SessionID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)
         let fields = Fields(rawValue: try reader.u8())
-        let start = reader.offset
-        let (number, isLonger) = try reader.u8OrLonger()
-        let bits =
-            Session.earlierBit | Session.movingBit | Session.asidesBit | Session.deliveryBit
-            | Session.restBit
-        guard let state = State(rawValue: number & ~bits) else {
-            throw reader.unknown(number, at: start)
-        }
+        let (state, bits, isLonger) = try Session.takeState(from: &reader)
         let project: ProjectID = try reader.take()
         let user: TelegramID = try reader.take()
         let name = try reader.text()
@@ -266,11 +285,11 @@ extension Session {
         }
         touches = try reader.take()
         if isLonger { try takeMore(from: &reader) }
-        if number & Session.earlierBit != 0 { earlier = try EarlierTouches(from: &reader) }
-        if number & Session.movingBit != 0 { moving = try MovingPlace(from: &reader) }
-        if number & Session.asidesBit != 0 { asides = try reader.take() }
-        if number & Session.deliveryBit != 0 { try takeDeliveryMarks(from: &reader) }
-        if number & Session.restBit != 0 { try takeRest(from: &reader) }
+        if bits & Session.earlierBit != 0 { earlier = try EarlierTouches(from: &reader) }
+        if bits & Session.movingBit != 0 { moving = try MovingPlace(from: &reader) }
+        if bits & Session.asidesBit != 0 { asides = try reader.take() }
+        if bits & Session.deliveryBit != 0 { try takeDeliveryMarks(from: &reader) }
+        if bits & Session.restBit != 0 { try takeRest(from: &reader) }
         try reader.expectEnd()
     }
 }

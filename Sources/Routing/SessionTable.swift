@@ -1,90 +1,63 @@
 import Wire
 
-/// Every session by its id.
+/// Every session by its id, as the bytes of its row.
 ///
-/// An open session lies in a box of its own, so that a growing table moves pointers; a box is never
-/// changed: a session that changes gets a new one. Of a completed one, and most are, only the
-/// bytes of its row are kept, a third of the box and what hangs on it; they are read whenever
-/// somebody asks for it, which takes about a microsecond.
+/// A row takes a third of the memory of a `Session` with its texts, in one piece, and has to be
+/// made for state.db in any case. It is read whenever somebody asks for the session, which takes
+/// about a microsecond. So a node can't know more of a session than it would after a restart.
 struct SessionTable: Sendable {
-    private final class Box: Sendable {
-        let session: Session
-        init(_ session: Session) { self.session = session }
-    }
-    private enum Form: Sendable {
-        case open(Box)
-        case completed([UInt8])
-    }
-    private var forms = ShardedDictionary<SessionID, Form>()
+    private var rows = ShardedDictionary<SessionID, [UInt8]>()
+
+    /// A row with more bytes than these to spare is copied before it is kept.
+    private static let spareBytes = 32
 
     /// How many there are.
-    var count: Int { forms.count }
+    var count: Int { rows.count }
     /// All ids, ascending; costs a sort.
-    var sortedKeys: [SessionID] { forms.sortedKeys }
+    var sortedKeys: [SessionID] { rows.sortedKeys }
 
-    /// The session with this id; setting nil removes it.
+    /// The session with this id.
     subscript(id: SessionID) -> Session? {
-        get { forms[id].map { SessionTable.session(id, $0) } }
-        set {
-            forms[id] = newValue.map { session in
-                guard session.state == .completed else { return .open(Box(session)) }
-                // As an array without room to spare.
-                return .completed(session.encoded().withUnsafeBytes { Array($0) })
-            }
-        }
+        read(id) { (row) throws(WireError) in try Session(id: id, value: row) }
+    }
+
+    /// Where the session stands, and whose it is or was last, without reading its texts.
+    func standing(of id: SessionID) -> (state: Session.State, agent: AgentID?)? {
+        read(id, Session.standing)
     }
 
     /// The row of the session with this id; nil when there is none.
-    func row(of id: SessionID) -> [UInt8]? {
-        switch forms[id] {
-        case .open(let box): box.session.encoded()
-        case .completed(let row): row
-        case nil: nil
-        }
-    }
+    func row(of id: SessionID) -> [UInt8]? { rows[id] }
 
-    /// Where the session stands, and whose it is or was last, without a copy of all its texts.
-    func standing(of id: SessionID) -> (state: Session.State, agent: AgentID?)? {
-        guard case .open(let box) = forms[id] else {
-            return self[id].map { ($0.state, $0.lastOwner) }
-        }
-        return (box.session.state, box.session.lastOwner)
+    /// Keeps a session, in the place of the one with its id.
+    mutating func put(_ session: Session) {
+        let row = session.encoded()
+        let isTight = row.capacity - row.count <= Self.spareBytes
+        rows[session.id] = isTight ? row : row.withUnsafeBytes { Array($0) }
     }
 
     /// Takes the session of a row, and gives it.
     mutating func load(_ id: SessionID, row: [UInt8]) throws(WireError) -> Session {
         let session = try Session(id: id, value: row)
-        forms[id] = session.state == .completed ? .completed(row) : .open(Box(session))
+        rows[id] = row
         return session
     }
 
-    private static func session(_ id: SessionID, _ form: Form) -> Session {
-        switch form {
-        case .open(let box): return box.session
-        case .completed(let row):
-            guard let session = try? Session(id: id, value: row) else {
-                preconditionFailure("a row that was read or written here does not read")
-            }
-            return session
+    private func read<Value>(
+        _ id: SessionID, _ decode: ([UInt8]) throws(WireError) -> Value
+    ) -> Value? {
+        guard let row = rows[id] else { return nil }
+        do {
+            return try decode(row)
+        } catch {
+            preconditionFailure("a row that was read or written here does not read")
         }
     }
 }
 
 extension SessionTable: Equatable {
-    static func == (a: SessionTable, b: SessionTable) -> Bool {
-        a.count == b.count
-            && a.forms.allSatisfy { id, form in
-                b.forms[id].map { SessionTable.areEqual(id, form, $0) } ?? false
-            }
-    }
-
     /// Equal rows are equal sessions: only those that differ are read.
-    private static func areEqual(_ id: SessionID, _ a: Form, _ b: Form) -> Bool {
-        switch (a, b) {
-        case (.open(let mine), .open(let theirs)): mine.session == theirs.session
-        case (.completed(let mine), .completed(let theirs)):
-            mine == theirs || session(id, a) == session(id, b)
-        case (.open, .completed), (.completed, .open): false
-        }
+    static func == (a: SessionTable, b: SessionTable) -> Bool {
+        a.count == b.count && a.rows.allSatisfy { id, row in row == b.rows[id] || a[id] == b[id] }
     }
 }

@@ -47,9 +47,12 @@ import Wire
             world.done(.complete(session, by: ana, version: world.version(session)))
         }
         var twin = world.state
-        twin.sessions[session]!.unread += 1
+        var changed = twin.sessions[session]!
+        changed.unread += 1
+        twin.sessions.put(changed)
         #expect(twin != world.state)
-        twin.sessions[session]!.unread -= 1
+        changed.unread -= 1
+        twin.sessions.put(changed)
         #expect(twin == world.state)
     }
 

@@ -182,7 +182,10 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
 extension Node {
     /// Whether what needs the log is refused here: this node could not write it and so would never
     /// answer it, or, as the leader, knows that no majority could.
-    var isOutOfRoom: Bool { disk.room == .full || replica.lacksRoom }
+    var isOutOfRoom: Bool {
+        // Only a leader's replica knows, and it is copied to be asked.
+        disk.room == .full || (role.role == .leader && replica.lacksRoom)
+    }
 
     /// What to say then.
     var outOfRoom: Problem { disk.room == .full ? .diskFull : .disksFull }

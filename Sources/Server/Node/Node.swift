@@ -93,7 +93,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     private var isCarryingOut = false
     private var hasNewInput = false
     private var leaderlessSince: Int64?
-    private var role = Raft.RoleChange(role: .follower, term: .zero, leader: nil)
+    private(set) var role = Raft.RoleChange(role: .follower, term: .zero, leader: nil)
     private var isBootstrapping = false
     private var hasAgents = false
     private(set) var isStopping = false { didSet { workers.end.give() } }

@@ -1,0 +1,63 @@
+import Testing
+import Wire
+
+@testable import Routing
+
+/// A session is kept as its row alone: what the row leaves out is lost at once.
+@Suite struct SessionRowTests {
+    private static func time(_ milliseconds: Int64) -> LogTime {
+        LogTime(milliseconds: milliseconds)
+    }
+
+    private let bare = Session(
+        id: SessionID(1), project: ProjectID(2), user: TelegramID(3), name: "", username: "",
+        language: "", openedAt: time(4), place: time(4))
+
+    /// Differs from `bare` in every field.
+    private let full: Session = {
+        var session = Session(
+            id: SessionID(900), project: ProjectID(800), user: TelegramID(7_000_000_000),
+            name: "Marta", username: "marta", language: "pl", openedAt: time(1_000),
+            place: time(2_000))
+        let touch = Touch(
+            link: LinkID(5), key: ClickKey(epoch: 6, sequence: 7), clickedAt: time(800),
+            startedAt: time(900), via: .foreignToken, isPending: true)
+        (session.state, session.owner, session.lastOwner) = (.assigned, AgentID(300), AgentID(300))
+        (session.version, session.unread, session.historyCount) = (200, 201, 202)
+        (session.assignedAt, session.completedAt) = (time(3_000), time(4_000))
+        (session.queuedAt, session.restsFrom) = (time(5_000), time(6_000))
+        (session.decisionOrdinal, session.replyDue, session.moves) = (8, 9, 10)
+        (session.pool, session.previous, session.lastUpdate) = (PoolID(11), SessionID(12), 13)
+        (session.isAnswered, session.isUntold, session.isAlerted) = (true, true, true)
+        (session.isReturning, session.isReplyPaused, session.isByHand) = (true, true, true)
+        (session.flood.isRecorded, session.asides.isRecorded) = (true, true)
+        (session.unreachable, session.fixedLanguage) = (.blockedBot, "de")
+        (session.touches, session.earlier) = ([touch], EarlierTouches(first: touch, last: touch))
+        session.last = Session.Preview(of: "Hello", kind: "text", at: time(7_000), from: .agent)
+        session.exclusions = [Session.Exclusion(agent: AgentID(14), until: time(8_000))]
+        session.prefer = MemberRule(tags: ["billing"])
+        session.moving = MovingPlace(messageID: 15, ordinal: 16)
+        return session
+    }()
+
+    @Test func `The example leaves no field of a session as it was`() {
+        for (one, other) in zip(
+            Mirror(reflecting: full).children, Mirror(reflecting: bare).children)
+        {
+            #expect("\(one.value)" != "\(other.value)", "\(one.label ?? "")")
+        }
+    }
+
+    @Test func `A session comes out of the table as it went in`() {
+        var table = SessionTable()
+        var givenBack = full
+        (givenBack.state, givenBack.owner) = (.unassigned, nil)
+        for session in [bare, full, givenBack] {
+            table.put(session)
+            #expect(table[session.id] == session)
+            #expect(table.standing(of: session.id)?.state == session.state)
+            #expect(table.standing(of: session.id)?.agent == session.lastOwner)
+        }
+        #expect(table.count == 2)
+    }
+}
