@@ -11,14 +11,16 @@ end
 
 function init(arguments)
     id = tonumber(arguments[1]) + number * tonumber(arguments[2])
-    headers = { ["Content-Type"] = "application/json" }
     -- Keys and values are base64 on this interface. Digits in groups of four are base64 as they
     -- stand, so that the generator has nothing to encode.
-    value = string.rep("MDEy", 103)
+    local key = string.rep("?", 16)
+    local body = string.format('{"key": "%s","value":"%s"}', key, string.rep("MDEy", 103))
+    -- Made once: the generator shares the processors with what it measures.
+    local whole = wrk.format("POST", "/v3/kv/put", { ["Content-Type"] = "application/json" }, body)
+    before, after = whole:match("^(.-)%?+(.*)$")
 end
 
 function request()
-    local body = string.format('{"key": "%016d","value":"%s"}', id, value)
     id = id + 1
-    return wrk.format("POST", "/v3/kv/put", headers, body)
+    return string.format("%s%016d%s", before, id - 1, after)
 end
