@@ -18,6 +18,10 @@ extension Raft {
         public var appendEntries = 4_096
         /// Appends with entries under way to one follower. Small, so that waiting makes batches.
         public var appendWindow = 2
+        /// A follower that nobody waits for gets one append in this time; see `Raft+Sparing`.
+        public var spareInterval: Duration = .milliseconds(10)
+        /// One that lacks so many entries gets them at once.
+        public var spareEntries: UInt64 = 1_024
         /// Payload bytes of one entry.
         public var entryBytes = 1 << 20
         /// Entries that a leader accepts beyond the commit index.
@@ -29,7 +33,7 @@ extension Raft {
         /// Payload bytes handed out for application by one `takeEffects`.
         public var committedBytes = 4 << 20
         /// Entries kept in memory once they are committed, durable and applied.
-        public var tailEntries = 65_536
+        public var tailEntries = 8_192
         /// Payload bytes kept in memory once they are committed, durable and applied.
         public var tailBytes = 32 << 20
         /// Reads waiting for confirmation.

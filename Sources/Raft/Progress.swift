@@ -17,6 +17,12 @@ struct Progress: Sendable {
     /// The last broadcast begun when the newest append left: answers to later ones tell whether
     /// that append arrived.
     var appendRound: UInt64 = 0
+    /// Its own clients wait until it is told that this index is committed.
+    var awaited: LogIndex = .zero
+    /// Until when it counts as one whose clients ask all the time.
+    var busyUntil: Instant
+    /// Until when it need not be sent another append, if nobody waits for it.
+    var spareUntil: Instant
     /// When it last said anything.
     var lastHeard: Instant
     /// The link was said to be closed: nothing is sent but a heartbeat from time to time, next at
@@ -45,6 +51,8 @@ struct Progress: Sendable {
         self.next = next
         lastHeard = now
         snapshotNotBefore = now
+        busyUntil = now
+        spareUntil = now
     }
 
     /// Whether the link is open as far as is known.

@@ -64,8 +64,10 @@ extension Raft {
             guard fenced == nil else { return nil }
             guard role == .leader else { return isVoter ? electionDeadline : nil }
             // Heartbeats are frequent enough to find a stalled write as well.
-            guard let transfer else { return progress.isEmpty ? nil : heartbeatDeadline }
-            return min(transfer.deadline, heartbeatDeadline)
+            guard let other = transfer?.deadline ?? spareDeadline else {
+                return progress.isEmpty ? nil : heartbeatDeadline
+            }
+            return min(other, heartbeatDeadline)
         }
     }
 
@@ -77,11 +79,15 @@ extension Raft {
 
     private mutating func replicate() {
         var batch: Batch?
+        spareDeadline = nil
         for at in progress.indices where progress[at].isLinked {
             if wantsSnapshot(at) { continue }
             switch progress[at].flow {
             case .probe(let asked, let tries):
                 if !asked { probe(at, tries: tries, &batch) }
+            case .replicate where isSpared(at):
+                let due = progress[at].spareUntil
+                spareDeadline = min(spareDeadline ?? due, due)
             case .replicate(let inFlight):
                 fillWindow(at, inFlight: inFlight.count, &batch)
             case .snapshot: break
@@ -125,6 +131,7 @@ extension Raft {
             progress[at].flow = .replicate(inFlight: inFlight)
         }
         progress[at].next = last.next
+        progress[at].spareUntil = now.advanced(by: limits.spareInterval)
         sendAppend(at, previous: previous, entries: entries, isProbe: false)
     }
 

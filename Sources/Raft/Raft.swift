@@ -68,6 +68,8 @@ public struct Raft: Sendable {
     var newReads: [UInt64] = []
     var confirmingReads: [ConfirmingReads] = []
     var transfer: Transfer?
+    /// When the first follower that is spared must be sent what waits for it.
+    var spareDeadline: Instant?
 
     // Writes and what waits for them.
     var isHardStateDirty = false

@@ -57,6 +57,7 @@ extension Replica {
         case .forwardRefused(let client, let refused):
             if isNews, client == incarnation { forwardRefused(refused) }
         case .readIndex(let client, let id):
+            raft.awaited(by: peer)
             askRaft(for: ReadOrigin(node: peer, client: client, id: id))
         case .readIndexReply(let client, let id, let index):
             if client == incarnation { reads.answered(id, index) }

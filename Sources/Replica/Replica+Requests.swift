@@ -138,6 +138,7 @@ extension Replica {
                 refused.append(.init(sequence: one.sequence, why: why))
             }
         }
+        raft.awaited(by: peer)
         if !refused.isEmpty {
             outgoing.append((peer, .forwardRefused(client: forward.client, refused)))
         }
