@@ -1,5 +1,6 @@
 import Raft
 import Routing
+import Wire
 
 /// The caller's own name for a request to its replica; unique within the process.
 public struct RequestID: RawRepresentable, Hashable, Comparable, Sendable {
@@ -9,6 +10,8 @@ public struct RequestID: RawRepresentable, Hashable, Comparable, Sendable {
     @inlinable public init(rawValue: UInt64) { self.rawValue = rawValue }
     /// The request with this number.
     @inlinable public init(_ rawValue: UInt64) { self.rawValue = rawValue }
+    /// See `numberHash`.
+    @inlinable public func _rawHashValue(seed: Int) -> Int { numberHash(rawValue, seed: seed) }
     /// Order of the numbers.
     @inlinable public static func < (a: RequestID, b: RequestID) -> Bool {
         a.rawValue < b.rawValue

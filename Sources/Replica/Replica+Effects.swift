@@ -95,7 +95,7 @@ extension Replica {
         guard !entries.isEmpty else { return }
         var digest = Digest64(mark.digest)
         // What a message that opens a session makes.
-        effects.rows.reserveCapacity(5 * entries.count)
+        applied.rows.reserveCapacity(5 * entries.count)
         effects.events.reserveCapacity(2 * entries.count)
         for entry in entries {
             if entry.kind == .command {
@@ -113,6 +113,7 @@ extension Replica {
             mark.digest = digest.value
             watch.this(.init(index: entry.index, digest: digest.value))
         }
+        swap(&effects.rows, &applied.rows)
         mark.meta = Mark.Meta(time: appliedTime, members: appliedConfiguration).encoded
         effects.mark = mark
     }
@@ -137,11 +138,11 @@ extension Replica {
             return false
         }
         appliedTime = max(appliedTime, payload.time)
-        applied.removeAll()
+        applied.events.removeAll(keepingCapacity: true)
+        let earlier = applied.rows.count
         let outcome = state.apply(
             command, payload, at: entry.index, time: appliedTime, into: &applied)
-        for row in applied.rows { digest.absorb(row) }
-        effects.rows += applied.rows
+        for place in earlier..<applied.rows.count { digest.absorb(applied.rows[place]) }
         for event in applied.events { effects.events.append((entry.index, event)) }
         if payload.client == incarnation, let request = pending.remove(payload.sequence) {
             lastProgress = now

@@ -70,11 +70,12 @@ extension ByteWriter {
 extension HistoryItem.What: Coded {
     func encode(into writer: inout ByteWriter) {
         switch self {
+        case .inbound(let message) where message.extras.isEmpty:
+            writer.u8(HistoryTag.inbound.rawValue)
+            writer.put(message)
         case .inbound(let message) where message.extras.hasMore:
             writer.put(.inboundWithMore, message, WholeExtras(message.extras))
-        case .inbound(let message) where !message.extras.isEmpty:
-            writer.put(.inboundWithExtras, message, message.extras)
-        case .inbound(let message): writer.put(.inbound, message)
+        case .inbound(let message): writer.put(.inboundWithExtras, message, message.extras)
         case .outbound(let message) where message.file != nil:
             writer.put(
                 .outboundWithFile, message, message.entities, message.changedAt, message.file!)

@@ -14,6 +14,10 @@ extension Identifier {
     public var description: String { "\(rawValue)" }
     /// Its number.
     @inlinable public var shardBits: UInt64 { UInt64(bitPattern: rawValue) }
+    /// See `numberHash`.
+    @inlinable public func _rawHashValue(seed: Int) -> Int {
+        numberHash(UInt64(bitPattern: rawValue), seed: seed)
+    }
     /// Every number is an identifier.
     @inlinable public init(rawValue: Int64) { self.init(rawValue) }
 }

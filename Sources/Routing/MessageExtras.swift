@@ -2,24 +2,63 @@ import Wire
 
 /// What goes along with a customer's text from the second level on.
 public struct MessageExtras: Hashable, Sendable {
+    private struct Parts: Hashable, Sendable {
+        var entities: [TextEntity] = []
+        var attachment = Attachment()
+        var album: Text = ""
+        var replyTo: Int64 = 0
+        var enclosure: Enclosure?
+
+        var hasMore: Bool { !album.isEmpty || replyTo != 0 || enclosure != nil }
+        var isEmpty: Bool { entities.isEmpty && attachment.isEmpty && !hasMore }
+    }
+    /// Most messages have none, and each is copied a dozen times on its way.
+    private enum Box: Hashable, Sendable {
+        case none
+        indirect case some(Parts)
+    }
+    private var box = Box.none
+    private var parts: Parts {
+        get { if case .some(let parts) = box { parts } else { Parts() } }
+        set { box = newValue.isEmpty ? .none : .some(newValue) }
+    }
+
     /// How the text or caption is to look.
-    public var entities: [TextEntity] = []
+    public var entities: [TextEntity] {
+        get { isEmpty ? [] : parts.entities }
+        set { parts.entities = newValue }
+    }
     /// What is told of the file.
-    public var attachment = Attachment()
+    public var attachment: Attachment {
+        get { parts.attachment }
+        set { parts.attachment = newValue }
+    }
     /// Telegram's name of the album that the message is a part of; empty: it is part of none.
-    public var album: Text = ""
+    public var album: Text {
+        get { isEmpty ? "" : parts.album }
+        set { parts.album = newValue }
+    }
     /// Telegram's number of the message that this one answers; 0: it answers none.
-    public var replyTo: Int64 = 0
+    public var replyTo: Int64 {
+        get { parts.replyTo }
+        set { parts.replyTo = newValue }
+    }
     /// The place or the person that the message consists of.
-    public var enclosure: Enclosure?
+    public var enclosure: Enclosure? {
+        get { isEmpty ? nil : parts.enclosure }
+        set { parts.enclosure = newValue }
+    }
 
     /// The longest name of an album that is kept, in bytes.
     public static let maxAlbumBytes = 64
 
     /// Whether there is nothing.
-    public var isEmpty: Bool { entities.isEmpty && attachment.isEmpty && !hasMore }
+    public var isEmpty: Bool { if case .none = box { true } else { false } }
     /// Whether there is more than a look and a file.
-    var hasMore: Bool { !album.isEmpty || replyTo != 0 || enclosure != nil }
+    var hasMore: Bool { !isEmpty && parts.hasMore }
+
+    /// None.
+    public init() {}
 
     /// Extras of these parts; entities that do not lie within the text are left out.
     public init(
@@ -27,11 +66,10 @@ public struct MessageExtras: Hashable, Sendable {
         album: Text = "", replyTo: Int64 = 0, enclosure: Enclosure? = nil
     ) {
         let units = entities.isEmpty ? 0 : text.utf16Units
-        self.entities = Array(entities.filter { $0.fits(units) }.prefix(TextEntity.limit))
-        self.attachment = attachment
-        self.album = album.prefix(bytes: Self.maxAlbumBytes)
-        self.replyTo = replyTo
-        self.enclosure = enclosure
+        parts = Parts(
+            entities: Array(entities.filter { $0.fits(units) }.prefix(TextEntity.limit)),
+            attachment: attachment, album: album.prefix(bytes: Self.maxAlbumBytes),
+            replyTo: replyTo, enclosure: enclosure)
     }
 }
 
@@ -44,8 +82,7 @@ extension MessageExtras: Coded {
 
     init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        entities = try reader.take()
-        attachment = try reader.take()
+        parts = Parts(entities: try reader.take(), attachment: try reader.take())
         if isEmpty { throw WireError(.badValue("extras"), offset: start) }
     }
 }

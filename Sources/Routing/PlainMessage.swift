@@ -33,8 +33,14 @@ public struct PlainMessage {
 
     /// Appends the command as `Command.forJournal` has it.
     public func encodeForJournal(into writer: inout ByteWriter) {
-        let message = InboundMessage(
-            user: user, name: "", language: language, messageID: 0, kind: "", text: "")
-        writer.put(.update, project, updateID, PlainMessage.content, message)
+        writer.u8(CommandTag.update.rawValue)
+        writer.put(project)
+        writer.put(updateID)
+        writer.u8(PlainMessage.content)
+        writer.put(user)
+        writer.u16(0)  // No name, no username.
+        writer.text(language)
+        writer.u32(0)  // No number, kind, text or file.
+        writer.bool(false)  // No start.
     }
 }

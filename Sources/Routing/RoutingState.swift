@@ -217,6 +217,10 @@ public struct Chat: ShardKey, Comparable, Sendable {
     }
     /// The customer's number: the projects are few.
     @inlinable public var shardBits: UInt64 { user.shardBits }
+    /// See `numberHash`.
+    @inlinable public func _rawHashValue(seed: Int) -> Int {
+        user._rawHashValue(seed: project._rawHashValue(seed: seed))
+    }
     /// By project, then user.
     public static func < (a: Chat, b: Chat) -> Bool {
         a.project != b.project ? a.project < b.project : a.user < b.user

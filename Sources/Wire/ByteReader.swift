@@ -106,9 +106,9 @@ public struct ByteReader: Sendable {
         guard count >= 0, end - position >= count else {
             throw WireError(.truncated, offset: end)
         }
-        let value = Array(bytes[position..<position + count])
-        position += count
-        return value
+        if count == 0 { return [] }
+        defer { position += count }
+        return bytes.copy(of: position..<position + count)
     }
 
     /// Moves past the next `count` bytes.
@@ -127,5 +127,13 @@ public struct ByteReader: Sendable {
     /// A counted text of at most `limit` bytes; not checked to be UTF-8.
     @inlinable public mutating func text(limit: Int = .max) throws(WireError) -> Text {
         Text(try blob(limit: limit))
+    }
+}
+
+extension [UInt8] {
+    /// Some of the bytes, without the counted reference that a slice would take on the way.
+    @inlinable public func copy(of range: Range<Int>) -> [UInt8] {
+        precondition(range.lowerBound >= 0 && range.upperBound <= count)
+        return withUnsafeBufferPointer { Array(UnsafeBufferPointer(rebasing: $0[range])) }
     }
 }

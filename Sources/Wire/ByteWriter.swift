@@ -29,12 +29,19 @@ public struct ByteWriter: Sendable {
 
     /// One to ten bytes, seven bits in each, the lowest first.
     @inlinable public mutating func varint(_ value: UInt64) {
-        var rest = value
-        while rest >= 0x80 {
-            bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
+        if value < 0x80 { u8(UInt8(truncatingIfNeeded: value)) } else { longVarint(value) }
+    }
+
+    @usableFromInline mutating func longVarint(_ value: UInt64) {
+        let count = (value.bitWidth - value.leadingZeroBitCount + 6) / 7
+        bytes.append(addingCapacity: count) { room in
+            var rest = value
+            while rest >= 0x80 {
+                room.append(UInt8(truncatingIfNeeded: rest) | 0x80)
+                rest >>= 7
+            }
+            room.append(UInt8(truncatingIfNeeded: rest))
         }
-        bytes.append(UInt8(truncatingIfNeeded: rest))
     }
 
     /// A signed number as a varint that is short near zero on both sides.
@@ -56,6 +63,7 @@ public struct ByteWriter: Sendable {
     /// A varint count and the bytes.
     @inlinable public mutating func blob(_ value: [UInt8]) {
         varint(UInt64(value.count))
+        if value.isEmpty { return }
         bytes.append(contentsOf: value)
     }
 

@@ -81,8 +81,8 @@ extension JSONScanner {
         return (start..<end, escaped)
     }
 
-    /// The first place from `index` on, up to seven bytes early, that is no printable ASCII or is a
-    /// quote or a backslash: eight bytes are looked at together.
+    /// The first place from `index` on that is no printable ASCII or is a quote or a backslash:
+    /// eight bytes are looked at together, so the last seven are left to the caller.
     @inline(__always)
     private static func endOfPlainText(
         from index: Int, in source: UnsafeBufferPointer<UInt8>
@@ -92,14 +92,14 @@ extension JSONScanner {
         let raw = UnsafeRawBufferPointer(source)
         var index = index
         while index + 8 <= raw.count {
-            let word = raw.loadUnaligned(fromByteOffset: index, as: UInt64.self)
+            let word = raw.loadUnaligned(fromByteOffset: index, as: UInt64.self).littleEndian
             let quote = word ^ (each &* 0x22)
             let backslash = word ^ (each &* 0x5c)
             // A high bit tells a byte of 0x80 and more, under 0x20, or zero after the xor; bits
-            // that a borrow adds beside a true one do no harm.
+            // that a borrow adds lie behind a true one.
             let found =
                 word | (word &- each &* 0x20) | (quote &- each) | (backslash &- each)
-            if found & high != 0 { return index }
+            if found & high != 0 { return index + (found & high).trailingZeroBitCount / 8 }
             index += 8
         }
         return index

@@ -117,7 +117,7 @@ public struct JSONScanner: Sendable {
     public mutating func text() throws(WireError) -> Text {
         guard try nextByte() == UInt8(ascii: "\"") else { throw wrongType() }
         let (range, escaped) = try scanString()
-        return Text(escaped ? unescape(range) : Array(bytes[range]))
+        return Text(escaped ? unescape(range) : bytes.copy(of: range))
     }
 
     /// An integer written without fraction or exponent.
