@@ -17,6 +17,10 @@ final class Follower: Sendable {
         var restParts: Int
         /// How long it leaves a file alone that can't be read or written.
         var failurePause: Duration
+        /// How long it rests at least, in such parts, while the loop is short of a processor.
+        /// Niceness alone is not enough: between processes of different sessions or control groups
+        /// Linux shares evenly, whatever their threads say.
+        var yieldParts = 0
     }
     private struct News {
         /// Something may have come that has not been looked at.
@@ -29,6 +33,8 @@ final class Follower: Sendable {
     /// What is derived may come later when the processors are busy with webhooks: in some parts of
     /// a hundred of the time that a thread of the log gets.
     private static let niceness: Int32 = 10
+    /// The longest rest for want of a processor: so much gets done however busy they are.
+    private static let maxYield = Duration.seconds(2)
 
     private let news = Monitor(News())
     private let thread: Thread
@@ -69,19 +75,24 @@ final class Follower: Sendable {
         _ onFailure: @Sendable (StorageError) -> Void
     ) {
         var pause = Duration.zero
+        var shortage = ProcessorShortage()
         while let applied = wait(for: news, after: pause) {
             let start = monotonicNanoseconds()
             do throws(StorageError) {
-                if let taken = try work.step(through: applied) {
+                let taken = try work.step(through: applied)
+                let spent = Duration.nanoseconds(monotonicNanoseconds() - start)
+                if let taken {
                     pause = pace.rest
                     // What was applied may not be where it is read from yet.
                     news.withLock { news in
                         (news.isNews = news.isNews || taken < news.applied, notify: false)
                     }
                 } else {
-                    let spent = monotonicNanoseconds() - start
-                    pause = .nanoseconds(spent * Int64(pace.restParts))
+                    pause = spent * pace.restParts
                     news.withLock { ($0.isNews = true, notify: false) }
+                }
+                if pace.yieldParts > 0, shortage.look() {
+                    pause = max(pause, min(spent * pace.yieldParts, maxYield))
                 }
             } catch {
                 if error.kind == .closed { break }

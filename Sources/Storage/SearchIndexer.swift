@@ -12,6 +12,9 @@ public final class SearchIndexer: Sendable {
         public var rest: Duration = .milliseconds(300)
         /// How long it rests after a batch when there is more, in parts of the time that it took.
         public var restParts = 1
+        /// How long it rests, in such parts and up to two seconds, while the node's loop is short
+        /// of a processor: a burst of webhooks comes first, and its words are found later.
+        public var yieldParts = 50
         /// How long it leaves a file alone that can't be read or written.
         public var failurePause: Duration = .seconds(5)
         /// The limits as given above.
@@ -26,7 +29,8 @@ public final class SearchIndexer: Sendable {
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         let pace = Follower.Pace(
-            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause)
+            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
+            yieldParts: limits.yieldParts)
         follower = Follower(
             name: "search", SearchWork(store: store, reader: reader, batchRows: limits.batchRows),
             pace, onFailure: onFailure)
@@ -61,15 +65,13 @@ struct SearchWork: Following {
         let erased = try reader.erasureMark()
         let begun = try store.place(in: try reader.stamp(), applied: applied, erased: erased)
         var place = begun
-        let rows = try reader.arrivals(.history, after: place.row, limit: batchRows)
-        var batch: [(session: Int64, ordinal: Int64, item: SearchItem)] = []
-        for (_, row) in rows {
+        let rows = try reader.arrivals(.history, after: place.row, limit: batchRows) { row in
             // A row that does not read is found by the scrub, not here.
-            guard let item = try? HistoryItem(value: row.value), let found = SearchItem(item) else {
-                continue
+            (try? HistoryItem(value: row.value)).flatMap(SearchItem.init).map {
+                (session: row.major, ordinal: row.minor, item: $0)
             }
-            batch.append((row.major, row.minor, found))
         }
+        let batch = rows.compactMap(\.kept)
         let isCaughtUp = rows.count < batchRows
         if let last = rows.last { place.row = last.place }
         if isCaughtUp { place.index = applied }

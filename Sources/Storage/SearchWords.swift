@@ -92,7 +92,8 @@ enum SearchWords {
     /// Whether a text is known to have no character of a script without spaces, and no zero, from
     /// its bytes: all of these begin with 0xe3 or more in UTF-8.
     private static func isSpaced(_ text: Text) -> Bool {
-        text.utf8.allSatisfy { 0 < $0 && $0 < 0xe3 }
+        // Without an early end, so that the compiler looks at many bytes at once.
+        text.utf8.reduce(0) { max($0, $1 &- 1) } < 0xe2
     }
 
     /// Whether nothing but a single letter or digit, with its marks, stands behind the last hyphen

@@ -127,13 +127,13 @@ struct StateFile: Sendable {
     }
 
     /// One transaction; without effect when it throws.
-    mutating func write(_ changes: [RowChange], applied: AppliedMark) throws(StorageError) {
+    mutating func write(_ packs: [PackedRows], applied: AppliedMark) throws(StorageError) {
         precondition(applied.index >= mark.index, "rows are applied in the order of the log")
         var (sums, scrub) = (sums, scrub)
         try begin.run()
         do throws(StorageError) {
-            for place in StateFile.lastOfEachKey(changes) {
-                try write(changes[place], &sums, &scrub)
+            for (pack, change) in packs.lastOfEachKey {
+                try write(change, in: packs[pack].bytes, &sums, &scrub)
             }
             try updateMark.run(1, applied.encoded)
             try updateSums.run(1, sums.encoded(at: applied.index))
@@ -147,12 +147,14 @@ struct StateFile: Sendable {
     }
 
     private func write(
-        _ change: RowChange, _ sums: inout RowSums, _ scrub: inout StateScrub?
+        _ change: PackedRows.Change, in bytes: [UInt8], _ sums: inout RowSums,
+        _ scrub: inout StateScrub?
     ) throws(StorageError) {
         let (table, major, minor) = (change.table, change.major, change.minor)
         var crc: Int64?
         replaced.crc = nil
-        if let value = change.value, let put = puts[Int(table.rawValue)] {
+        if let place = change.value, let put = puts[Int(table.rawValue)] {
+            let value = bytes[place]
             let sum = StateTable.crc(table, major, minor, value)
             crc = sum
             put.bind(1, major)
@@ -166,37 +168,6 @@ struct StateFile: Sendable {
         }
         sums.change(table, major, minor, from: replaced.crc, to: crc)
         scrub?.change(table, major, minor, from: replaced.crc, to: crc)
-    }
-
-    /// Places of the changes that count, in the order of table and key: neighbours in the file are
-    /// written one after another. Within its table nearly every change comes in order.
-    private static func lastOfEachKey(_ changes: [RowChange]) -> [Int] {
-        struct Key {
-            let major: Int64
-            let minor: Int64
-            let place: Int
-        }
-        var tables = [[Key]](repeating: [], count: 256)
-        for (place, change) in changes.enumerated() {
-            let minor = change.table.hasMinorKey ? change.minor : 0
-            tables[Int(change.table.rawValue)].append(
-                Key(major: change.major, minor: minor, place: place))
-        }
-        var places: [Int] = []
-        places.reserveCapacity(changes.count)
-        for var keys in tables where !keys.isEmpty {
-            keys.sort { a, b in
-                if a.major != b.major { return a.major < b.major }
-                if a.minor != b.minor { return a.minor < b.minor }
-                return a.place < b.place
-            }
-            for (key, next) in zip(keys, keys.dropFirst())
-            where key.major != next.major || key.minor != next.minor {
-                places.append(key.place)
-            }
-            places.append(keys[keys.count - 1].place)
-        }
-        return places
     }
 
     /// Moves the WAL into the file. Once all of it is there, synced, what was applied is durable.

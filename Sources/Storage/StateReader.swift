@@ -72,17 +72,17 @@ public final class StateReader: Sendable {
     }
 
     /// The rows that came after one into a table with a minor key, in order of arrival: each with
-    /// its place in that order, which a row keeps when it is replaced.
-    func arrivals(
-        _ table: RowTable, after place: Int64, limit: Int
-    ) throws(StorageError) -> [(place: Int64, row: StateRow)] {
+    /// its place in that order, which a row keeps when it is replaced, and what `keep` makes of it.
+    func arrivals<Kept: Sendable>(
+        _ table: RowTable, after place: Int64, limit: Int, keep: (StateRow) -> Kept
+    ) throws(StorageError) -> [(place: Int64, kept: Kept)] {
         precondition(table.hasMinorKey, "table \(table) has no order of arrival")
         let sql = StateTable(table: table)
         let query =
             "SELECT \(sql.columns), rowid FROM \(sql.name) WHERE rowid > ?1"
             + " ORDER BY rowid LIMIT ?2"
         return try each(query, [place, Int64(limit)]) { (statement) throws(StorageError) in
-            (statement.integer(4), try StateRow(table, of: statement, in: path))
+            (statement.integer(4), keep(try StateRow(table, of: statement, in: path)))
         }
     }
 

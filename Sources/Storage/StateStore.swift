@@ -85,8 +85,13 @@ public final class StateStore: Sendable {
     /// Writes the rows and the mark in one transaction; of several changes of one key the last
     /// counts. On `.full` nothing was written; on any other failure the store is dead.
     public func write(_ changes: [RowChange], applied: AppliedMark) throws(StorageError) {
+        try write(packs: [PackedRows(changes)], applied: applied)
+    }
+
+    /// The same, of rows that are packed already.
+    func write(packs: [PackedRows], applied: AppliedMark) throws(StorageError) {
         try keepingAlive { (file) throws(StorageError) in
-            try file.write(changes, applied: applied)
+            try file.write(packs, applied: applied)
         }
         mark.withLock { $0 = applied }
     }

@@ -44,7 +44,9 @@ struct StateTable {
     var order: String { table.hasMinorKey ? "major, minor" : "major" }
 
     /// The stored checksum of a row: signed, so that it takes four bytes at most.
-    static func crc(_ table: RowTable, _ major: Int64, _ minor: Int64, _ value: [UInt8]) -> Int64 {
+    static func crc(
+        _ table: RowTable, _ major: Int64, _ minor: Int64, _ value: ArraySlice<UInt8>
+    ) -> Int64 {
         let key = (
             UInt64(table.rawValue).littleEndian, major.littleEndian, minor.littleEndian
         )
@@ -67,7 +69,7 @@ struct StateRow {
         major = statement.integer(2)
         minor = statement.integer(3)
         crc = statement.integer(0)
-        guard StateTable.crc(table, major, minor, value) == crc else {
+        guard StateTable.crc(table, major, minor, value[...]) == crc else {
             throw StorageError(
                 .corrupt, file: file,
                 "table t\(table.rawValue) (\(table)), row (\(major), \(minor)): "

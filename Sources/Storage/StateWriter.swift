@@ -2,14 +2,14 @@ import Raft
 import Routing
 import Synchronization
 
-/// The thread of state.db: rows are gathered for 100 ms or 2,000 rows, then written at once.
+/// The thread of state.db: rows are gathered for 100 ms or 10,000 rows, then written at once.
 public final class StateWriter: Sendable {
     /// When rows are written, and how many may wait.
     public struct Limits: Hashable, Sendable {
         /// The longest time that a row waits for company.
         public var flushInterval: Duration = .milliseconds(100)
         /// As many rows are written without waiting longer.
-        public var flushRows = 2_000
+        public var flushRows = 10_000
         /// A thread that is behind writes at most about so many in one transaction.
         public var maxTransactionRows = 20_000
         /// From as many waiting rows on `isOverloaded` is true.
@@ -40,7 +40,7 @@ public final class StateWriter: Sendable {
         public init() {}
     }
     private struct Submission {
-        var rows: [RowChange]
+        var rows: PackedRows
         var applied: AppliedMark
     }
     private struct Waiter: Sendable {
@@ -130,12 +130,13 @@ public final class StateWriter: Sendable {
     public func submit(_ rows: [RowChange], applied: AppliedMark) {
         pending.rows.add(rows.count, ordering: .relaxed)
         let now = monotonicNanoseconds()
+        let submission = Submission(rows: PackedRows(rows), applied: applied)
         queue.withLock { queue in
             precondition(!queue.isClosing, "rows after close")
             guard !queue.isDead else { return ((), notify: false) }
             let wasEmpty = queue.waiting.isEmpty
             if wasEmpty { queue.since = now }
-            queue.waiting.append(Submission(rows: rows, applied: applied))
+            queue.waiting.append(submission)
             let wasFull = queue.rows >= limits.flushRows
             queue.rows += rows.count
             let isFull = queue.rows >= limits.flushRows
@@ -289,11 +290,11 @@ public final class StateWriter: Sendable {
         _ pending: Counter, _ onFull: @Sendable (StorageError?) -> Void
     ) throws(StorageError) -> Bool {
         guard let applied = batch.last?.applied else { return true }
-        let rows = batch.count == 1 ? batch[0].rows : batch.flatMap(\.rows)
+        let packs = batch.map(\.rows)
         var wasFull = false
         while true {
             do throws(StorageError) {
-                try store.write(rows, applied: applied)
+                try store.write(packs: packs, applied: applied)
                 break
             } catch  where error.kind == .full {
                 if !wasFull {
@@ -311,7 +312,7 @@ public final class StateWriter: Sendable {
         }
         if wasFull { onFull(nil) }
         // Before anybody is told: who hears that it is written finds it nowhere else any more.
-        pending.rows.subtract(rows.count, ordering: .relaxed)
+        pending.rows.subtract(packs.reduce(0) { $0 + $1.changes.count }, ordering: .relaxed)
         for waiter in settle(queue, applied.index) { waiter.completion(true) }
         return true
     }
@@ -376,13 +377,13 @@ public final class StateWriter: Sendable {
         var rows = 0
         var count = 0
         for submission in queue.waiting {
-            rows += submission.rows.count
+            rows += submission.rows.changes.count
             if count > 0, rows > limits.maxTransactionRows { break }
             count += 1
         }
         let batch = Array(queue.waiting[0..<count])
         queue.waiting.removeFirst(count)
-        queue.rows -= batch.reduce(0) { $0 + $1.rows.count }
+        queue.rows -= batch.reduce(0) { $0 + $1.rows.changes.count }
         return batch
     }
 

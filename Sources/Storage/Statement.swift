@@ -55,6 +55,11 @@ struct Statement: @unchecked Sendable {
 
     /// Runs a statement without results, with bytes bound to a parameter.
     func run(_ parameter: Int32, _ value: [UInt8]) throws(StorageError) {
+        try run(parameter, value[...])
+    }
+
+    /// The same, with some bytes of many.
+    func run(_ parameter: Int32, _ value: ArraySlice<UInt8>) throws(StorageError) {
         let code = value.withUnsafeBytes { bytes in
             let code: Int32
             if let base = bytes.baseAddress, bytes.count > 0 {

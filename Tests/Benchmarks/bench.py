@@ -112,6 +112,7 @@ class Bench:
                 for connections in CONNECTIONS:
                     self.measure("roundhouse", "webhook", source, connections)
                     self._check_state_database(cluster, connections)
+                    self._wait_for_search(cluster, seeded.admin)
                 if consoles.reopened:
                     self.remarks.append(f"{consoles.reopened} consoles had to reconnect.")
             digests = {status["digest"] for status in cluster.wait_level()}
@@ -129,6 +130,15 @@ class Bench:
         self.remarks.append(
             f"After the webhooks with {connections} connections state.db was complete on all"
             f" nodes {behind * 1000:.0f} ms later{verdict}.")
+
+    def _wait_for_search(self, cluster, admin):
+        """search.db gives way to the load; what it has left is not the next load's to bear."""
+        applied = int(cluster.wait_leader().status()["applied"])
+        begun = time.monotonic()
+        wait_until("search.db follows", lambda: all(
+            int(admin.at(node.url).get("/api/v1/search", text="nowhere")["searchIndex"]) >= applied
+            for node in cluster.nodes), 300, every=0.2)
+        self.remarks[-1] += f" search.db took {time.monotonic() - begun:.1f} s more."
 
     def redirects(self, directory):
         """Clicks at one node of three, and how long their spool takes to drain."""

@@ -131,7 +131,7 @@ import Wire
         }
         let odd: [Text] = [
             "NOT hello", "hello OR", "text:hello", "he\"llo", "a*b", "{a}", "NEAR(a b)", "²", "ा",
-            "\u{0}hello", Text([0xff, 0x41]), "-hello", "a AND",
+            "\u{0}hello", Text([0xff, 0x41]), "-hello", "a AND", "a\"\u{301}b",
         ]
         for question in odd { _ = try shelf.find(question) }
         #expect(try shelf.find("hello") == [ordinal], "and nothing was made anew")
