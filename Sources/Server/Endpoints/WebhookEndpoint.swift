@@ -41,21 +41,22 @@ extension Node {
         if let text = inbound.content.text {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
+        let (id, sequel) = (update.id, Sequel(of: update))
         submit(.update(inbound)) { [self] answer in
             switch answer {
             case .applied(_, .done):
                 metrics.count(.updatesAccepted)
                 finishWebhook(answering, Node.accepted, started)
-                follow(update, of: project)
+                if let sequel { follow(sequel, of: project) }
             case .applied(_, .duplicate):
                 metrics.count(.updatesDuplicate)
                 finishWebhook(answering, Node.accepted, started)
             case .applied(_, .refused(let refusal)):
-                sayNotTaken(update, of: project, "\(refusal)")
+                sayNotTaken(id, of: project, "\(refusal)")
                 finishWebhook(answering, Node.accepted, started)
             case .refused(.tooLarge):
                 metrics.count(.updatesTooLarge)
-                sayNotTaken(update, of: project, "it is longer than an entry of the log may be")
+                sayNotTaken(id, of: project, "it is longer than an entry of the log may be")
                 finishWebhook(answering, Node.accepted, started)
             case .refused(.noRoom):
                 metrics.count(.updatesRefused)
@@ -71,29 +72,25 @@ extension Node {
     }
 
     /// Telegram would repeat such an update for a day and stall the others: it is acknowledged.
-    private func sayNotTaken(_ update: Update, of project: ProjectID, _ reason: String) {
+    private func sayNotTaken(_ update: Int64, of project: ProjectID, _ reason: String) {
         log.warning(
             "update not taken",
             [
-                "project": .count(project.rawValue), "update": .number(update.id),
+                "project": .count(project.rawValue), "update": .number(update),
                 "reason": .text(reason),
             ])
     }
 
-    /// What is done once about an update that was taken, after Telegram has its answer.
-    private func follow(_ update: Update, of project: ProjectID) {
-        switch update.content {
-        case .message(let message) where !message.isSupported:
-            metrics.unsupported.count(message.kind)
-        case .other(let kind): metrics.unsupported.count(kind)
-        case .callbackQuery(let query):
+    private func follow(_ sequel: Sequel, of project: ProjectID) {
+        switch sequel {
+        case .countUnsupported(let kind): metrics.unsupported.count(kind)
+        case .answerCallback(let query):
             guard let settings = state.project(project)?.settings,
                 let token = secrets.open(settings.sealedToken, for: .botToken)
             else { return metrics.count(.callbacksUnanswered) }
-            callbackAnswers.answer(query.id, token: token) { [weak self] isTaken in
+            callbackAnswers.answer(query, token: token) { [weak self] isTaken in
                 self?.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)
             }
-        case .message, .editedMessage, .myChatMember: return
         }
     }
 
@@ -227,6 +224,24 @@ extension InboundUpdate.Content {
         case .message(let message), .edit(let message):
             message.text.withAddresses(of: message.extras.entities)
         case .blocked, .callback, .unsupported: nil
+        }
+    }
+}
+
+/// What is done once about an update that was taken, after Telegram has its answer.
+private enum Sequel {
+    case countUnsupported(kind: Text)
+    case answerCallback(query: Text)
+
+    /// Nil: nothing is.
+    init?(of update: Update) {
+        switch update.content {
+        case .message(let message):
+            if message.isSupported { return nil }
+            self = .countUnsupported(kind: message.kind)
+        case .other(let kind): self = .countUnsupported(kind: kind)
+        case .callbackQuery(let query): self = .answerCallback(query: query.id)
+        case .editedMessage, .myChatMember: return nil
         }
     }
 }

@@ -253,8 +253,11 @@ final class LiveHub {
             for case (_, .signedOut(_, let hash)) in effects.events { endSignIns(hash) }
             return
         }
+        // In a flood all of them wait for their turn to read anew, which they will do after this.
+        let isHeard = consoles.values.contains { $0.readingAnew == nil }
         for (_, event) in effects.events {
             switch event {
+            case .sessionChanged where !isHeard, .historyAdded where !isHeard: break
             case .sessionChanged(let id): changes.sessions.insert(id)
             case .historyAdded(let id, let ordinal):
                 changes.added[ItemKey(session: id, ordinal: ordinal)] = []
