@@ -92,6 +92,7 @@ enum Program {
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "serve takes no further words")
         }
+        Allocator.tune()
         let file = arguments.options["config"]
         let configuration = try file.map(NodeConfiguration.read) ?? NodeConfiguration.alone()
         return try Roundhouse.serve(configuration, configurationFile: file)

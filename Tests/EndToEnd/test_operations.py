@@ -1,12 +1,13 @@
 """Logs, health, metrics, status, the configuration's errors, and what files must not contain."""
 
 import json
+import pathlib
 import re
 import subprocess
 import urllib.request
 
 import pytest
-from desk import new_user
+from desk import Desk, new_user
 from driver.api import Api
 from driver.processes import ROOT, binary, get_json, get_status
 from driver.seeding import SECRET
@@ -59,6 +60,41 @@ def test_the_status_command_shows_a_table(cluster):
     [port] = free_ports(1)
     missing = roundhouse("status", "--operations", f"{addresses},127.0.0.1:{port}")
     assert missing.returncode == 69
+
+
+def test_the_status_command_shows_how_far_a_node_lags(new_cluster):
+    cluster = new_cluster()
+    desk = Desk(cluster, None, ["Ana"])
+    leader = cluster.wait_leader()
+    cluster.wait_level()
+    dead = next(node for node in cluster.nodes if node is not leader)
+    dead.kill()
+    for _ in range(7):
+        desk.write(new_user(), "Unheard", node=leader.number)
+    lags = {member["id"]: member["lag"] for member in cluster.wait_leader().status()["members"]}
+    assert lags[dead.number] >= 7
+
+    def shown_lags():
+        addresses = ",".join(node.operations for node in cluster.nodes)
+        shown = roundhouse("status", "--operations", addresses).stdout
+        head, *rows = map(str.split, shown.splitlines())
+        return [row[head.index("LAG")] for row in rows]
+
+    dead.start()
+    dead.wait_ready()
+    wait_until("nobody lags", lambda: shown_lags() == ["0", "0", "0"])
+
+
+@pytest.mark.parametrize("given, wanted", [
+    ({}, "glibc.malloc.tcache_count=512"),
+    ({"GLIBC_TUNABLES": "glibc.malloc.arena_max=4"}, "glibc.malloc.arena_max=4")])
+def test_a_node_tunes_the_allocator_unless_its_operator_has(new_cluster, given, wanted):
+    node = new_cluster(nodes=1, start=False)[1]
+    node.start(given)
+    node.wait_ready()
+    process = pathlib.Path(f"/proc/{node.pid()}")
+    assert f"GLIBC_TUNABLES={wanted}".encode() in (process / "environ").read_bytes().split(b"\0")
+    assert (process / "comm").read_text() == "roundhouse\n"
 
 
 def test_metrics_are_prometheus_text(cluster, new_desk):
