@@ -20,15 +20,21 @@ def trusting(certificates):
     return ssl.create_default_context(cafile=certificates / "ca.pem")
 
 
-def start(new_cluster, certificates, tmp_path, certificate, ca_file):
-    """A stand-in over TLS with that certificate, and a single node that calls it."""
+def start(new_cluster, certificates, tmp_path, certificate, trust):
+    """A stand-in over TLS with that certificate, and a single node that calls it. The node knows
+    the authority from its "configuration", from the "system", or not at all."""
     [port] = free_ports(1)
     pair = (certificates / f"{certificate}.pem", certificates / f"{certificate}.key")
     ca = certificates / "ca.pem"
     plain = free_ports(1)[0]
     standin = StandIn(plain, tmp_path / "standin.log", secure=(port, *pair))
     cluster = new_cluster(
-        nodes=1, telegram=f"https://127.0.0.1:{port}", ca_file=ca if ca_file else None)
+        nodes=1, start=False, telegram=f"https://127.0.0.1:{port}",
+        ca_file=ca if trust == "configuration" else None)
+    if trust == "system":
+        # Where OpenSSL looks for the system's trust store.
+        cluster[1].environment = {"SSL_CERT_FILE": str(ca)}
+    cluster.start()
     return standin, cluster
 
 
@@ -50,8 +56,9 @@ def answers(desk, session):
         if item["kind"] == "message" and item["from"] == "agent"]
 
 
-def test_answers_go_out_over_tls_to_a_verified_host(new_cluster, certificates, tmp_path):
-    standin, cluster = start(new_cluster, certificates, tmp_path, "good", True)
+@pytest.mark.parametrize("trust", ["configuration", "system"])
+def test_answers_go_out_over_tls_to_a_verified_host(new_cluster, certificates, tmp_path, trust):
+    standin, cluster = start(new_cluster, certificates, tmp_path, "good", trust)
     with standin:
         desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
         user, session = begin(desk, standin)
@@ -60,11 +67,11 @@ def test_answers_go_out_over_tls_to_a_verified_host(new_cluster, certificates, t
         desk.close()
 
 
-@pytest.mark.parametrize("certificate, trusted", [("good", False), ("other", True)])
+@pytest.mark.parametrize("certificate, trust", [("good", None), ("other", "system")])
 def test_nothing_goes_to_a_host_that_is_not_verified(
-        new_cluster, certificates, tmp_path, certificate, trusted):
+        new_cluster, certificates, tmp_path, certificate, trust):
     """An authority that is not trusted; a certificate of another host."""
-    standin, cluster = start(new_cluster, certificates, tmp_path, certificate, trusted)
+    standin, cluster = start(new_cluster, certificates, tmp_path, certificate, trust)
     with standin:
         desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
         user, session = begin(desk, standin)

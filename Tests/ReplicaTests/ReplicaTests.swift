@@ -271,6 +271,27 @@ import Wire
         #expect(desk.answer(1) == nil && desk.answer(2) == nil)
     }
 
+    @Test func `Requests that wait have a bound in bytes`() {
+        var limits = Replica.Limits()
+        // The command is one byte.
+        limits.pendingBytes = 2
+        var desk = Desk(limits: limits)
+        for request in 1...3 { desk.submit(.advance, UInt64(request), at: 1) }
+        desk.settle()
+        #expect(desk.answer(2) == nil && desk.answer(3) == .refused(.overloaded))
+    }
+
+    @Test func `Few requests can't be ever so far apart`() {
+        var limits = Replica.Limits()
+        limits.pendingSpan = 3
+        var desk = Desk(limits: limits)
+        for request in 1...3 { desk.submit(.advance, UInt64(request), at: 1) }
+        _ = desk[1].pending.remove(2)
+        desk.submit(.advance, 4, at: 1)
+        desk.settle()
+        #expect(desk.answer(3) == nil && desk.answer(4) == .refused(.overloaded))
+    }
+
     @Test func `An entry that this version can't read stops the node`() {
         var desk = Desk(1)
         desk.settle()
