@@ -80,12 +80,13 @@ class Failover:
         survivors = [node for node in self.cluster.nodes if node is not leader]
         successor = wait_until("a new leader", self.cluster.leader, 30)
         pause(OBSERVED_SECONDS)
-        gap = longest_gap(stream.acknowledgements, killed_at - 0.1, time.monotonic())
-        self.gaps.append(gap)
         leader.start()
         leader.wait_ready()
         wait_until(
             f"node {leader.number} has caught up", lambda: self._has_caught_up(leader, survivors))
+        # The dead node's return is part of it.
+        gap = longest_gap(stream.acknowledgements, killed_at - 0.1, time.monotonic())
+        self.gaps.append(gap)
         self.say(
             f"kill {number}: node {leader.number} was the leader, now node {successor.number};"
             f" longest gap {gap:.0f} ms")
