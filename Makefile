@@ -29,7 +29,7 @@ help:
 	@echo 'make crowd      routing over SESSIONS=1000000 sessions against an empty cluster; docs/SCALE.md'
 	@echo 'make sim        whole simulated clusters under faults: SEEDS=500 of SECONDS=30 each'
 	@echo 'make mutations  deliberate bugs, each of which the simulation must find'
-	@echo 'make fuzz       fuzz the parsers for FUZZ_SECONDS=60 each'
+	@echo 'make fuzz       fuzz the parsers for FUZZ_SECONDS=60'
 	@echo 'make lint       formatting and style only'
 	@echo 'make format     rewrite the Swift sources in the project'"'"'s format'
 	@echo 'make clean      remove what was built and every local cluster'
@@ -46,8 +46,9 @@ venv: .venv/.done
 	@cluster/prepare test
 	@Tests/venv
 
-test: venv
-	@$(PYTHON) Tests/run.py
+test:
+	@cluster/prepare build
+	@python3 Tests/run.py
 
 sim:
 	@cluster/prepare build
@@ -95,8 +96,9 @@ fuzz:
 	@cluster/prepare build
 	@chaos/fuzz/run
 
-lint: venv
-	@$(PYTHON) Tests/run.py lint
+lint:
+	@cluster/prepare build
+	@python3 Tests/run.py lint
 
 format:
 	@swift format --in-place --recursive --parallel $(SWIFT_PATHS)

@@ -20,8 +20,12 @@ LOGS = ROOT / ".build" / "test-logs"
 SCRATCH = ROOT / ".build" / "tests"
 BUILD = ["-c", "release", "--scratch-path", str(SCRATCH)]
 PROGRAMS = SCRATCH / "release"
+PYTHON = ROOT / ".venv" / "bin" / "python"
+# The compiler and the simulation spend a tenth of their time in malloc. Nodes have their own.
+QUICK_MALLOC = ["GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000"
+                ":glibc.malloc.top_pad=67108864"]
 SWIFT_PATHS = ["Package.swift", "Sources", "Tests", "chaos"]
-PYTEST_FOLDERS = ["Tests/Conformance", "Tests/EndToEnd", "Tests/Chaos"]
+END_TO_END, OTHER_FOLDERS = ["Tests/EndToEnd"], ["Tests/Conformance", "Tests/Chaos"]
 SIMULATED_SEEDS, SIMULATED_SECONDS = 500, 30
 SHOWN_FAILURE_LINES = 60
 CHAOS_SEED, CHAOS_MINUTES = 1, 2
@@ -51,8 +55,10 @@ class Stage:
         # What was just built is what is tested, also beside an older release build.
         environment = dict(os.environ, PYTHONDONTWRITEBYTECODE="1", ROUNDHOUSE_BIN=str(PROGRAMS))
         with open(log, "wb") as sink:
+            # Through env, so that a program that is missing is a failure like any other.
             status = subprocess.run(
-                self.command, cwd=ROOT, stdout=sink, stderr=subprocess.STDOUT, env=environment,
+                ["env", *self.command],
+                cwd=ROOT, stdout=sink, stderr=subprocess.STDOUT, env=environment,
             ).returncode
         self.output = log.read_text(errors="replace")
         if self.report:
@@ -98,10 +104,10 @@ class Stage:
         return [line for line in lines if telling.search(line)] or lines
 
 
-def lint_stages():
+def lint_stage():
     """Formatting and style: no build is needed."""
     lint = ["swift", "format", "lint", "--strict", "--recursive", "--parallel", *SWIFT_PATHS]
-    return [Stage("format", lint)]
+    return Stage("format", lint)
 
 
 def pytest_stage(name, options, folders):
@@ -109,7 +115,7 @@ def pytest_stage(name, options, folders):
     report = LOGS / (name.replace(" ", "-") + ".xml")
     return Stage(
         name,
-        [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *options,
+        [PYTHON, "-m", "pytest", "-q", "-p", "no:cacheprovider", *options,
          "--junitxml", str(report), *folders],
         report)
 
@@ -117,12 +123,12 @@ def pytest_stage(name, options, folders):
 def build_stage():
     """Builds the programs and the Swift tests."""
     flags = ["-Xswiftc", "-enable-testing", "-Xswiftc", "-gline-tables-only"]
-    return Stage("build", ["swift", "build", *BUILD, "--build-tests", *flags])
+    return Stage("build", [*QUICK_MALLOC, "swift", "build", *BUILD, "--build-tests", *flags])
 
 
 def rounds_after_build():
-    """The stages that need the build. Those of a round run side by side: what computes, and
-    what mostly waits for processes and timers."""
+    """The stages that need the build. The lanes of a round run side by side: what computes,
+    and what mostly waits for processes and timers."""
     swift_report, chaos_report = LOGS / "swift.xml", LOGS / "chaos.xml"
     units = Stage(
         "swift test",
@@ -131,42 +137,48 @@ def rounds_after_build():
         swift_report)
     chaos = Stage(
         "chaos",
-        [sys.executable, "chaos/run", "--seed", str(CHAOS_SEED), "--minutes", str(CHAOS_MINUTES),
+        [PYTHON, "chaos/run", "--seed", str(CHAOS_SEED), "--minutes", str(CHAOS_MINUTES),
          "--resume", str(CHAOS_RESUME_SECONDS), "--junit", chaos_report],
         chaos_report)
-    together = pytest_stage(
-        "pytest", ["-m", "not alone", "-n", "4", "--dist", "loadfile"], PYTEST_FOLDERS)
+    end_to_end = pytest_stage(
+        "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
+    conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
     # These measure time, so the simulation gets only what they leave of the processors.
-    alone = pytest_stage("pytest, one by one", ["-m", "alone"], PYTEST_FOLDERS)
+    alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END)
     simulation = Stage(
         "simulation",
-        ["chrt", "--idle", "0", PROGRAMS / "roundhouse-sim", "--seeds", str(SIMULATED_SEEDS),
-         "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
+        [*QUICK_MALLOC, "chrt", "--idle", "0", PROGRAMS / "roundhouse-sim",
+         "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
         is_test=True)
+    return [[[units, end_to_end], [chaos, conformance]], [[simulation], [alone]]]
+
+
+def run_side_by_side(lanes):
+    """Runs the lanes at once, the stages of each in turn; gives all when the last has ended."""
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        list(threads.map(lambda lane: [stage.run() for stage in lane], lanes))
+    return [stage for lane in lanes for stage in lane]
+
+
+def run_everything():
+    """Runs every stage that can run, and gives them."""
+    build, packages = build_stage(), Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage("fuzzer", ["chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
-    return [[units, fuzzer, chaos], [together], [simulation, alone]]
-
-
-def run_side_by_side(stages):
-    """Runs the stages at once, and gives them when the last has ended."""
-    with concurrent.futures.ThreadPoolExecutor() as threads:
-        list(threads.map(Stage.run, stages))
-    return stages
+    # These need no build, and the largest rooms are compiled on one core.
+    beside = [lint_stage(), packages, pytest_stage("console", [], ["Tests/Console"]), fuzzer]
+    done = run_side_by_side([[build], beside])
+    if not build.failed and not packages.failed:
+        for lanes in rounds_after_build():
+            done += run_side_by_side(lanes)
+    return done
 
 
 def main():
     """Runs the stages asked for and gives the exit status."""
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
-    done = run_side_by_side(lint_stages())
-    if sys.argv[1:] != ["lint"]:
-        build = build_stage()
-        # The console's tests need no build, and the largest rooms are compiled on one core.
-        done += run_side_by_side([build, pytest_stage("console", [], ["Tests/Console"])])
-        if not build.failed:
-            for stages in rounds_after_build():
-                done += run_side_by_side(stages)
+    done = run_side_by_side([[lint_stage()]]) if sys.argv[1:] == ["lint"] else run_everything()
     passed = sum(stage.passed for stage in done)
     failed = sum(stage.failed for stage in done)
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)

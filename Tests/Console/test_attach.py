@@ -90,9 +90,11 @@ def test_a_picture_is_pasted_or_dropped(office, node, kind):
     assert uploads(node) == [("photo", "shot.png", "")]
 
 
-def test_what_is_too_large_is_not_taken(office, node):
+def test_what_is_too_large_is_not_taken(office, node, tmp_path):
     page = shows(office, node, "Hello")
-    choose(page, paper("film.mkv", (20 << 20) + 1))
+    film = tmp_path / "film.mkv"
+    film.write_bytes(bytes((20 << 20) + 1))
+    choose(page, film)
     expect(page.get_by_role("alert")).to_contain_text("20 MB can be sent")
     expect(strip(page)).to_be_hidden()
     assert uploads(node) == []
