@@ -122,7 +122,8 @@ def pytest_stage(name, options, folders):
 
 def build_stage():
     """Builds the programs and the Swift tests."""
-    flags = ["-Xswiftc", "-enable-testing", "-Xswiftc", "-gline-tables-only"]
+    # What editors and debuggers want is a third of the time that a target of tests takes.
+    flags = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-enable-testing"]
     return Stage("build", [*QUICK_MALLOC, "swift", "build", *BUILD, "--build-tests", *flags])
 
 
@@ -164,10 +165,12 @@ def run_everything():
     """Runs every stage that can run, and gives them."""
     build, packages = build_stage(), Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
-    fuzzer = Stage("fuzzer", ["chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
+    fuzzer = Stage(
+        "fuzzer", ["chrt", "--idle", "0", "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"],
+        is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
-    beside = [lint_stage(), packages, pytest_stage("console", [], ["Tests/Console"]), fuzzer]
-    done = run_side_by_side([[build], beside])
+    beside = [lint_stage(), packages, pytest_stage("console", [], ["Tests/Console"])]
+    done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         for lanes in rounds_after_build():
             done += run_side_by_side(lanes)
