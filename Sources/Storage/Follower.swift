@@ -1,8 +1,8 @@
 /// What a `Follower` does when something was applied.
 protocol Following: Sendable {
     /// Takes some of what was applied up to an index. Gives the index up to which everything is
-    /// taken; nil: there is more.
-    mutating func step(through applied: UInt64) throws(StorageError) -> UInt64?
+    /// taken; nil: there is more. While the loop `isShort` of a processor, what can wait does.
+    mutating func step(through applied: UInt64, isShort: Bool) throws(StorageError) -> UInt64?
     /// Closes its files; the thread ends.
     func close()
 }
@@ -78,8 +78,9 @@ final class Follower: Sendable {
         var shortage = ProcessorShortage()
         while let applied = wait(for: news, after: pause) {
             let start = monotonicNanoseconds()
+            let isShort = shortage.look()
             do throws(StorageError) {
-                let taken = try work.step(through: applied)
+                let taken = try work.step(through: applied, isShort: isShort)
                 let spent = Duration.nanoseconds(monotonicNanoseconds() - start)
                 if let taken {
                     pause = pace.rest
@@ -91,9 +92,7 @@ final class Follower: Sendable {
                     pause = spent * pace.restParts
                     news.withLock { ($0.isNews = true, notify: false) }
                 }
-                if pace.yieldParts > 0, shortage.look() {
-                    pause = max(pause, min(spent * pace.yieldParts, maxYield))
-                }
+                if isShort { pause = max(pause, min(spent * pace.yieldParts, maxYield)) }
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)

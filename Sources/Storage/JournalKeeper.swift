@@ -17,7 +17,7 @@ public final class JournalKeeper: Sendable {
         public var baseParts: Int64 = 8
         /// or after so many entries, half of what a what-if plays at most; but not before the
         /// entries are as many bytes as the last base: over many sessions bases would be all that
-        /// it writes.
+        /// it writes. Nor while the loop is short of a processor: a base reads every session.
         public var baseEntries = 250_000
         /// Bytes of log.db read at once.
         public var batchBytes = 1 << 20
@@ -95,12 +95,16 @@ struct JournalWork: Following {
     }
 
     /// Copies some entries of those applied.
-    mutating func step(through applied: UInt64) throws(StorageError) -> UInt64? {
-        try isDone(through: applied) ? applied : nil
+    mutating func step(
+        through applied: UInt64, isShort: Bool = false
+    ) throws(StorageError) -> UInt64? {
+        try isDone(through: applied, isShort: isShort) ? applied : nil
     }
 
     /// Copies some entries of those applied; true when there are no more.
-    private mutating func isDone(through applied: UInt64) throws(StorageError) -> Bool {
+    private mutating func isDone(
+        through applied: UInt64, isShort: Bool
+    ) throws(StorageError) -> Bool {
         let progress = try store.progress()
         if try store.newest() == nil { return try begin(follows: false) }
         // What was before an erasure names who was erased.
@@ -134,7 +138,7 @@ struct JournalWork: Following {
         }
         try store.add(
             batch, JournalFile.Progress(index: last.index.rawValue, term: last.term.rawValue))
-        if let now = batch.last?.time { try look(now) }
+        if let now = batch.last?.time { try look(now, isShort: isShort) }
         return last.index.rawValue >= applied
     }
 
@@ -151,11 +155,12 @@ struct JournalWork: Following {
     }
 
     /// Makes a base where one is due, and drops what is too old or too much.
-    private mutating func look(_ now: LogTime) throws(StorageError) {
+    private mutating func look(_ now: LogTime, isShort: Bool) throws(StorageError) {
         let grown = try store.grown()
         let age = try store.newest().map { now.milliseconds - $0.time.milliseconds } ?? 0
         let isMuch =
-            grown.bytes > limits.bytes / limits.baseParts || grown.entries >= limits.baseEntries
+            grown.bytes > limits.bytes / limits.baseParts
+            || (grown.entries >= limits.baseEntries && !isShort)
         let isLarger = grown.bytes > (try store.newestBytes())
         if isMuch && isLarger || age >= limits.baseMilliseconds {
             _ = try begin(follows: true)

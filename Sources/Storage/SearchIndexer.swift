@@ -56,7 +56,7 @@ struct SearchWork: Following {
     }
 
     /// Reads some rows of state.db, which tells itself how much it has.
-    func step(through _: UInt64) throws(StorageError) -> UInt64? { try step() }
+    func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? { try step() }
 
     /// Reads some rows. When there are no more, gives the log index up to which all are read.
     func step() throws(StorageError) -> UInt64? {

@@ -255,6 +255,20 @@ import Wire
         #expect(try shelf.played(from: 21) == Array(22...25))
     }
 
+    @Test func `A base for many entries waits while the loop is short of a processor`() throws {
+        let shelf = try Shelf()
+        shelf.limits.baseEntries = 10
+        for _ in 1...25 {
+            try shelf.commit(1, bytes: 100)
+            while try shelf.work.step(through: shelf.index, isShort: true) == nil {}
+        }
+        #expect(try shelf.store.coverage().bases == 1)
+        try shelf.commit(1, bytes: 100)
+        try shelf.catchUp()
+        #expect(try shelf.store.coverage().bases == 2)
+        #expect(try shelf.played(from: 20) == Array(2...26))
+    }
+
     @Test func `The next batch is found by its key, however long the journal is`() throws {
         let shelf = try Shelf()
         try shelf.commit(2)
