@@ -121,9 +121,9 @@ def pytest_stage(name, options, folders):
 
 
 def build_stage():
-    """Builds the programs and the Swift tests."""
-    # What editors and debuggers want is a third of the time that a target of tests takes.
-    flags = ["--disable-index-store", "-debug-info-format", "none", "-Xswiftc", "-enable-testing"]
+    """Builds the programs and the Swift tests, without what only a debugger wants."""
+    # The index for editors costs more and must stay: the package manager finds tests by it.
+    flags = ["-debug-info-format", "none", "-Xswiftc", "-enable-testing"]
     return Stage("build", [*QUICK_MALLOC, "swift", "build", *BUILD, "--build-tests", *flags])
 
 
