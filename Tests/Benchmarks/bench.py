@@ -179,7 +179,7 @@ def row(system, what, figures):
     return (
         f"{system:<11} {what:<9} {figures['connections']:>4} connections"
         f" {figures['rps']:>9,.0f}/s   p50 {figures['p50_us'] / 1000:>7.2f} ms"
-        f"   p99 {figures['p99_us'] / 1000:>7.2f} ms")
+        f"   p99 {figures['p99_us'] / 1000:>7.2f} ms   stolen {figures['stolen']:>3.0%}")
 
 
 @contextlib.contextmanager
@@ -215,12 +215,13 @@ def report(bench, facts):
     """docs/BENCHMARKS.md from this run."""
     text = [(HERE / "BENCHMARKS.head.md").read_text().rstrip(), "", "## The last run", ""]
     text += [f"- {fact}" for fact in facts] + [""]
-    text += ["| system | load | connections | per second | p50 ms | p90 ms | p99 ms | p99.9 ms |",
-             "|---|---|--:|--:|--:|--:|--:|--:|"]
+    text += ["| system | load | connections | per second | p50 ms | p90 ms | p99 ms | p99.9 ms |"
+             " stolen |", "|---|---|--:|--:|--:|--:|--:|--:|--:|"]
     for (system, what, connections), f in bench.results.items():
         text.append(
             f"| {system} | {what} | {connections} | {f['rps']:,.0f} | {f['p50_us'] / 1000:.2f} |"
-            f" {f['p90_us'] / 1000:.2f} | {f['p99_us'] / 1000:.2f} | {f['p999_us'] / 1000:.2f} |")
+            f" {f['p90_us'] / 1000:.2f} | {f['p99_us'] / 1000:.2f} | {f['p999_us'] / 1000:.2f} |"
+            f" {f['stolen']:.0%} |")
     text += ["", "| ratio, ours divided by theirs | value | floor | |", "|---|--:|---|---|"]
     for name, value in bench.ratios().items():
         words, holds = FLOORS[name]

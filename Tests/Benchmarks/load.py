@@ -5,6 +5,8 @@ import os
 import pathlib
 import subprocess
 
+import machine
+
 HERE = pathlib.Path(__file__).resolve().parent
 
 # wrk's threads: one is enough for what any system here answers, and leaves the other core alone.
@@ -26,10 +28,14 @@ class Load:
         self.next_number = 1
 
     def run(self, connections, seconds=MEASURE_SECONDS, warm_up=WARM_UP_SECONDS):
-        """Warm up, then measure; the measured phase's figures as a dict with `rps`."""
+        """Warm up, then measure; the measured phase's figures as a dict with `rps`, and with
+        `stolen`, the part of the processors' time that a virtual machine's host took."""
         if warm_up:
             self._phase(connections, warm_up)
+        before = machine.ticks()
         result = self._phase(connections, seconds)
+        whole, stolen = (now - then for now, then in zip(machine.ticks(), before))
+        result["stolen"] = stolen / whole
         result["connections"] = connections
         result["rps"] = result["requests"] / result["seconds"]
         return result

@@ -55,6 +55,13 @@ def sync_microseconds(directory):
     return statistics.median(times) * 1e6
 
 
+def ticks():
+    """How long all processors have been there so far, and how long of it a virtual machine's host
+    gave them to others though they had work (steal time)."""
+    fields = [int(each) for each in pathlib.Path("/proc/stat").read_text().split()[1:9]]
+    return sum(fields), fields[7]
+
+
 def settle():
     """Waits until the kernel has written what it holds back."""
     os.sync()
