@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import argparse
 import asyncio
+import functools
 import json
 import pathlib
 import re
@@ -28,6 +29,7 @@ ROOM = pathlib.Path(__file__).resolve().parents[2] / "Sources" / "Console"
 TYPES = {"html": "text/html", "css": "text/css", "js": "text/javascript", "svg": "image/svg+xml"}
 
 
+@functools.cache
 def policy() -> str:
     """The Content-Security-Policy as Asset.swift says it."""
     text = (ROOM / "Asset.swift").read_text()

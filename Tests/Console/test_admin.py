@@ -14,6 +14,18 @@ def page(office):
     return made
 
 
+def test_a_managers_page_is_loaded_when_it_is_opened_and_says_when_it_is_not(office):
+    page = office.desk_of_admin()
+    loaded = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+    assert [name for name in loaded if name.endswith("/desk.js")]
+    assert not [name for name in loaded if name.endswith(("/projects.js", "/agents.js"))]
+    page.route("**/assets/projects.js", lambda route: route.abort())
+    page.get_by_role("link", name="Manage").click()
+    expect(page.locator(".trouble")).to_contain_text("open this address in a new tab")
+    page.get_by_role("link", name="Agents").click()
+    expect(page.get_by_role("heading", name="Agents")).to_be_visible()
+
+
 def test_a_project_is_created_and_changed(page, office):
     name = f"Shop {office.run}"
     page.get_by_role("link", name="New project").click()

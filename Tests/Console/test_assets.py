@@ -19,8 +19,9 @@ def test_every_file_is_in_the_table():
 
 def test_every_reference_exists():
     names = {path.name for path in ASSETS}
+    reference = re.compile(r"""['"]/assets/([^'"]+)|(?:from |import\()'\./([^']+)'""")
     for path in ASSETS:
-        for name in re.findall(r"""['"]/assets/([^'"]+)|from '\./([^']+)'""", path.read_text()):
+        for name in reference.findall(path.read_text()):
             assert (name[0] or name[1]) in names, f"{path.name} names {name}"
 
 

@@ -1,27 +1,30 @@
 // The area for managers and administrators.
 
-import { openAgents } from './agents.js';
-import { openAudit } from './audit.js';
-import { openCluster } from './cluster.js';
+import { Problem } from './api.js';
 import { h, icon, set } from './dom.js';
-import { openLinks } from './links.js';
 import { alertOf, trouble } from './notice.js';
-import { openNumbers } from './numbers.js';
-import { openProjects } from './projects.js';
 import { state } from './store.js';
-import { openTokens } from './tokens.js';
-import { openWhatIf } from './whatif.js';
 
+// A part's module is loaded when it is opened: an agent's desk does not wait for any of them.
 const PARTS = [
-    ['projects', 'Projects', 'bot', openProjects],
-    ['agents', 'Agents', 'people', openAgents],
-    ['links', 'Magic links', 'link', openLinks],
-    ['numbers', 'Numbers', 'list', openNumbers],
-    ['whatif', 'What if', 'reopen', openWhatIf],
-    ['tokens', 'API tokens', 'tools', openTokens],
-    ['audit', 'Audit log', 'clock', openAudit],
-    ['cluster', 'Cluster', 'cluster', openCluster],
+    ['projects', 'Projects', 'bot', async () => (await import('./projects.js')).openProjects],
+    ['agents', 'Agents', 'people', async () => (await import('./agents.js')).openAgents],
+    ['links', 'Magic links', 'link', async () => (await import('./links.js')).openLinks],
+    ['numbers', 'Numbers', 'list', async () => (await import('./numbers.js')).openNumbers],
+    ['whatif', 'What if', 'reopen', async () => (await import('./whatif.js')).openWhatIf],
+    ['tokens', 'API tokens', 'tools', async () => (await import('./tokens.js')).openTokens],
+    ['audit', 'Audit log', 'clock', async () => (await import('./audit.js')).openAudit],
+    ['cluster', 'Cluster', 'cluster', async () => (await import('./cluster.js')).openCluster],
 ];
+
+/** A browser may remember for as long as the page lives that a module did not come. */
+function notLoaded() {
+    throw new Problem(0, {
+        title: 'This page did not load',
+        detail: 'The node did not answer, or it runs a newer release by now.',
+        hint: 'If trying again does not help, open this address in a new tab; drafts stay here.',
+    });
+}
 
 /** Builds the area inside `main`; gives { routed, close }. */
 export function openAdmin(main) {
@@ -41,10 +44,12 @@ export function openAdmin(main) {
         for (const link of items) {
             set(link, { 'aria-current': link.dataset.part === part ? 'page' : null });
         }
-        const open = (PARTS.find(([name]) => name === part) ?? PARTS[0])[3];
+        const load = (PARTS.find(([name]) => name === part) ?? PARTS[0])[3];
         const page = h('div.pagebody', h('p.quiet', { role: 'status' }, 'Loading…'));
         content.replaceChildren(page);
         try {
+            const open = await load().catch(notLoaded);
+            if (mine !== turn) return;
             const close = await open(page, item);
             if (mine === turn) leave = close ?? null;
             else close?.();
