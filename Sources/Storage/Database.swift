@@ -196,6 +196,9 @@ final class Database: @unchecked Sendable {
                 SQLITE_MISMATCH:
                 .corrupt
             case SQLITE_BUSY, SQLITE_LOCKED: .locked
+            case SQLITE_NOMEM: .unavailable
+            // Who may not open a file will not be allowed to later.
+            case SQLITE_CANTOPEN where sqlite3_system_errno(handle) != EACCES: .unavailable
             default: .inputOutput
             }
         let text = message == reason ? reason : "\(reason): \(message)"

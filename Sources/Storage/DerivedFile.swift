@@ -1,7 +1,6 @@
 import Synchronization
 
-/// A connection to a file that is made from others, and so is worth no more than the time that it
-/// takes to make it anew.
+/// A connection to a file that is made from others, and that a node can do without.
 protocol DerivedConnection: Sendable {
     /// Opens the file, or makes it.
     static func open(
@@ -31,7 +30,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
     /// With more pages in the WAL they are moved into the file.
     private static var checkpointPages: Int { 1_024 }
 
-    /// Does something with the file. After an error, unless the disk is full, it is gone.
+    /// Does something with the file. After an error that speaks against the file it is gone.
     func use<Value: Sendable>(
         _ body: (inout Connection) throws(StorageError) -> Value
     ) throws(StorageError) -> Value {
@@ -40,7 +39,7 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
                 if connection == nil { connection = try opened() }
                 return .success(try body(&connection!))
             } catch {
-                if error.kind != .full { forget(&connection) }
+                if error.kind.speaksAgainstFile { forget(&connection) }
                 return .failure(error)
             }
         }
@@ -78,9 +77,20 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
         do throws(StorageError) {
             return try Connection.open(path, identity: identity, options: options)
         } catch {
-            guard error.kind != .full else { throw error }
+            guard error.kind.speaksAgainstFile else { throw error }
             removeFile(path)
             return try Connection.open(path, identity: identity, options: options)
+        }
+    }
+}
+
+extension StorageError.Kind {
+    /// Whether what is in the file can't be trusted after it. The others pass, and the days that a
+    /// journal tells of would not come back.
+    fileprivate var speaksAgainstFile: Bool {
+        switch self {
+        case .inputOutput, .corrupt, .unknownFormat, .foreign, .vanishedTail: true
+        case .full, .locked, .unavailable, .closed: false
         }
     }
 }

@@ -9,6 +9,9 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
         case full
         /// Reading, writing or syncing failed. After a write the store is dead: never retried.
         case inputOutput
+        /// The file does not open, or memory ran out: the process lacks something, as a rule a file
+        /// descriptor. It says nothing of what is in the file.
+        case unavailable
         /// What is on the disk is not what was written.
         case corrupt
         /// The file was made by a newer Roundhouse, or is not one of ours.

@@ -29,7 +29,7 @@ struct rh_faults {
     char *name;
     long count;
     long fail_at;
-    int code, is_lasting, least, has_failed;
+    int code, reason, is_lasting, least, has_failed;
     void (*on_sync)(void *);
     void *context;
     track *tracks;
@@ -232,6 +232,7 @@ static int x_sleep(sqlite3_vfs *v, int us) {
 }
 static int x_error(sqlite3_vfs *v, int n, char *out) {
     rh_faults *f = v->pAppData;
+    if (f->has_failed && f->reason) return f->reason;
     return f->real->xGetLastError(f->real, n, out);
 }
 static int x_time(sqlite3_vfs *v, double *out) {
@@ -287,6 +288,7 @@ void rh_faults_fail(rh_faults *f, long n, int code, int is_lasting, int least) {
     f->has_failed = 0;
 }
 
+void rh_faults_blame(rh_faults *f, int reason) { f->reason = reason; }
 int rh_faults_has_failed(const rh_faults *f) { return f->has_failed; }
 void rh_faults_heal(rh_faults *f) { f->fail_at = 0; }
 

@@ -124,7 +124,7 @@ struct CutTests {
                     }
                     try store.write([persist(101, entries: 101...101, size: 300)])
                 } catch {
-                    #expect(error.kind == .inputOutput)
+                    #expect(error.isOfFaultyDisk)
                 }
                 isOver = !disk.hasFailed
                 store.close()

@@ -63,7 +63,7 @@ struct LogFaultTests {
             isOver = !disk.hasFailed
             disk.heal()
             // A failure of a close's checkpoint is the only one that may be passed over.
-            if let error { #expect(error.kind == .inputOutput, "operation \(number): \(error)") }
+            if let error { #expect(error.isOfFaultyDisk, "operation \(number): \(error)") }
             if isOver { #expect(error == nil && life.acknowledged == life.attempted) }
             try expectRecovered(path(number), life, "operation \(number)")
         }
@@ -158,7 +158,7 @@ struct StateFaultTests {
             let (models, acknowledged, error) = live(path, disk.options(.state), batches)
             isOver = !disk.hasFailed
             disk.heal()
-            if let error { #expect(error.kind == .inputOutput, "operation \(number): \(error)") }
+            if let error { #expect(error.isOfFaultyDisk, "operation \(number): \(error)") }
             let store = try StateStore.open(path: path, identity: identity)
             let found = try StateModel(store)
             #expect(models[acknowledged...].contains(found), "operation \(number)")

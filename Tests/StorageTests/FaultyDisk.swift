@@ -35,6 +35,8 @@ final class FaultyDisk: @unchecked Sendable {  // the tests see to one thread at
     func fail(_ n: Int, _ sort: Sort = .all, code: Int32 = 0, lasting: Bool = false) {
         rh_faults_fail(handle, n, code, lasting ? 1 : 0, sort.rawValue)
     }
+    /// Gives this errno as the reason of a failure.
+    func blame(_ reason: Int32) { rh_faults_blame(handle, reason) }
     func heal() { rh_faults_heal(handle) }
     /// Has every sync from now on wait at the gate.
     func holdSyncs(at gate: SyncGate) {
@@ -45,6 +47,11 @@ final class FaultyDisk: @unchecked Sendable {  // the tests see to one thread at
     }
     /// Leaves on the disk what a power cut might.
     func cutPower(seed: UInt64) -> Bool { rh_faults_cut_power(handle, seed) == 0 }
+}
+
+extension StorageError {
+    /// Whether it is what a failed operation comes to: an open says less than the others.
+    var isOfFaultyDisk: Bool { kind == .inputOutput || kind == .unavailable }
 }
 
 /// Holds up syncs until it is opened.

@@ -65,7 +65,7 @@ struct FreePagesTests {
                 do {
                     while try store.clearFreePages() {}
                 } catch {
-                    #expect(error.kind == .inputOutput)
+                    #expect(error.isOfFaultyDisk)
                 }
                 isOver = !disk.hasFailed
                 store.close()

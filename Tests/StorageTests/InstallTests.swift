@@ -142,7 +142,7 @@ struct InstallTests {
                     state: isInLog ? .state : disk.options(.state))
                 isDone = true
             } catch let error as StorageError {
-                #expect(error.kind == .inputOutput, "operation \(number): \(error)")
+                #expect(error.isOfFaultyDisk, "operation \(number): \(error)")
             }
             isOver = !disk.hasFailed
             // The shim follows files by name, and the state file was renamed: only log.db's

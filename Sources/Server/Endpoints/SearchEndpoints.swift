@@ -213,6 +213,6 @@ extension StateReader {
 extension Problem {
     static let searchFails = Problem(
         503, "search_fails", "Search does not work here now",
-        detail: "This node's search index can't be read; it is being made anew.",
+        detail: "This node's search index can't be read; if it is damaged, it is made anew.",
         hint: "Use another node, or try again in a minute.")
 }

@@ -95,6 +95,6 @@ extension Problem {
 
     static let journalFails = Problem(
         503, "journal_fails", "What-if does not work here now",
-        detail: "This node's routing journal can't be read; a new one begins.",
+        detail: "This node's routing journal can't be read; if it is damaged, a new one begins.",
         hint: "Use another node.")
 }

@@ -18,6 +18,8 @@ long rh_faults_count(const rh_faults *faults);
 /// A failing write leaves half of its bytes behind. `least` is 0 when every operation counts, 1
 /// when reads and opens don't, 2 when only writes do.
 void rh_faults_fail(rh_faults *faults, long n, int code, int is_lasting, int least);
+/// The errno that SQLite is told of a failure.
+void rh_faults_blame(rh_faults *faults, int reason);
 /// Whether the operation to fail has come.
 int rh_faults_has_failed(const rh_faults *faults);
 /// No failure from here on.
