@@ -17,8 +17,11 @@ public final class JournalKeeper: Sendable {
         public var baseParts: Int64 = 8
         /// or after so many entries, half of what a what-if plays at most; but not before the
         /// entries are as many bytes as the last base: over many sessions bases would be all that
-        /// it writes. Nor while the loop is short of a processor: a base reads every session.
+        /// it writes.
         public var baseEntries = 250_000
+        /// While the loop is short of a processor it waits for so many: a base reads every session.
+        /// What lies further behind a base than a what-if plays could never be asked about.
+        public var burstBaseEntries = 450_000
         /// Bytes of log.db read at once.
         public var batchBytes = 1 << 20
         /// How long news may gather before they are read.
@@ -160,7 +163,7 @@ struct JournalWork: Following {
         let age = try store.newest().map { now.milliseconds - $0.time.milliseconds } ?? 0
         let isMuch =
             grown.bytes > limits.bytes / limits.baseParts
-            || (grown.entries >= limits.baseEntries && !isShort)
+            || grown.entries >= (isShort ? limits.burstBaseEntries : limits.baseEntries)
         let isLarger = grown.bytes > (try store.newestBytes())
         if isMuch && isLarger || age >= limits.baseMilliseconds {
             _ = try begin(follows: true)

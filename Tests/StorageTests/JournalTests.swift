@@ -269,6 +269,17 @@ import Wire
         #expect(try shelf.played(from: 20) == Array(2...26))
     }
 
+    @Test func `A burst that goes on gets its base all the same`() throws {
+        let shelf = try Shelf()
+        (shelf.limits.baseEntries, shelf.limits.burstBaseEntries) = (10, 20)
+        for _ in 1...25 {
+            try shelf.commit(1, bytes: 100)
+            while try shelf.work.step(through: shelf.index, isShort: true) == nil {}
+        }
+        #expect(try shelf.store.coverage().bases == 2)
+        #expect(try shelf.played(from: 21) == Array(22...25))
+    }
+
     @Test func `The next batch is found by its key, however long the journal is`() throws {
         let shelf = try Shelf()
         try shelf.commit(2)
