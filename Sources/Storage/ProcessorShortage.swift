@@ -2,10 +2,11 @@ import Glibc
 
 /// Tells whether the node's loop, which is the process's main thread, is short of a processor.
 struct ProcessorShortage {
-    /// It is when it has waited for one for more than one part in so many of the time.
+    /// It is when it has run, and has waited to, each for more than one part in so many of the
+    /// time. An idle loop that wakes behind another thread waits as long, and lacks nothing.
     static let parts: Int64 = 20
 
-    private var before: (now: Int64, waited: Int64)?
+    private var before: (now: Int64, ran: Int64, waited: Int64)?
 
     /// Whether it was since the look before. Never where the kernel does not tell.
     mutating func look() -> Bool {
@@ -21,10 +22,11 @@ struct ProcessorShortage {
     /// The same, by the kernel's line: nanoseconds on a processor, nanoseconds waited for one, and
     /// turns (Linux, Documentation/scheduler/sched-stats).
     mutating func look(at line: String, now: Int64) -> Bool {
-        guard let field = line.split(separator: " ").dropFirst().first, let waited = Int64(field)
-        else { return false }
-        defer { before = (now, waited) }
+        let fields = line.split(separator: " ").prefix(2).compactMap { Int64($0) }
+        guard fields.count == 2 else { return false }
+        let (ran, waited) = (fields[0], fields[1])
+        defer { before = (now, ran, waited) }
         guard let before else { return false }
-        return waited - before.waited > (now - before.now) / Self.parts
+        return min(ran - before.ran, waited - before.waited) > (now - before.now) / Self.parts
     }
 }
