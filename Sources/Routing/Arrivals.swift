@@ -11,9 +11,9 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
             }
-            let arrival = Arrival(
+            var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID)
-            return .done(id: receive(arrival, in: slot).rawValue)
+            return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
                 return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
@@ -42,8 +42,7 @@ extension RoutingState {
     private static let startWord: Text = "/start"
 
     /// A message opens a session, opens a completed one again, or joins the open one.
-    private mutating func receive(_ arrival: Arrival, in slot: Int) -> SessionID {
-        var arrival = arrival
+    private mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
         let isBarred = !rooms[slot].barred.isEmpty && rooms[slot].barred.contains(chat.user)
         if case .click(let link, let key, let clickedAt, _, _, let project) = arrival.message.start

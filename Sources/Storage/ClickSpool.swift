@@ -156,6 +156,7 @@ public final class ClickSpool: Sendable {
                 try file.insert.run(6, row.body)
             }
             try file.commit.run()
+            file.database.writeBack()
             file.last = first + Int64(rows.count - 1)
             file.count += rows.reduce(0) { $0 + $1.clicks }
             return first...file.last
