@@ -61,7 +61,7 @@ mutations:
 
 lagging: build venv
 	@for node in 1 2 3; do \
-	    LAGGING_NODE=$$node $(PYTHON) -B -m pytest -q -p no:cacheprovider -m 'not alone' \
+	    LAGGING_NODE=$$node $(PYTHON) -m pytest -q -p no:cacheprovider -m 'not alone' \
 	        -n 8 --dist loadfile Tests/EndToEnd || exit; \
 	done
 

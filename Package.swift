@@ -24,12 +24,16 @@ func room(
 }
 
 /// A test target under Tests. Tests are many lines that run once: optimising them costs more time
-/// than it saves.
+/// than it saves. So would a second pass over their macros for the module, and an index of the SDK.
 func tests(_ name: String, _ dependencies: [Target.Dependency], fixtures: Bool = false) -> Target {
     .testTarget(
         name: name, dependencies: dependencies,
         exclude: fixtures ? ["Fixtures"] : [],
-        swiftSettings: strict + [.unsafeFlags(["-Onone"])])
+        swiftSettings: strict + [
+            .unsafeFlags([
+                "-Onone", "-no-emit-module-separately-wmo", "-index-ignore-system-modules",
+            ])
+        ])
 }
 
 let package = Package(
@@ -76,7 +80,9 @@ let package = Package(
         // What breaks the house on purpose.
         .target(
             name: "Simulation", dependencies: ["Replica", "Raft", "Routing", "Wire"],
-            path: "chaos/simulation", swiftSettings: pure),
+            path: "chaos/simulation",
+            // Its classes reach into each other at every step; the rooms keep their checks.
+            swiftSettings: pure + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
         .executableTarget(
             name: "roundhouse-sim", dependencies: ["Simulation"], path: "chaos/roundhouse-sim",
             swiftSettings: strict),

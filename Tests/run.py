@@ -24,6 +24,8 @@ PYTHON = ROOT / ".venv" / "bin" / "python"
 # The compiler and the simulation spend a tenth of their time in malloc. Nodes have their own.
 QUICK_MALLOC = ["GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000"
                 ":glibc.malloc.top_pad=67108864"]
+# Without a place for it, each process of pytest spends ten seconds on rewriting assertions.
+BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONTWRITEBYTECODE": ""}
 SWIFT_PATHS = ["Package.swift", "Sources", "Tests", "chaos"]
 END_TO_END, OTHER_FOLDERS = ["Tests/EndToEnd"], ["Tests/Conformance", "Tests/Chaos"]
 SIMULATED_SEEDS, SIMULATED_SECONDS = 500, 30
@@ -53,13 +55,14 @@ class Stage:
             self.report.unlink(missing_ok=True)
         log = LOGS / (self.name.replace(" ", "-") + ".log")
         # What was just built is what is tested, also beside an older release build.
-        environment = dict(os.environ, PYTHONDONTWRITEBYTECODE="1", ROUNDHOUSE_BIN=str(PROGRAMS))
+        environment = dict(os.environ, ROUNDHOUSE_BIN=str(PROGRAMS), **BYTECODE)
         with open(log, "wb") as sink:
             # Through env, so that a program that is missing is a failure like any other.
-            status = subprocess.run(
+            process = subprocess.Popen(
                 ["env", *self.command],
-                cwd=ROOT, stdout=sink, stderr=subprocess.STDOUT, env=environment,
-            ).returncode
+                cwd=ROOT, stdout=sink, stderr=subprocess.STDOUT, env=environment)
+            _, ending, usage = os.wait4(process.pid, 0)
+            status = process.returncode = os.waitstatus_to_exitcode(ending)
         self.output = log.read_text(errors="replace")
         if self.report:
             self._count()
@@ -68,7 +71,7 @@ class Stage:
             self.failed = 1
         elif self.is_test:
             self.passed = 1
-        self._print(time.monotonic() - begun, status, log)
+        self._print(time.monotonic() - begun, usage.ru_utime + usage.ru_stime, status, log)
 
     def _count(self):
         if not self.report.exists():
@@ -84,12 +87,12 @@ class Stage:
             else:
                 self.passed += 1
 
-    def _print(self, seconds, status, log):
+    def _print(self, seconds, busy, status, log):
         verdict = "ok" if status == 0 and self.failed == 0 else "FAILED"
         counts = verdict
         if self.report or self.is_test:
             counts = f"{self.passed} passed, {self.failed} failed"
-        print(f"{self.name:<22} {counts:<28} {seconds:6.1f} s", flush=True)
+        print(f"{self.name:<22} {counts:<28} {seconds:5.0f} s, {busy:4.0f} s of CPU", flush=True)
         if verdict == "ok":
             return
         for failure in self.failures:
@@ -120,15 +123,15 @@ def pytest_stage(name, options, folders):
         report)
 
 
-def build_stage():
-    """Builds the programs and the Swift tests, without what only a debugger wants."""
-    # The index for editors costs more and must stay: the package manager finds tests by it.
+def build_stage(name, *options):
+    """Builds the programs, and with them what the options say."""
+    # The tests' index for editors costs more and must stay: the package manager finds tests by it.
     flags = ["-debug-info-format", "none", "-Xswiftc", "-enable-testing"]
-    return Stage("build", [*QUICK_MALLOC, "swift", "build", *BUILD, "--build-tests", *flags])
+    return Stage(name, [*QUICK_MALLOC, "swift", "build", *BUILD, *flags, *options])
 
 
 def rounds_after_build():
-    """The stages that need the build. The lanes of a round run side by side: what computes,
+    """The stages that need the programs. The lanes of a round run side by side: what computes,
     and what mostly waits for processes and timers."""
     swift_report, chaos_report = LOGS / "swift.xml", LOGS / "chaos.xml"
     units = Stage(
@@ -151,7 +154,11 @@ def rounds_after_build():
         [*QUICK_MALLOC, "chrt", "--idle", "0", PROGRAMS / "roundhouse-sim",
          "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
         is_test=True)
-    return [[[units, end_to_end], [chaos, conformance]], [[simulation], [alone]]]
+    build = build_stage("build of tests", "--build-tests")
+    yield [[build], [chaos], [conformance]]
+    # After a build that failed, the tests of the one before would pass.
+    yield [[end_to_end]] if build.failed else [[units, end_to_end]]
+    yield [[simulation], [alone]]
 
 
 def run_side_by_side(lanes):
@@ -163,7 +170,7 @@ def run_side_by_side(lanes):
 
 def run_everything():
     """Runs every stage that can run, and gives them."""
-    build, packages = build_stage(), Stage("packages", ["make", "venv"])
+    build, packages = build_stage("build"), Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage(
         "fuzzer", ["chrt", "--idle", "0", "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"],

@@ -93,7 +93,11 @@ private final class Transfer {
         writers = try WorkerPool(name: "writers", threads: 1, queueLimit: 64)
         try FileManager.default.createDirectory(
             atPath: path, withIntermediateDirectories: true)
-        bytes = (0..<size).map { UInt8(truncatingIfNeeded: $0 &* 31 ^ $0 >> 9) }
+        // A prime: no two chunks are alike.
+        let period = (0..<8_191).map { UInt8(truncatingIfNeeded: $0 &* 31 ^ $0 >> 9) }
+        var bytes: [UInt8] = []
+        while bytes.count < size { bytes += period.prefix(size - bytes.count) }
+        self.bytes = bytes
         header = SnapshotHeader(
             mark: AppliedMark(index: LogIndex(7), term: Term(3), digest: 9), size: UInt64(size),
             hash: SHA256.hash(bytes))

@@ -13,9 +13,13 @@ struct SourceTree {
             let parts = path.split(separator: "/")
             return parts.count > 2 && parts[0] == "Sources" ? String(parts[1]) : nil
         }
-        /// Numbered lines without comments and string contents, for rules about code.
-        var code: [(number: Int, text: String)] {
-            lines.enumerated().map { ($0.offset + 1, Self.stripped($0.element)) }
+        /// Of Swift: numbered lines without comments and string contents, for rules about code.
+        let code: [(number: Int, text: String)]
+
+        init(path: String, lines: [Substring]) {
+            (self.path, self.lines) = (path, lines)
+            let swift = path.hasSuffix(".swift") ? lines : []
+            code = swift.enumerated().map { ($0.offset + 1, Self.stripped($0.element)) }
         }
 
         /// The line without its comment and without what stands in plain string literals.
