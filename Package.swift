@@ -80,9 +80,7 @@ let package = Package(
         // What breaks the house on purpose.
         .target(
             name: "Simulation", dependencies: ["Replica", "Raft", "Routing", "Wire"],
-            path: "chaos/simulation",
-            // Its classes reach into each other at every step; the rooms keep their checks.
-            swiftSettings: pure + [.unsafeFlags(["-enforce-exclusivity=unchecked"])]),
+            path: "chaos/simulation", swiftSettings: pure),
         .executableTarget(
             name: "roundhouse-sim", dependencies: ["Simulation"], path: "chaos/roundhouse-sim",
             swiftSettings: strict),

@@ -18,10 +18,10 @@ const PARTS = [
 ];
 
 /** A browser may remember for as long as the page lives that a module did not come. */
-function notLoaded() {
+function notLoaded(error) {
     throw new Problem(0, {
         title: 'This page did not load',
-        detail: 'The node did not answer, or it runs a newer release by now.',
+        detail: `The node did not answer, or runs a newer release by now (${error.message}).`,
         hint: 'If trying again does not help, open this address in a new tab; drafts stay here.',
     });
 }
