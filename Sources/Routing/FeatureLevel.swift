@@ -17,8 +17,10 @@ public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     public static let first = FeatureLevel(1)
     /// The whole contract of routing.
     public static let second = FeatureLevel(2)
+    /// Limits on shared resources, and a log time that an operator can correct.
+    public static let third = FeatureLevel(3)
     /// The highest level that this release applies.
-    public static let newest = FeatureLevel.second
+    public static let newest = FeatureLevel.third
 
     /// The level after this one.
     var next: FeatureLevel { FeatureLevel(rawValue + 1) }
