@@ -7,9 +7,10 @@ import Synchronization
 /// Everything except `post`, `stop` and the static clock belongs to one thread: the one that made
 /// the loop, and from `run` on the one that runs it. A call from a wrong thread traps.
 ///
-/// A turn is: wait; deferred work, ready sockets, posted work, due timers; `onTurnEnd`; send what
-/// was written. Sending runs no callback, so whatever a turn causes is covered by the `onTurnEnd`
-/// of the same turn or of the next one, which then follows without waiting.
+/// A turn is: wait; deferred work, ready sockets, posted work, due timers, paced work;
+/// `onTurnEnd`; send what was written. Sending runs no callback, so whatever a turn causes is
+/// covered by the `onTurnEnd` of the same turn or of the next one, which then follows without
+/// waiting.
 ///
 /// Sendable because every stored property is immutable, atomic, under the mutex, or touched only
 /// after `checkThread`.
@@ -17,6 +18,8 @@ public final class EventLoop: @unchecked Sendable {
     /// Called once after all ready events, timers and posted work of a turn, before pending
     /// writes are sent and the loop blocks again.
     public var onTurnEnd: (() -> Void)?
+    /// Called at the very end of each turn with its duration in nanoseconds, without the wait.
+    public var onTurnMeasured: ((Int64) -> Void)?
     /// Monotonic nanoseconds at the start of this turn.
     public private(set) var now: Int64
 
@@ -39,6 +42,8 @@ public final class EventLoop: @unchecked Sendable {
     }
 
     private static let eventCapacity = 256
+    /// Paced work does not start once a turn has lasted this many nanoseconds.
+    private static let turnBudget: Int64 = 10_000_000
     /// Size of the buffers into which all connections read.
     static let bufferSize = 64 << 10
 
@@ -50,6 +55,7 @@ public final class EventLoop: @unchecked Sendable {
     private let events: UnsafeMutablePointer<linux_event>
     private var slots: ContiguousArray<Slot> = []
     private var deferred: ContiguousArray<() -> Void> = []
+    private var pacedWork: ArraySlice<() -> Void> = []
     private var unsent: ContiguousArray<Connection> = []
     private var running: [@Sendable () -> Void] = []
     private let posted = Mutex(Posted())
@@ -120,8 +126,10 @@ public final class EventLoop: @unchecked Sendable {
         }
         timers.removeAll()
         deferred = []
+        pacedWork = []
         unsent = []
         onTurnEnd = nil
+        onTurnMeasured = nil
         let left = posted.withLock { posted in
             defer { posted.queue = [] }
             posted.isClosed = true
@@ -144,6 +152,17 @@ public final class EventLoop: @unchecked Sendable {
     public func later(_ work: @escaping () -> Void) {
         checkThread()
         deferred.append(work)
+    }
+
+    /// Whether this turn has time for more work and no paced work is waiting. Loop's thread only.
+    public var hasTimeLeft: Bool { pacedWork.isEmpty && Self.clock() - now < Self.turnBudget }
+
+    /// Runs `work` now if the turn has time left, and otherwise in a later turn, in order of
+    /// arrival. Many small jobs therefore never add up to one long turn. The queue has no limit
+    /// of its own: a caller waits for one job before it adds the next. Loop's thread only.
+    public func paced(_ work: @escaping () -> Void) {
+        checkThread()
+        if hasTimeLeft { work() } else { pacedWork.append(work) }
     }
 
     /// Runs `action` once after `delay`, unless the timer is cancelled or rescheduled. The timer
@@ -200,12 +219,15 @@ extension EventLoop {
         if isWoken { runPosted() }
         let horizon = timers.horizon
         while let action = timers.popDue(now: now, horizon: horizon) { action() }
+        runPaced()
         onTurnEnd?()
         flushUnsent()
+        onTurnMeasured?(Self.clock() - now)
     }
 
     private func millisecondsToWait() -> Int32 {
-        if !deferred.isEmpty || isStopping.load(ordering: .relaxed) { return 0 }
+        if !deferred.isEmpty || !pacedWork.isEmpty { return 0 }
+        if isStopping.load(ordering: .relaxed) { return 0 }
         guard let first = timers.firstTime else { return -1 }
         let nanoseconds = first - Self.clock()
         guard nanoseconds > 0 else { return 0 }
@@ -217,6 +239,19 @@ extension EventLoop {
         let batch = deferred
         deferred = []
         for work in batch { work() }
+    }
+
+    /// Has a budget of its own, so that a loop that is busy with other work still serves the queue.
+    private func runPaced() {
+        guard !pacedWork.isEmpty else { return }
+        let end = Self.clock() + Self.turnBudget
+        while Self.clock() < end, !pacedWork.isEmpty {
+            let work = pacedWork[pacedWork.startIndex]
+            // A slice keeps its removed elements alive, and a job may hold a large buffer.
+            pacedWork[pacedWork.startIndex] = {}
+            pacedWork.removeFirst()
+            work()
+        }
     }
 
     private func runPosted() {

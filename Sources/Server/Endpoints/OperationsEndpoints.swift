@@ -23,7 +23,12 @@ extension Node {
             exchange.respond(
                 HTTPResponse(
                     status: 200, contentType: "text/plain; version=0.0.4; charset=utf-8",
-                    body: Array(metrics.text(gauges: gauges).utf8)))
+                    body: Array((metrics.text(gauges: gauges) + host.stalls.metricsText).utf8)))
+        case "/stalls":
+            exchange.respond(
+                HTTPResponse(
+                    status: 200, contentType: "application/json",
+                    body: JSON.encode(host.stalls.report)))
         case "/status":
             exchange.respond(
                 HTTPResponse(
@@ -37,7 +42,8 @@ extension Node {
             exchange.respond(
                 HTTPResponse(
                     status: 404, contentType: "text/plain; charset=utf-8",
-                    body: Array("here are /healthz /readyz /metrics /status /routes\n".utf8)))
+                    body: Array("here are /healthz /readyz /metrics /status /routes /stalls\n".utf8)
+                ))
         }
     }
 

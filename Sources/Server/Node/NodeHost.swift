@@ -29,6 +29,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     let configuration: NodeConfiguration
     let loop: EventLoop
     let log: Log
+    let stalls: StallWatch
     let secrets: Secrets
     let publicFront: HTTPFront
     let operationsFront: HTTPFront
@@ -74,6 +75,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
                 files, cluster: configuration.cluster, node: configuration.node, log: log)
         }
         loop = try EventLoop()
+        stalls = StallWatch(loop: loop, log: log)
         worker = try WorkerPool(name: "starter", threads: 1, queueLimit: 16)
         botNames = try Resolver(loop: loop)
         hookNames = try Resolver(loop: loop)
