@@ -12,10 +12,6 @@ extension Node {
         static let atOnce = 2
         /// The longest window of unique clicks, in hours.
         static let uniqueHours = 24 * 366
-        /// Clicks on a page.
-        static let page = 500
-        /// Rows that are looked at for a page.
-        static let rowsPerPage = 20_000
     }
 
     func addReportRoutes(_ routes: inout Router) {
@@ -88,54 +84,6 @@ extension Node {
                 CSV.bytes(report.rows(part))
             }
         }
-    }
-
-    // MARK: Listing
-
-    private func listClicks(_ call: APICall) throws(Problem) {
-        let link = try managedLink(call).id
-        let limit = try call.number("limit", default: 100, in: 1...ReportLimits.page)
-        let after = try call.parameter("cursor").map(clickCursor)
-        read(call) { reader throws(StorageError) in
-            try Node.clicks(on: link, after: after, limit: limit, reader)
-        } completion: { [self] found in
-            call.respond(
-                API.Page(
-                    index: "\(appliedIndex)", items: found.clicks.map(API.ClickView.init),
-                    next: found.next.map { "\($0.major).\($0.minor)" }))
-        }
-    }
-
-    private func clickCursor(_ text: String) throws(Problem) -> (major: Int64, minor: Int64) {
-        let parts = text.split(separator: ".").map { Int64($0) }
-        guard parts.count == 2, let major = parts[0], let minor = parts[1] else {
-            throw .invalid("The parameter cursor must be the next of an earlier page.")
-        }
-        return (major, minor)
-    }
-
-    /// A page of a link's clicks in the order of their keys. It may have fewer than asked for and
-    /// yet a next one: many rows are other links'.
-    private static func clicks(
-        on link: LinkID, after start: (major: Int64, minor: Int64)?, limit: Int,
-        _ reader: StateReader
-    ) throws(StorageError) -> (clicks: [Click], next: (major: Int64, minor: Int64)?) {
-        var clicks: [Click] = []
-        var after = start
-        var seen = 0
-        while seen < ReportLimits.rowsPerPage {
-            let rows = try reader.scan(.click, after: after, limit: ReportScan.Limits.rows)
-            for row in rows {
-                after = (row.major, row.minor)
-                // The row's checksum held: what can't be read is of a release that is newer.
-                guard let click = try? Click(value: row.value), click.link == link else { continue }
-                clicks.append(click)
-                if clicks.count == limit { return (clicks, after) }
-            }
-            if rows.count < ReportScan.Limits.rows { return (clicks, nil) }
-            seen += rows.count
-        }
-        return (clicks, after)
     }
 }
 
@@ -224,25 +172,4 @@ enum ReportPart: String, CaseIterable {
 protocol ReportTables {
     /// A part of it: the head, then the rows. Cells are as they are, not yet made safe.
     func rows(_ part: ReportPart) -> [[String]]
-}
-
-/// Tables for spreadsheets (RFC 4180).
-enum CSV {
-    /// A table of these rows.
-    static func bytes(_ rows: [[String]]) -> [UInt8] {
-        let lines = rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }
-        return Array(lines.joined().utf8)
-    }
-
-    /// A text as a cell. Visitors choose many of the values: none may begin a formula.
-    static func cell(_ text: String) -> String {
-        let isFormula = text.utf8.first.map { "=+-@\t\r".utf8.contains($0) } ?? false
-        let safe = isFormula ? "'" + text : text
-        guard safe.utf8.contains(where: { [0x22, 0x2C, 0x0A, 0x0D].contains($0) }) else {
-            return safe
-        }
-        // By bytes: together with a mark behind it a quote is another character.
-        let quoted = safe.utf8.flatMap { $0 == 0x22 ? [0x22, 0x22] : [$0] }
-        return "\"" + String(decoding: quoted, as: UTF8.self) + "\""
-    }
 }

@@ -1,0 +1,50 @@
+/// Tables for spreadsheets (RFC 4180).
+enum CSV {
+    /// A table of these rows.
+    static func bytes(_ rows: [[String]]) -> [UInt8] {
+        let lines = rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }
+        return Array(lines.joined().utf8)
+    }
+
+    /// A text as a cell. Visitors choose many of the values, so none may start a formula.
+    ///
+    /// A spreadsheet that splits at semicolons or tabs ignores our quotes, because they do not
+    /// start one of its fields. It starts a new cell after each such separator and line break in
+    /// the text, so a formula there gets an apostrophe too.
+    static func cell(_ text: String) -> String {
+        // By bytes: a quote followed by a combining mark is a different Character.
+        let bytes = Array(text.utf8)
+        var cell: [UInt8] = []
+        cell.reserveCapacity(bytes.count + 2)
+        var needsQuotes = false
+        if bytes.first == tab || bytes.first == carriageReturn || startsFormula(bytes[...]) {
+            cell.append(apostrophe)
+        }
+        for (place, byte) in bytes.enumerated() {
+            cell.append(byte)
+            if byte == quote { cell.append(quote) }
+            let isBreak =
+                byte == semicolon || byte == tab || byte == carriageReturn || byte == lineFeed
+            if isBreak, startsFormula(bytes[(place + 1)...]) { cell.append(apostrophe) }
+            if isBreak || byte == quote || byte == comma { needsQuotes = true }
+        }
+        return String(decoding: needsQuotes ? [quote] + cell + [quote] : cell, as: UTF8.self)
+    }
+
+    /// Whether a formula sign comes first, after the spaces and quotes that importers strip.
+    private static func startsFormula(_ bytes: ArraySlice<UInt8>) -> Bool {
+        let rest = bytes.drop { $0 == space || $0 == quote }
+        return formulaSigns.contains { rest.starts(with: $0) }
+    }
+
+    /// East Asian spreadsheets accept the full-width forms too.
+    private static let formulaSigns = "=+-@＝＋－＠".map { Array($0.utf8) }
+    private static let apostrophe = UInt8(ascii: "'")
+    private static let quote = UInt8(ascii: "\"")
+    private static let comma = UInt8(ascii: ",")
+    private static let semicolon = UInt8(ascii: ";")
+    private static let space = UInt8(ascii: " ")
+    private static let tab = UInt8(ascii: "\t")
+    private static let carriageReturn = UInt8(ascii: "\r")
+    private static let lineFeed = UInt8(ascii: "\n")
+}
