@@ -139,7 +139,7 @@ enum Program {
     }
 
     private static func complain(_ text: String) {
-        let bytes = Array(text.utf8)
+        let bytes = Array(Terminal.escaped(text, keepingLineFeeds: true).utf8)
         // Nothing can be done when standard error is closed.
         _ = write(STDERR_FILENO, bytes, bytes.count)
     }

@@ -8,7 +8,10 @@ extension AdminCommand {
         let text =
             output.isJSON
             ? String(decoding: document.serialized(), as: UTF8.self) : document.indented()
-        guard let file = arguments.options["to"] else { return output.print(text) }
+        guard let file = arguments.options["to"] else {
+            for line in text.split(separator: "\n") { output.print(String(line)) }
+            return
+        }
         guard FileManager.default.createFile(atPath: file, contents: Data((text + "\n").utf8))
         else { throw AdminFailure("\(file) can't be written", code: EX_CANTCREAT) }
         let count = { (name: String) in document[name]?.elements?.count ?? 0 }

@@ -49,14 +49,9 @@ public struct AdminCommand {
             try AdminCommand(client: client, output: output, arguments: arguments).run(command)
             return 0
         } catch let failure as AdminFailure {
-            complain("\(failure)")
+            Terminal.complain("\(failure)")
             return failure.code
         }
-    }
-
-    /// Tells people what is wrong.
-    static func complain(_ text: String) {
-        FileHandle.standardError.write(Data("roundhouse: \(text)\n".utf8))
     }
 
     func run(_ command: String) throws {

@@ -5,7 +5,7 @@ struct AdminOutput {
     /// Whether programs read it.
     var isJSON: Bool
     /// Takes each line.
-    var print: (String) -> Void = { Swift.print($0) }
+    var print: (String) -> Void = { Swift.print(Terminal.escaped($0)) }
 
     /// A column of a table: its head, and where the value is in a document.
     struct Column {

@@ -133,8 +133,8 @@ public final class Log: Sendable {
             }
         }
         line.endObject()
-        line.bytes.append(0x0A)
-        line.bytes.withUnsafeBytes { buffer in
+        let text = Terminal.escaped(String(decoding: line.bytes, as: UTF8.self)) + "\n"
+        Array(text.utf8).withUnsafeBytes { buffer in
             var offset = 0
             while offset < buffer.count {
                 let written = Glibc.write(

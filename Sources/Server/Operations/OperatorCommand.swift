@@ -212,6 +212,6 @@ public struct OperatorCommand {
     }
 
     private func complain(_ text: String) {
-        FileHandle.standardError.write(Data("roundhouse: \(text)\n".utf8))
+        Terminal.complain(text)
     }
 }
