@@ -27,6 +27,8 @@ public struct HTTPError: Error, Equatable, Sendable {
         json.endObject()
         var response = HTTPResponse(
             status: status, contentType: "application/problem+json", body: json.bytes)
+        // Only the WebSocket handshake throws 405.
+        if status == 405 { response.headers.append("Allow", "GET") }
         if status == 426 {
             response.headers.append("Upgrade", "websocket")
             response.headers.append("Sec-WebSocket-Version", "13")

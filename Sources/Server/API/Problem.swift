@@ -34,7 +34,14 @@ struct Problem: Error, Encodable {
         var response = HTTPResponse(
             status: status, contentType: "application/problem+json", body: JSON.encode(self))
         if status == 503 || status == 429 { response.headers.append("Retry-After", "1") }
+        if status == 401 { response.headers.append("WWW-Authenticate", challenge) }
         return response
+    }
+
+    /// The scheme that a 401 asks for. Browsers show no login dialog for either.
+    private var challenge: String {
+        code == Problem.notProved.code
+            ? "Roundhouse realm=\"operations\"" : "Bearer realm=\"roundhouse\""
     }
 
     /// What happened and what to do, for who reads plain text.

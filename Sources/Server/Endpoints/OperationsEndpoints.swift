@@ -9,11 +9,17 @@ extension Node {
     /// A node that has applied all but this many committed entries is caught up.
     static let caughtUpWithin: UInt64 = 1000
 
+    /// The paths of the operations listener that take POST.
+    private static let operatorPaths = ["/members", "/transfer", "/level", "/password"]
+
     /// Requests of the operations listener.
     func routeOperations(_ exchange: Exchange) {
         if exchange.request.method == .post { return operate(exchange) }
         guard exchange.request.method == .get || exchange.request.method == .head else {
-            return exchange.respond(HTTPResponse(status: 405))
+            let isChange = Node.operatorPaths.contains(exchange.request.pathString)
+            var response = HTTPResponse(status: 405)
+            response.headers.append("Allow", isChange ? "POST" : "GET, HEAD")
+            return exchange.respond(response)
         }
         switch exchange.request.pathString {
         case "/healthz": respondHealth(exchange)

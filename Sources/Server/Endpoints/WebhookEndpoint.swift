@@ -253,5 +253,8 @@ private struct WebhookRefusal: Error {
         response = HTTPResponse(
             status: status, contentType: "text/plain; charset=utf-8", body: Array(text.utf8))
         if status == 405 { response.headers.append("Allow", "POST") }
+        if status == 401 {
+            response.headers.append("WWW-Authenticate", "Telegram-Secret-Token realm=\"webhook\"")
+        }
     }
 }
