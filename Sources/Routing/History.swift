@@ -27,13 +27,3 @@ extension Session.Preview {
         self.from = from
     }
 }
-
-extension Text {
-    /// The text, or its beginning of at most so many bytes, cut between code points.
-    func prefix(bytes limit: Int) -> Text {
-        guard utf8.count > limit else { return self }
-        var end = limit
-        while end > 0, utf8[end] & 0xc0 == 0x80 { end -= 1 }
-        return Text(Array(utf8[..<end]))
-    }
-}

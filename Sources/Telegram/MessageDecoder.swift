@@ -32,6 +32,11 @@ struct MessageDecoder {
         guard try json.beginObjectOrSkip() else { return .other(kind) }
         var decoder = MessageDecoder()
         while try json.nextKey() { try decoder.field(&json) }
+        if decoder.from == nil, var chatValue = decoder.chatValue {
+            // Without a sender, a private chat names the person.
+            decoder.from = try Chat.decode(&chatValue).person
+            if chatValue.hasTruncated { json.hasTruncated = true }
+        }
         return decoder.finish(kind)
     }
 
@@ -39,7 +44,7 @@ struct MessageDecoder {
         guard chat.isPrivate else {
             return .other(chat.id == 0 ? updateKind : chat.kind(of: updateKind))
         }
-        guard let messageID, let from = from ?? person else { return .other(updateKind) }
+        guard let messageID, let from else { return .other(updateKind) }
         if self.kind == nil, let event { return .other(event) }
         let kind = kind ?? unknownField ?? "unknown"
         let isText = kind == Self.textKind
@@ -59,12 +64,6 @@ struct MessageDecoder {
 
     private static let textKind: Text = "text"
 
-    /// The person that a private chat itself tells.
-    private var person: User? {
-        guard var chatValue else { return nil }
-        return (try? Chat.decode(&chatValue))?.person
-    }
-
     private mutating func field(_ json: inout JSONScanner) throws(WireError) {
         if json.keyIs("message_id") {
             messageID = try json.lenientInt64()
@@ -76,11 +75,11 @@ struct MessageDecoder {
         } else if json.keyIs("date") {
             date = try json.lenientInt64() ?? 0
         } else if json.keyIs("text") {
-            guard let value = try json.lenientText() else { return }
+            guard let value = try json.lenientText(maxBytes: UpdateLimits.text) else { return }
             text = value
             found(Self.textKind, rank: 3)
         } else if json.keyIs("caption") {
-            caption = try json.lenientText() ?? ""
+            caption = try json.lenientText(maxBytes: UpdateLimits.text) ?? ""
         } else if json.keyIs("entities") {
             entities = try MessageEntity.decodeAll(&json)
         } else if json.keyIs("caption_entities") {
@@ -118,7 +117,7 @@ struct MessageDecoder {
             if Self.events.contains(where: { json.keyIs($0) }) {
                 event = event ?? json.key
             } else {
-                unknownField = unknownField ?? json.key
+                unknownField = unknownField ?? json.boundedKey()
             }
         }
         try json.skipValue()
@@ -176,8 +175,8 @@ struct MessageDecoder {
 
 /// Values of a type that was not expected are passed over, not refused.
 extension JSONScanner {
-    mutating func lenientText() throws(WireError) -> Text? {
-        if try peek() == .text { return try text() }
+    mutating func lenientText(maxBytes: Int = UpdateLimits.field) throws(WireError) -> Text? {
+        if try peek() == .text { return try text(maxBytes: maxBytes) }
         try skipValue()
         return nil
     }
@@ -188,6 +187,13 @@ extension JSONScanner {
         guard try peek() == .text, textIs(text.utf8) else { return nil }
         try skipValue()
         return text
+    }
+
+    /// The current key, truncated like a short field.
+    mutating func boundedKey() -> Text {
+        let whole = key
+        if whole.utf8.count > UpdateLimits.field { hasTruncated = true }
+        return whole.prefix(bytes: UpdateLimits.field)
     }
 
     mutating func lenientBool() throws(WireError) -> Bool? {

@@ -23,20 +23,27 @@ public struct MessageEntity: Hashable, Sendable {
     }
 
     /// The next value, when it is an array; what is no entity in it is passed over, and so is
-    /// what comes after the first `limit`.
+    /// what comes after the first `limit` or exceeds `UpdateLimits.entityValues`.
     static func decodeAll(_ json: inout JSONScanner) throws(WireError) -> [MessageEntity] {
         guard try json.peek() == .array else {
             try json.skipValue()
             return []
         }
         var found: [MessageEntity] = []
+        var valueBytes = 0
         try json.beginArray()
         while try json.nextElement() {
             guard found.count < limit else {
                 try json.skipValue()
                 continue
             }
-            if let entity = try decode(&json) { found.append(entity) }
+            guard let entity = try decode(&json) else { continue }
+            guard valueBytes + entity.value.utf8.count <= UpdateLimits.entityValues else {
+                json.hasTruncated = true
+                continue
+            }
+            valueBytes += entity.value.utf8.count
+            found.append(entity)
         }
         return found
     }
@@ -52,7 +59,7 @@ public struct MessageEntity: Hashable, Sendable {
             } else if json.keyIs("length") {
                 entity.length = try json.lenientInt64() ?? 0
             } else if json.keyIs("url") || json.keyIs("language") {
-                entity.value = try json.lenientText() ?? ""
+                entity.value = try json.lenientText(maxBytes: .max) ?? ""
             } else {
                 try json.skipValue()
             }
@@ -115,7 +122,7 @@ struct FoundFile {
         guard try json.beginObjectOrSkip() else { return (file, side) }
         while try json.nextKey() {
             if json.keyIs("file_id") {
-                file.id = try json.lenientText() ?? ""
+                file.id = try json.lenientText(maxBytes: UpdateLimits.fileID) ?? ""
             } else if json.keyIs("file_name") {
                 file.facts.name = try json.lenientText() ?? ""
             } else if json.keyIs("mime_type") {

@@ -11,6 +11,8 @@ public struct Update: Hashable, Sendable {
     public var id: Int64
     /// What happened.
     public var content: Content
+    /// Whether a field was longer than `UpdateLimits` allow.
+    public var isTruncated = false
 
     /// What an update tells.
     public enum Content: Hashable, Sendable {
@@ -74,12 +76,14 @@ public struct Update: Hashable, Sendable {
             } else if json.keyIs("my_chat_member") {
                 content = try myChatMember(&json)
             } else {
-                otherKind = otherKind ?? json.key
+                otherKind = otherKind ?? json.boundedKey()
                 try json.skipValue()
             }
         }
         guard let id else { return nil }
-        return Update(id: id, content: content ?? .other(kind: otherKind ?? "empty"))
+        var update = Update(id: id, content: content ?? .other(kind: otherKind ?? "empty"))
+        update.isTruncated = json.hasTruncated
+        return update
     }
 
     private static func myChatMember(_ json: inout JSONScanner) throws(WireError) -> Content {

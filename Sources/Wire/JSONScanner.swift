@@ -23,6 +23,9 @@ public struct JSONScanner: Sendable {
     @usableFromInline var keyEnd = 0
     /// The key when it was written with escapes, which is rare.
     @usableFromInline var unescapedKey: [UInt8]?
+    /// Whether a part of the document was dropped for its size; callers with limits of their own
+    /// set it too.
+    public var hasTruncated = false
 
     /// A scanner at the start of these bytes, which may nest `depthLimit` containers.
     public init(_ bytes: [UInt8], depthLimit: Int = 64) {
@@ -118,6 +121,14 @@ public struct JSONScanner: Sendable {
         guard try nextByte() == UInt8(ascii: "\"") else { throw wrongType() }
         let (range, escaped) = try scanString()
         return Text(escaped ? unescape(range) : bytes.copy(of: range))
+    }
+
+    /// A text, unescaped, and truncated between code points if it has more than `maxBytes`.
+    public mutating func text(maxBytes: Int) throws(WireError) -> Text {
+        let whole = try text()
+        guard whole.utf8.count > maxBytes else { return whole }
+        hasTruncated = true
+        return whole.prefix(bytes: maxBytes)
     }
 
     /// An integer written without fraction or exponent.

@@ -25,6 +25,14 @@ public struct Text: Hashable, Comparable, Sendable, ExpressibleByStringLiteral,
     /// Same as `string`.
     public var description: String { string }
 
+    /// The text, or its beginning of at most so many bytes, cut between code points.
+    public func prefix(bytes limit: Int) -> Text {
+        guard utf8.count > limit else { return self }
+        var end = limit
+        while end > 0, utf8[end] & 0xc0 == 0x80 { end -= 1 }
+        return Text(Array(utf8[..<end]))
+    }
+
     /// Byte order.
     @inlinable public static func < (a: Text, b: Text) -> Bool {
         a.utf8.lexicographicallyPrecedes(b.utf8)

@@ -1,0 +1,14 @@
+/// The most bytes that are kept of each field of an update. Each limit is at or above Telegram's
+/// own. Longer values are truncated, because Telegram would repeat a rejected update for a day.
+public enum UpdateLimits {
+    /// A message's text or caption. Telegram allows 4,096 characters, at most 16 KiB.
+    public static let text = 32 << 10
+    /// Names (64 characters at Telegram), usernames, language codes, callback data and every other
+    /// short field, as well as the names of unknown fields.
+    public static let field = 256
+    /// A file ID.
+    public static let fileID = 1024
+    /// The URLs and language names of one message's entities together. An entity that does not
+    /// fit is dropped, since a truncated URL would lead somewhere else.
+    public static let entityValues = 32 << 10
+}
