@@ -23,7 +23,7 @@ extension RoutingState {
         } else if decision.chosen == nil || decision.way == .offline {
             texts.append(waitingText(of: book, in: session.project))
         }
-        say(texts.flatMap { automatic($0, for: session).messageParts }, from: 0, in: &session)
+        say(texts.flatMap { automatic($0, for: session) }, from: 0, in: &session)
     }
 
     /// The backlog is gone: who came during it and still waits is told so, the oldest sessions
@@ -37,7 +37,7 @@ extension RoutingState {
             let isServed = session.owner.map { isReceiving(deskSlots[$0]!, in: slot) } ?? false
             let book = isServed || session.isOutOfReach ? nil : records.books[session.project]
             let text = book.map { waitingText(of: $0, in: session.project) } ?? ""
-            let parts = automatic(text, for: session).messageParts
+            let parts = automatic(text, for: session)
             guard number == 0 || number + parts.count <= OutboxMessage.partsPerReply else { return }
             forgetUntold(&session)
             say(parts, from: number, in: &session)
@@ -77,10 +77,10 @@ extension RoutingState {
         }
     }
 
-    /// An automatic text with its placeholders filled in: `{customer}`, `{project}`, and
-    /// `{minutes}` for the expected wait. While that is unknown, the lines that name it are left
-    /// out.
-    private func automatic(_ text: Text, for session: Session) -> Text {
+    /// The messages of an automatic text with its placeholders filled in: `{customer}`,
+    /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
+    /// name it are left out.
+    private func automatic(_ text: Text, for session: Session) -> [Text] {
         var text = text
         var placeholders = [
             Placeholder("customer", session.name),
@@ -92,6 +92,8 @@ extension RoutingState {
         } else {
             text = text.withoutLines(of: "minutes")
         }
-        return text.filled(placeholders)
+        if level >= .third { return text.filled(placeholders).messageParts }
+        // Level 2 has no limit, and its log may hold a name of a megabyte.
+        return Text.leadingMessageParts(of: text.pieces(placeholders))
     }
 }

@@ -29,6 +29,46 @@ extension Text {
         }
     }
 
+    /// `messageParts` of the concatenated pieces, but at most one more than a reply may have. Only
+    /// one piece and a window of the text are in memory at a time, and the rest is never read.
+    static func leadingMessageParts(of pieces: [ArraySlice<UInt8>]) -> [Text] {
+        var found: [Text] = []
+        for length in shortestParts {
+            found = leadingParts(of: pieces, breaksFrom: length)
+            if found.count <= OutboxMessage.partsPerReply { break }
+        }
+        return found
+    }
+
+    private static func leadingParts(
+        of pieces: [ArraySlice<UInt8>], breaksFrom length: Int
+    ) -> [Text] {
+        // Several parts of the longest kind, so that little is scanned twice.
+        let windowBytes = 16 * OutboxMessage.codePointLimit
+        var found: [Text] = []
+        var window: Text = ""
+        for (number, piece) in pieces.enumerated() {
+            window.utf8 += piece
+            let isLast = number == pieces.count - 1
+            guard isLast || window.utf8.count >= windowBytes else { continue }
+            var start = 0
+            while start < window.utf8.count {
+                let end = window.partEnd(from: start, breaksFrom: length, keepsCharacters: true)
+                // A part that reaches the end of the window may continue in the next piece.
+                guard isLast || end < window.utf8.count else { break }
+                let part = Text(Array(window.utf8[start..<end]))
+                if !part.isBlank { found.append(part) }
+                if found.count > OutboxMessage.partsPerReply { return found }
+                start = end
+            }
+            window.utf8.removeFirst(start)
+        }
+        return found
+    }
+
+    /// How many code points a part needs before white space may end it, in the order of attempts.
+    private static let shortestParts = [4, 7, 8].map { OutboxMessage.codePointLimit / 8 * $0 }
+
     /// Whether there is nothing but ASCII white space.
     private var isBlank: Bool {
         utf8.allSatisfy { $0 == 0x20 || (0x09...0x0d).contains($0) }
@@ -39,8 +79,7 @@ extension Text {
         guard utf8.count > OutboxMessage.codePointLimit else {
             return isBlank ? [] : [make(self, 0)]
         }
-        let limit = OutboxMessage.codePointLimit
-        let shortest = level < .second ? [0] : [limit / 2, limit / 8 * 7, limit]
+        let shortest = level < .second ? [0] : Self.shortestParts
         var found: [Range<Int>] = []
         for length in shortest {
             found = ranges(breaksFrom: length, keepsCharacters: level >= .second)

@@ -13,23 +13,54 @@ public struct Placeholder: Hashable, Sendable {
     }
 }
 
+extension Placeholder {
+    /// The most bytes that the values of all placeholders add to one text: with the longest
+    /// template, the result has the size of the longest Telegram message.
+    public static let maxAddedBytes = 12 << 10
+}
+
 extension Text {
     /// The text with its placeholders filled in. Braces around anything else stay, and what is
-    /// filled in is not looked at again.
+    /// filled in is not looked at again. Values are truncated once they have added
+    /// `Placeholder.maxAddedBytes`; the template's own words are always kept.
     public func filled(_ placeholders: [Placeholder]) -> Text {
         var filled: [UInt8] = []
-        filled.reserveCapacity(utf8.count)
-        var place = 0
-        while place < utf8.count {
-            if let found = placeholders.first(where: { stands($0, at: place) }) {
-                filled += found.value.utf8
-                place += found.name.utf8.count + 2
-            } else {
-                filled.append(utf8[place])
-                place += 1
-            }
+        var budget = Placeholder.maxAddedBytes
+        forEachPiece(placeholders) { literal, value in
+            let kept = value.prefix(bytes: budget)
+            budget = kept.utf8.count < value.utf8.count ? 0 : budget - kept.utf8.count
+            filled += literal
+            filled += kept.utf8
         }
         return Text(filled)
+    }
+
+    /// The pieces that make up the text when it is filled in without any limit. They share their
+    /// storage with the template and the values.
+    func pieces(_ placeholders: [Placeholder]) -> [ArraySlice<UInt8>] {
+        var pieces: [ArraySlice<UInt8>] = []
+        forEachPiece(placeholders) { literal, value in pieces += [literal, value.utf8[...]] }
+        return pieces
+    }
+
+    /// Visits each run of literal text with the value that follows it; the last value is empty.
+    private func forEachPiece(
+        _ placeholders: [Placeholder], _ visit: (ArraySlice<UInt8>, Text) -> Void
+    ) {
+        var start = 0
+        var place = 0
+        while place < utf8.count {
+            guard utf8[place] == UInt8(ascii: "{"),
+                let found = placeholders.first(where: { stands($0, at: place) })
+            else {
+                place += 1
+                continue
+            }
+            visit(utf8[start..<place], found.value)
+            place += found.name.utf8.count + 2
+            start = place
+        }
+        visit(utf8[start...], "")
     }
 
     /// The text without the lines in which a placeholder stands.
