@@ -94,7 +94,7 @@ extension RoutingState {
         desks[desk].account.isActive = isActive
         let id = desks[desk].account.id
         for slot in desks[desk].rooms {
-            rooms[slot].seat(desks: desks, slots: deskSlots)
+            rooms[slot].updateRules(desks: desks)
             noteDrain(slot)
         }
         if isActive {

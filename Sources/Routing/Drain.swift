@@ -16,6 +16,24 @@ private struct Openings {
     /// How long a session must have waited to go offline; nil: never.
     var patienceMilliseconds: Int64?
 
+    /// Adds a member to the lists that these reasons allow.
+    mutating func add(_ place: ProjectRoom.Place, _ reasons: Reasons) {
+        let opening = Opening(agent: place.agent, pools: place.pools)
+        if reasons.isEmpty { candidates.append(opening) }
+        if reasons.isDisjoint(with: [.rules, .presence]) { receiving |= place.pools }
+        if reasons.isDisjoint(with: [.rules, .load, .neverSignedIn]) { offline.append(opening) }
+    }
+
+    /// Removes a member whose load changed; `receiving` does not depend on load.
+    mutating func remove(_ agent: AgentID) {
+        if let index = candidates.firstIndex(where: { $0.agent == agent }) {
+            candidates.remove(at: index)
+        }
+        if let index = offline.firstIndex(where: { $0.agent == agent }) {
+            offline.remove(at: index)
+        }
+    }
+
     /// Whether the head of a class could be given to somebody.
     func suit(_ head: QueuePlace, excluded: [AgentID], pool: UInt64, at time: LogTime) -> Bool {
         func suits(_ opening: Opening) -> Bool {
@@ -46,10 +64,14 @@ extension RoutingState {
         while let next = nextPlaceable(&openings) {
             guard budget > 0 else { return setDrainPending(true) }
             budget -= 1
-            let desk = give(next.session, in: next.slot)
+            let agent = give(next.session, in: next.slot)
             // The agent's load changed, which all of their projects see, and nothing else.
-            for (index, slot) in toDrain.enumerated() where desks[desk].rooms.contains(slot) {
-                openings[index] = nil
+            for (index, slot) in toDrain.enumerated() where openings[index] != nil {
+                guard let position = rooms[slot].positions[agent] else { continue }
+                let place = rooms[slot].roster[position]
+                let reasons = assess(place, pool: .max, in: slot, at: now.time).reasons
+                openings[index]?.remove(agent)
+                openings[index]?.add(place, reasons)
             }
         }
         for slot in toDrain { schedulePatience(slot) }
@@ -84,13 +106,7 @@ extension RoutingState {
     private func openings(in slot: Int) -> Openings {
         var openings = Openings()
         for place in rooms[slot].roster {
-            let reasons = assess(place, pool: .max, in: slot, at: now.time).reasons
-            let opening = Openings.Opening(agent: place.agent, pools: place.pools)
-            if reasons.isEmpty { openings.candidates.append(opening) }
-            if reasons.isDisjoint(with: [.rules, .presence]) { openings.receiving |= place.pools }
-            if reasons.isDisjoint(with: [.rules, .load, .neverSignedIn]) {
-                openings.offline.append(opening)
-            }
+            openings.add(place, assess(place, pool: .max, in: slot, at: now.time).reasons)
         }
         if case .after(let patience) = rooms[slot].project.assignOffline {
             openings.patienceMilliseconds = patience
@@ -98,8 +114,8 @@ extension RoutingState {
         return openings
     }
 
-    /// Gives a waiting session to whom the decision chooses, and tells whose desk that is.
-    private mutating func give(_ id: SessionID, in slot: Int) -> Int {
+    /// Gives a waiting session to whom the decision chooses, and returns that agent.
+    private mutating func give(_ id: SessionID, in slot: Int) -> AgentID {
         var session = sessions[id]!
         let decision = decide(
             Question(
@@ -114,7 +130,7 @@ extension RoutingState {
         if isUntold, decision.way == .offline { noteUntold(&session) }
         record(.assigned, decision, in: &session)
         store(session)
-        return deskSlots[decision.chosen!]!
+        return decision.chosen!
     }
 
     private mutating func setDrainPending(_ isPending: Bool) {

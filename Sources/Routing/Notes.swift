@@ -78,12 +78,13 @@ extension RoutingState {
             return .refused(.forbidden)
         }
         let before = tags(of: id)
-        let known = deskBook(of: session.project).tags
-        guard add.allSatisfy({ known.contains($0) || before.contains($0) }) else {
+        let known = Set(deskBook(of: session.project).tags + before)
+        guard add.allSatisfy(known.contains) else {
             return .refused(.invalid("a tag that the project does not have"))
         }
         var after = before.filter { !remove.contains($0) }
-        for tag in add where !after.contains(tag) { after.append(tag) }
+        var present = Set(after)
+        for tag in add where present.insert(tag).inserted { after.append(tag) }
         guard after.count <= DeskBook.Limits.tagsPerSession else {
             return .refused(.invalid("too many tags"))
         }

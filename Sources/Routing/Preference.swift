@@ -7,7 +7,7 @@ import Wire
 /// language is matched exactly, then by its primary subtag, then not at all.
 struct Preference {
     /// Members named by the link.
-    var agents: [AgentID] = []
+    var agents: Set<AgentID> = []
     /// Tags that the link prefers.
     var tags: UInt64 = 0
     /// The tag of exactly the session's language; 0 or one bit.
@@ -47,15 +47,14 @@ extension ProjectRoom {
     func preference(of session: Session) -> Preference? {
         var preference = Preference()
         var divides = false
+        let named = session.prefer.agents.filter { positions[$0] != nil }
         if !session.prefer.isEmpty {
-            preference.agents = session.prefer.agents.filter { agent in
-                roster.contains { $0.agent == agent }
-            }
+            preference.agents = Set(named)
             preference.tags = mask(of: session.prefer.tags)
             divides = preference.tags != 0 || !preference.agents.isEmpty
         }
         if divides {
-            for agent in preference.agents {
+            for agent in named {
                 preference.name.absorb(UInt64(bitPattern: agent.rawValue))
             }
             for tag in session.prefer.tags { preference.name.absorb(tag.utf8) }
@@ -85,7 +84,9 @@ extension ProjectRoom {
     /// The bits of tags that some member has.
     func mask(of wanted: [Text]) -> UInt64 {
         var mask: UInt64 = 0
-        for (bit, tag) in tags.enumerated() where wanted.contains(tag) { mask |= 1 << UInt64(bit) }
+        for tag in wanted {
+            if let bit = tagBits[tag] { mask |= bit }
+        }
         return mask
     }
 }

@@ -19,8 +19,12 @@ struct ProjectRoom: Equatable, Sendable {
     var project: Project
     /// Members in list order.
     var roster: [Place] = []
+    /// Each member's index in `roster`.
+    var positions: [AgentID: Int] = [:]
     /// Every tag that some member has, ascending.
     var tags: [Text] = []
+    /// The bit of each of them.
+    var tagBits: [Text: UInt64] = [:]
     /// Whether one of them is a language's.
     var hasLanguages = false
     /// Named pools, in order of creation.
@@ -51,7 +55,7 @@ struct ProjectRoom: Equatable, Sendable {
     /// The place in the roster of the agent at a cursor; -1: before the first.
     func position(of cursor: AgentID?) -> Int {
         guard let cursor else { return -1 }
-        return roster.firstIndex { $0.agent == cursor } ?? -1
+        return positions[cursor] ?? -1
     }
 
     /// The index of a pool; nil if it is no more.
@@ -71,44 +75,50 @@ struct ProjectRoom: Equatable, Sendable {
     }
 
     /// Works out the rule reasons, tags and pools of every member anew.
+    mutating func seat(desks: [AgentDesk], slots: [AgentID: Int]) {
+        tags = Set(project.members.flatMap(\.tags)).sorted()
+        tagBits = Dictionary(uniqueKeysWithValues: tags.enumerated().map { ($1, 1 << $0) })
+        hasLanguages = tags.contains { $0.utf8.starts(with: Text.languagePrefix.utf8) }
+        positions = project.members.positions
+        roster = project.members.map {
+            Place(agent: $0.agent, desk: slots[$0.agent]!, rules: [], tags: mask(of: $0.tags))
+        }
+        for index in pools.indices { markMembers(ofPool: index) }
+        updateRules(desks: desks)
+    }
+
+    /// Recomputes all that depends on whether accounts are active: rule reasons and staffed pools.
     ///
     /// Seats: the first n active members with *reply* in list order hold one, whatever the scope.
-    mutating func seat(desks: [AgentDesk], slots: [AgentID: Int]) {
+    mutating func updateRules(desks: [AgentDesk]) {
         var seatsLeft = project.settings.seats.map(Int.init) ?? .max
-        roster.removeAll(keepingCapacity: true)
-        tags = Set(project.members.flatMap(\.tags)).sorted()
-        hasLanguages = tags.contains { $0.utf8.starts(with: Text.languagePrefix.utf8) }
-        for member in project.members {
-            let desk = slots[member.agent]!
+        var staffed: UInt64 = 0
+        for (position, member) in project.members.enumerated() {
             var rules: Reasons = []
-            if !desks[desk].account.isActive { rules.insert(.deactivated) }
+            if !desks[roster[position].desk].account.isActive { rules.insert(.deactivated) }
             if !member.permissions.contains(.reply) { rules.insert(.cannotReply) }
             if project.settings.scope == .specifiedAgents, !member.isInScope {
                 rules.insert(.notInScope)
             }
             if rules.isDisjoint(with: [.deactivated, .cannotReply]) {
                 if seatsLeft > 0 { seatsLeft -= 1 } else { rules.insert(.overSeat) }
+                staffed |= roster[position].pools
             }
-            roster.append(
-                Place(
-                    agent: member.agent, desk: desk, rules: rules,
-                    tags: member.tags.isEmpty ? 0 : mask(of: member.tags)))
+            roster[position].rules = rules
         }
-        for index in pools.indices { man(index) }
+        for index in pools.indices { pools[index].isManned = staffed & (2 << UInt64(index)) != 0 }
     }
 
-    /// Works out whom a pool names.
-    private mutating func man(_ index: Int) {
+    /// Sets a pool's bit for the members that it names.
+    private mutating func markMembers(ofPool index: Int) {
         let only = pools[index].settings.only
         let wanted = mask(of: only.tags)
         let bit: UInt64 = 2 << UInt64(index)
-        pools[index].isManned = false
-        for place in roster.indices
-        where roster[place].tags & wanted != 0 || only.agents.contains(roster[place].agent) {
-            roster[place].pools |= bit
-            if roster[place].rules.isDisjoint(with: [.deactivated, .cannotReply]) {
-                pools[index].isManned = true
-            }
+        for position in roster.indices where roster[position].tags & wanted != 0 {
+            roster[position].pools |= bit
+        }
+        for agent in only.agents {
+            if let position = positions[agent] { roster[position].pools |= bit }
         }
     }
 
@@ -117,9 +127,11 @@ struct ProjectRoom: Equatable, Sendable {
     /// those moved.
     mutating func keepTurn(for members: [Member]) -> [Int64] {
         var moved: [Int64] = []
-        func isGone(_ agent: AgentID) -> Bool { !members.contains { $0.agent == agent } }
+        let places = members.positions
+        func isGone(_ agent: AgentID) -> Bool { places[agent] == nil }
+        let newPlaces = project.members.map { places[$0.agent] }
         if let agent = cursor, isGone(agent) {
-            cursor = turn(after: agent, for: members)
+            cursor = turn(after: agent, for: members, newPlaces)
             moved.append(0)
         }
         let before = cursors
@@ -127,7 +139,7 @@ struct ProjectRoom: Equatable, Sendable {
         for var tier in before {
             if isGone(tier.agent) {
                 moved.append(tier.key)
-                guard let agent = turn(after: tier.agent, for: members) else { continue }
+                guard let agent = turn(after: tier.agent, for: members, newPlaces) else { continue }
                 tier.agent = agent
             }
             cursors.append(tier)
@@ -136,13 +148,12 @@ struct ProjectRoom: Equatable, Sendable {
     }
 
     /// The cursor that leaves the turn of an agent who goes with the successor; nil: nobody of the
-    /// old list stays.
-    private func turn(after agent: AgentID, for members: [Member]) -> AgentID? {
-        let old = project.members
-        let gone = old.firstIndex { $0.agent == agent }!
-        for step in 1..<max(2, old.count) {
-            let successor = old[(gone + step) % old.count].agent
-            guard let place = members.firstIndex(where: { $0.agent == successor }) else { continue }
+    /// old list stays. `newPlaces` has the index in `members` of each old member.
+    private func turn(after agent: AgentID, for members: [Member], _ newPlaces: [Int?]) -> AgentID?
+    {
+        let gone = positions[agent]!
+        for step in 1..<max(2, newPlaces.count) {
+            guard let place = newPlaces[(gone + step) % newPlaces.count] else { continue }
             return members[(place + members.count - 1) % members.count].agent
         }
         return nil
@@ -150,7 +161,14 @@ struct ProjectRoom: Equatable, Sendable {
 
     /// Whether an agent who may answer now belongs to the project.
     func mayReply(_ agent: AgentID) -> Bool {
-        guard let place = roster.first(where: { $0.agent == agent }) else { return false }
-        return place.rules.isDisjoint(with: [.deactivated, .cannotReply])
+        guard let position = positions[agent] else { return false }
+        return roster[position].rules.isDisjoint(with: [.deactivated, .cannotReply])
+    }
+}
+
+extension [Member] {
+    /// Each member's index.
+    fileprivate var positions: [AgentID: Int] {
+        Dictionary(zip(lazy.map(\.agent), indices)) { first, _ in first }
     }
 }

@@ -64,7 +64,7 @@ extension RoutingState {
         for key in rooms[slot].keepTurn(for: members) { draft.note(key, in: slot) }
         rooms[slot].project.members = members
         changed(slot)
-        for place in before where !members.contains(where: { $0.agent == place.agent }) {
+        for place in before where rooms[slot].positions[place.agent] == nil {
             desks[place.desk].rooms.removeAll { $0 == slot }
             leave(place.agent, id, as: .left, to: handOver)
             scheduleWindow(place.desk)
