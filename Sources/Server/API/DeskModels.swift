@@ -22,6 +22,8 @@ extension API {
 
     /// `POST .../tags`.
     struct TagsBody: Decodable {
+        /// A project's tags, and those of the session that the project no longer has.
+        static let maxTags = DeskBook.Limits.tags + DeskBook.Limits.tagsPerSession
         var add: [String]?
         var remove: [String]?
     }
@@ -68,6 +70,8 @@ extension API {
         var outOfHours: String?
 
         func apply(to book: inout DeskBook) throws(Problem) {
+            try checkCount(tags, "tags", most: DeskBook.Limits.tags)
+            try checkCount(cannedReplies, "cannedReplies", most: DeskBook.Limits.canned)
             if let tags { book.tags = tags.map { Text($0) } }
             if let cannedReplies {
                 book.canned = try cannedReplies.map { (reply) throws(Problem) in

@@ -15,6 +15,8 @@ extension API {
         var week: [Span]
         var outside: String?
 
+        private static let maxSpans = 100
+        private static let maxZoneBytes = 256
         private static let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 
         init(_ hours: Hours) {
@@ -31,7 +33,8 @@ extension API {
 
         func hours() throws(Problem) -> Hours? {
             if zone.isEmpty { return nil }
-            guard TimeZone(identifier: zone) != nil else {
+            try API.checkCount(week, "week", most: Self.maxSpans)
+            guard zone.utf8.count <= Self.maxZoneBytes, TimeZone(identifier: zone) != nil else {
                 throw .invalid("The field zone must be a time zone such as Europe/Vienna.")
             }
             guard outside == nil || outside == "route" || outside == "hold" else {
@@ -54,6 +57,7 @@ extension API {
 
         /// Minutes of `09:30`; `24:00` is the end of the day.
         private static func minute(_ text: String) -> UInt32? {
+            guard text.utf8.count == 5 else { return nil }
             let parts = text.split(separator: ":", omittingEmptySubsequences: false)
             guard parts.count == 2, parts.allSatisfy({ $0.utf8.count == 2 }),
                 let hour = UInt32(parts[0]), let minute = UInt32(parts[1]), minute < 60,

@@ -79,6 +79,11 @@ extension API.Entity {
             throw .invalid("The fields entities.offset and entities.length are out of bounds.")
         }
         let value = kind == .textLink ? url : kind == .pre ? language : nil
+        guard value?.utf8.count ?? 0 <= TextEntity.maxValueBytes else {
+            throw .invalid(
+                "The fields entities.url and entities.language must have at most "
+                    + "\(TextEntity.maxValueBytes) bytes.")
+        }
         return TextEntity(kind, offset, length, value: Text(value ?? ""))
     }
 }

@@ -13,6 +13,7 @@ extension API {
         }
 
         func rule() throws(Problem) -> MemberRule {
+            try API.checkCount(agents, "agents", most: API.maxMembers)
             var rule = MemberRule(tags: try API.checkedTags(tags ?? []))
             for agent in agents ?? [] {
                 guard let id = Int64(agent), id > 0 else {
@@ -69,6 +70,17 @@ extension API {
     /// The longest wait that a rule may name: a week.
     static let longestWaitSeconds = 604_800
 
+    /// The most members of a project, and so the most agents in a list.
+    static let maxMembers = 1000
+    /// The most distinct tags in a list.
+    static let maxTags = 64
+
+    /// Checks the length of a list, before any work on its elements.
+    static func checkCount(_ list: [some Any]?, _ field: String, most: Int) throws(Problem) {
+        guard let list, list.count > most else { return }
+        throw .invalid("The field \(field) has \(list.count) elements; the limit is \(most).")
+    }
+
     /// Tags in lower case, as they are kept.
     static func checkedTags(_ tags: [String]) throws(Problem) -> [Text] {
         var checked: [Text] = []
@@ -80,6 +92,9 @@ extension API {
                 throw .invalid("A tag must have 1 to 64 bytes, without a space or a comma.")
             }
             if !checked.contains(tag) { checked.append(tag) }
+            guard checked.count <= maxTags else {
+                throw .invalid("The field tags has more than \(maxTags) different tags.")
+            }
         }
         return checked
     }
