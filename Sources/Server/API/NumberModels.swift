@@ -115,12 +115,12 @@ extension API.Numbers {
             return OfAgent(
                 agent: state.named(id), isMember: members.contains(id),
                 figures: Figures(
-                    (numbers.agents[id] ?? .init()).sorted, openNow: openNow, past: past),
+                    scan.sortedByAgent[id] ?? .init(), openNow: openNow, past: past),
                 onlineSeconds: (scan.online[id] ?? 0) / 1000,
                 lastSignIn: account?.lastSignIn?.text,
                 isInactive: members.contains(id) && account?.isActive == true && isStale)
         }
-        all = Figures(numbers.all.sorted, openNow: open, past: past)
+        all = Figures(scan.sortedAll, openNow: open, past: past)
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
             successRate: numbers.before.value.map(API.Numbers.rounded))

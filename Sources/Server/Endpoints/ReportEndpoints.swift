@@ -34,9 +34,9 @@ extension Node {
         question.keptSince = state.clicksKeptSince(on: link.id, at: logTime)
         let scan = ReportScan(ClickReport([link.id], in: question.span, by: question.property))
         try begin(scan)
-        readOn(call, scan, question) { [self] in
+        readOn(call, scan, question) { [question] index in
             API.LinkReport(
-                index: "\(appliedIndex)", link.id, scan, uniqueHours: question.uniqueHours,
+                index: index, link.id, scan, uniqueHours: question.uniqueHours,
                 keptSince: question.keptSince)
         }
     }
@@ -50,9 +50,9 @@ extension Node {
         let scan = ReportScan(
             ClickReport(Set(links.map(\.id)), in: question.span, by: .link))
         try begin(scan)
-        readOn(call, scan, question) { [self] in
+        readOn(call, scan, question) { [question] index in
             API.LinksReport(
-                index: "\(appliedIndex)", project.id, links, scan,
+                index: index, project.id, links, scan,
                 uniqueHours: question.uniqueHours, keptSince: question.keptSince)
         }
     }
@@ -66,7 +66,7 @@ extension Node {
 
     private func readOn<Report: Encodable & Sendable & ReportTables>(
         _ call: APICall, _ scan: ReportScan, _ question: LinkQuestion,
-        _ report: @escaping () -> Report
+        _ report: @escaping @Sendable (_ index: String) -> Report
     ) {
         let window = Int64(question.uniqueHours) * 3_600_000
         read(call) { reader throws(StorageError) in
@@ -76,12 +76,12 @@ extension Node {
             return goesOn
         } completion: { [self] goesOn in
             if goesOn { return readOn(call, scan, question, report) }
-            let report = report()
+            let index = "\(appliedIndex)"
             guard let part = question.table else {
-                return respondLarge(call) { JSON.encode(report) }
+                return respondLarge(call) { JSON.encode(report(index)) }
             }
             respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                CSV.bytes(report.rows(part))
+                CSV.bytes(report(index).rows(part))
             }
         }
     }

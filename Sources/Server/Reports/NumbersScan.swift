@@ -20,6 +20,9 @@ final class NumbersScan: @unchecked Sendable {
     private(set) var numbers: Numbers
     /// How long each agent was online in the span, in milliseconds.
     private(set) var online: [AgentID: Int64] = [:]
+    /// The figures with their times in order, after the last step: sorting would stall the loop.
+    private(set) var sortedAll = Numbers.Figures()
+    private(set) var sortedByAgent: [AgentID: Numbers.Figures] = [:]
     /// Whether no bound was met.
     private(set) var isWhole = true
     /// Since when agents are online who were when the scan began.
@@ -43,8 +46,10 @@ final class NumbersScan: @unchecked Sendable {
             try takeHistories(reader)
         } else if let lastSession {
             try findSessions(after: lastSession, reader)
-        } else {
-            return try takeAgent(reader)
+        } else if try !takeAgent(reader) {
+            sortedAll = numbers.all.sorted
+            sortedByAgent = numbers.agents.mapValues(\.sorted)
+            return false
         }
         return true
     }
