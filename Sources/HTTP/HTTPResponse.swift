@@ -41,17 +41,40 @@ public struct HTTPResponse: Sendable, Equatable {
         minorVersion: Int = 1
     ) {
         out.reserveCapacity(out.count + headers.storage.count + body.count + 160)
+        serializeHead(
+            into: &out, framing: .length(body.count), keepAlive: keepAlive, date: date,
+            minorVersion: minorVersion)
+        if hasBody && !head { out.append(contentsOf: body) }
+    }
+
+    /// How the reader finds the end of a body.
+    enum Framing: Equatable {
+        case length(Int)
+        case chunked
+        case untilClose
+    }
+
+    private var hasBody: Bool { status >= 200 && status != 204 && status != 304 }
+
+    /// Appends everything that precedes the body.
+    func serializeHead(
+        into out: inout [UInt8], framing: Framing, keepAlive: Bool, date: Text?, minorVersion: Int
+    ) {
         MessageWriter.appendStatusLine(status, into: &out)
         if let date { MessageWriter.appendField("Date: ", date.utf8, into: &out) }
         let switches = status == 101
         MessageWriter.appendFields(of: headers, keepingConnection: switches, into: &out)
-        let hasBody = status >= 200 && status != 204 && status != 304
-        if hasBody { MessageWriter.appendContentLength(body.count, into: &out) }
+        if hasBody {
+            switch framing {
+            case .length(let count): MessageWriter.appendContentLength(count, into: &out)
+            case .chunked: out.append("Transfer-Encoding: chunked\r\n")
+            case .untilClose: break
+            }
+        }
         if !switches {
             MessageWriter.appendConnection(
                 keepAlive: keepAlive && !closes, minorVersion: minorVersion, into: &out)
         }
         MessageWriter.appendLineEnd(into: &out)
-        if hasBody && !head { out.append(contentsOf: body) }
     }
 }

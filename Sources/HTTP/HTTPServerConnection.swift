@@ -45,6 +45,8 @@ public struct HTTPServerConnection: Sendable {
     private var buffer = ReceiveBuffer()
     private var hasPeerClosed = false
     private var hasOverflowed = false
+    /// Set between `beginResponse` and the last part of its body.
+    private var stream: (isChunked: Bool, keepAlive: Bool)?
 
     /// A fresh connection.
     public init(limits: HTTPLimits = HTTPLimits()) {
@@ -185,6 +187,47 @@ public struct HTTPServerConnection: Sendable {
         response.serialize(
             ending: ending, into: &out, keepAlive: keepAlive, date: date,
             minorVersion: minorVersion)
+        answered(keepAlive: keepAlive)
+    }
+
+    /// Whether a response has begun and its body is incomplete.
+    public var isStreaming: Bool { stream != nil }
+
+    /// Appends the head of a response whose body follows through `appendBody`, unless the request
+    /// was HEAD: see `isStreaming`. A body of unknown length is chunked; for HTTP/1.0 it ends with
+    /// the connection.
+    public mutating func beginResponse(
+        _ response: HTTPResponse, byteCount: Int?, date: Text? = nil, into out: inout [UInt8]
+    ) {
+        let (isHead, minorVersion, isKept) = answering()
+        let framing: HTTPResponse.Framing =
+            byteCount.map { .length($0) } ?? (minorVersion == 0 ? .untilClose : .chunked)
+        let keepAlive = isKept && !response.closes && framing != .untilClose
+        response.serializeHead(
+            into: &out, framing: framing, keepAlive: keepAlive, date: date,
+            minorVersion: minorVersion)
+        if isHead { return answered(keepAlive: keepAlive) }
+        stream = (framing == .chunked, keepAlive)
+    }
+
+    /// Appends a part of the body. The last part makes way for the next request.
+    public mutating func appendBody(
+        _ part: ArraySlice<UInt8>, isLast: Bool, into out: inout [UInt8]
+    ) {
+        guard let (isChunked, keepAlive) = stream else {
+            preconditionFailure("a body follows `beginResponse`")
+        }
+        if !isChunked {
+            out.append(contentsOf: part)
+        } else if !part.isEmpty {  // An empty chunk would end the body.
+            out.append(contentsOf: String(part.count, radix: 16).utf8)
+            MessageWriter.appendLineEnd(into: &out)
+            out.append(contentsOf: part)
+            MessageWriter.appendLineEnd(into: &out)
+        }
+        guard isLast else { return }
+        if isChunked { out.append("0\r\n\r\n") }
+        stream = nil
         answered(keepAlive: keepAlive)
     }
 

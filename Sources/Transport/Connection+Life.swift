@@ -178,6 +178,12 @@ extension Connection {
                 guard now < limit else { return finish(.idleTimeout) }
                 next = min(next, limit)
             }
+            if isBlocked && writeNanoseconds > 0 && now >= lastProgress + writeNanoseconds {
+                // The kernel signals room only once a third of its buffer is free, which a slow
+                // but steady reader may not reach within the timeout.
+                flush()
+                guard phase == .open || phase == .flushing else { return }
+            }
             if isBlocked && writeNanoseconds > 0 {
                 let limit = lastProgress + writeNanoseconds
                 guard now < limit else { return finish(.writeTimeout) }

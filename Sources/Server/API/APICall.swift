@@ -36,6 +36,8 @@ struct APICall {
     let caller: Caller
     /// What the route's `*` stood for.
     let parts: [Text]
+    /// The SHA-256 of a large body, if it was computed off the loop.
+    var bodyHash: [UInt8]?
 
     /// An identifier in the path.
     func id<ID: Identifier>(_ place: Int, as type: ID.Type) throws(Problem) -> ID {
@@ -87,28 +89,19 @@ struct APICall {
         var response = HTTPResponse(
             status: status, contentType: "application/json", body: JSON.encode(value))
         if let version { response.headers.append("ETag", "\"\(version)\"") }
-        finish(&response)
-        exchange.respond(response)
+        send(response)
     }
 
     /// Answers with bytes of another type than JSON.
     func respond(bytes: [UInt8], contentType: String) {
-        var response = HTTPResponse(status: 200, contentType: contentType, body: bytes)
-        finish(&response)
-        exchange.respond(response)
+        send(HTTPResponse(status: 200, contentType: contentType, body: bytes))
     }
 
     /// Answers without a body.
-    func respondNothing() {
-        var response = HTTPResponse(status: 204)
-        finish(&response)
-        exchange.respond(response)
-    }
+    func respondNothing() { send(HTTPResponse(status: 204)) }
 
     /// Answers with what went wrong.
     func respond(_ problem: Problem) { node.refuse(exchange, problem) }
-
-    private func finish(_ response: inout HTTPResponse) { node.addAnswerHeaders(&response) }
 
     /// Asks the cluster; a refusal is answered here, in the words of `refused` where it has some,
     /// and anything done goes to `done` with the id. `undone` is called where it is certain that
@@ -187,7 +180,7 @@ struct APICall {
             let who = words(Array("\(caller.agent)".utf8), Array(name.utf8))
             // A file's bytes are not copied once more.
             let isLarge = request.body.count > APICall.hashedBodyBytes
-            let body = isLarge ? SHA256.hash(request.body) : request.body
+            let body = isLarge ? bodyHash ?? SHA256.hash(request.body) : request.body
             // Much stands in the query; how new the answer must be is no part of what is asked for.
             let more = (request.query ?? []).split(separator: UInt8(ascii: "&"))
                 .filter { !$0.starts(with: "fresh=".utf8) }.joined(separator: [UInt8(ascii: "&")])

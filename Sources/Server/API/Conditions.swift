@@ -24,8 +24,7 @@ extension APICall {
             ? HTTPResponse(status: 304)
             : HTTPResponse(status: status, contentType: "application/json", body: body)
         response.headers.append("ETag", tag)
-        node.addAnswerHeaders(&response)
-        exchange.respond(response)
+        send(response)
     }
 
     /// Whether `If-None-Match` names the tag, or any.

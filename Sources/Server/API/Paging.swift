@@ -38,7 +38,7 @@ extension APICall {
         let rest = things.drop { id($0) <= after }
         let shown = rest.prefix(limit)
         let next = rest.count > limit ? shown.last.map { "\(id($0))" } : nil
-        respond(API.Page(index: "\(node.appliedIndex)", items: shown.map(view), next: next))
+        respond(items: shown.map(view), next: next) { $0 }
     }
 }
 

@@ -49,9 +49,8 @@ extension Node {
                 return fill(page, on: link, limit: limit, call)
             }
             call.respond(
-                API.Page(
-                    index: "\(appliedIndex)", items: page.clicks.map(API.ClickView.init),
-                    next: page.position.map { "\($0.major).\($0.minor)" }))
+                items: page.clicks, next: page.position.map { "\($0.major).\($0.minor)" },
+                view: API.ClickView.init)
         }
     }
 }

@@ -15,14 +15,16 @@ extension Node {
         }
         api(.post, "/api/v1/sessions/*/remarks", &routes) { node, call throws(Problem) in
             let session = try node.visibleSession(call)
-            let text = try call.body(API.Reply.self).text
-            call.submit(.addRemark(session, by: call.caller.agent, text: Text(text))) { index in
+            let text = try call.noteText
+            call.submit(.addRemark(session, by: call.caller.agent, text: text)) { index in
                 call.respond(API.Written(index: "\(index)"), status: 201)
             }
         }
         api(.post, "/api/v1/sessions/*/tags", &routes) { node, call throws(Problem) in
             let session = try node.visibleSession(call)
             let body = try call.body(API.TagsBody.self)
+            try API.checkCount(body.add, "add", most: API.TagsBody.maxTags)
+            try API.checkCount(body.remove, "remove", most: API.TagsBody.maxTags)
             let command = Command.setTags(
                 session, by: call.caller.agent, add: (body.add ?? []).map { Text($0) },
                 remove: (body.remove ?? []).map { Text($0) })
@@ -30,7 +32,11 @@ extension Node {
         }
         api(.get, "/api/v1/sessions/*/canned", &routes) { node, call throws(Problem) in
             let session = try node.visibleSession(call)
-            call.respond(node.page(node.state.cannedReplies(for: session, by: call.caller.agent)))
+            let (replies, placeholders) = node.state.cannedReplies(
+                for: session, by: call.caller.agent)
+            call.respond(items: replies, next: nil) {
+                API.Canned(name: $0.name.string, text: $0.text.filled(placeholders).string)
+            }
         }
         api(.get, "/api/v1/projects/*/desk", &routes) { node, call throws(Problem) in
             node.respondDesk(try node.managedProject(call).id, call)
@@ -57,8 +63,8 @@ extension Node {
 
     private func addNote(_ call: APICall) throws(Problem) {
         let session = try visibleSession(call)
-        let text = try call.body(API.Reply.self).text
-        call.submit(.addNote(session, by: call.caller.agent, text: Text(text))) { index in
+        let text = try call.noteText
+        call.submit(.addNote(session, by: call.caller.agent, text: text)) { index in
             call.respond(API.Written(index: "\(index)"), status: 201)
         }
     }
@@ -72,14 +78,12 @@ extension Node {
             try reader.rows(
                 .note, major: author.rawValue, minorIn: 0...Int64(before - 1), descending: true,
                 limit: limit)
-        } completion: { [self] rows in
+        } completion: { rows in
             let notes = rows.compactMap { row in
                 try? PrivateNote(author: author, index: row.minor, value: row.value)
             }
-            call.respond(
-                API.Page(
-                    index: "\(appliedIndex)", items: notes.map(API.NoteView.init),
-                    next: rows.count == limit ? rows.last.map { "\($0.minor)" } : nil))
+            let next = rows.count == limit ? rows.last.map { "\($0.minor)" } : nil
+            call.respond(items: notes, next: next, view: API.NoteView.init)
         }
     }
 }
@@ -94,16 +98,27 @@ extension StateReader {
 }
 
 extension RoutingState {
-    /// A project's canned replies as they would go out in a session.
-    func cannedReplies(for id: SessionID, by agent: AgentID) -> [API.Canned] {
-        guard let session = session(id), let project = project(session.project) else { return [] }
+    /// A project's canned replies, and the values of their placeholders in a session.
+    func cannedReplies(
+        for id: SessionID, by agent: AgentID
+    ) -> (replies: [CannedReply], placeholders: [Placeholder]) {
+        guard let session = session(id), let project = project(session.project) else {
+            return ([], [])
+        }
         let placeholders = [
             Placeholder("customer", session.name),
             Placeholder("agent", self.agent(agent)?.name ?? ""),
             Placeholder("project", project.settings.name),
         ]
-        return deskBook(of: project.id).canned.map {
-            API.Canned(name: $0.name.string, text: $0.text.filled(placeholders).string)
+        return (deskBook(of: project.id).canned, placeholders)
+    }
+}
+
+extension APICall {
+    /// The text of a note or a remark.
+    fileprivate var noteText: Text {
+        get throws(Problem) {
+            try API.checked(try body(API.Reply.self).text, "text", 1...PrivateNote.maxBytes)
         }
     }
 }

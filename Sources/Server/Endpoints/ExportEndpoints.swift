@@ -15,6 +15,7 @@ extension Node {
         guard call.caller.isAdmin else { throw .forbidden }
         let limit = try call.number("limit", default: 200, in: 1...1000)
         let after = try call.number("after", default: 0, in: 0...Int.max)
+        try call.reserve(bytes: AnswerSize.memoryBytes)
         readOn(call, SessionExport(after: SessionID(Int64(after)), limit: limit))
     }
 

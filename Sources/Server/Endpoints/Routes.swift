@@ -227,15 +227,13 @@ extension Node {
         _ completion: @escaping (Value) -> Void
     ) {
         let reader = stores.reader
-        let started = workers.queries.submit(on: loop) { () -> Result<Value, StorageError> in
+        call.offLoop { () -> Result<Value, StorageError> in
             do throws(StorageError) {
                 return .success(try body(reader))
             } catch {
                 return .failure(error)
             }
         } completion: { [self] result in
-            // The state of a node that has given way is empty: it would say that nothing is there.
-            guard !isRetired else { return call.respond(Problem.ending) }
             switch result {
             case .success(let value): completion(value)
             case .failure(let error):
@@ -244,7 +242,6 @@ extension Node {
                 call.respond(repair.isUnderWay ? Problem.repairing : .unreadable)
             }
         }
-        if !started { call.respond(Problem.overloaded) }
     }
 
     /// Answers with bytes that are written on the query thread: many would hold up the loop.
@@ -252,10 +249,7 @@ extension Node {
         _ call: APICall, contentType: String = "application/json",
         _ body: @escaping @Sendable () -> [UInt8]
     ) {
-        let started = workers.queries.submit(on: loop, body) { bytes in
-            call.respond(bytes: bytes, contentType: contentType)
-        }
-        if !started { call.respond(Problem.overloaded) }
+        call.offLoop(body) { call.respond(bytes: $0, contentType: contentType) }
     }
 }
 

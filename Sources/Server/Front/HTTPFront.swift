@@ -19,12 +19,10 @@ final class HTTPFront {
         listener.refusedOverLimit + listener.refusedWithoutDescriptor
     }
 
-    /// From this size on an answer gets more room in its connection's queue,
-    fileprivate static let largeAnswerBytes = 1 << 20
-    /// which is this: the largest answer, a file of Telegram's, and a little more.
-    fileprivate static let maxAnswerBytes = 24 << 20
-    /// With more than this on its way to readers, no further file is brought for one.
-    fileprivate static let maxLargeBytes = 256 << 20
+    /// A larger body is sent in parts of this size, each once the client has taken the one before.
+    static let partBytes = 128 << 10
+    /// While unfinished responses hold more memory than this, further large ones are refused.
+    fileprivate static let maxHeldBytes = 256 << 20
     /// So fast a large body must come, beside the time of every request: 20 MB have 330 seconds.
     fileprivate static let slowestBytesPerSecond = 64 << 10
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
@@ -37,8 +35,8 @@ final class HTTPFront {
     fileprivate let requestTime: Duration
     fileprivate let trustedProxies: Set<String>
     fileprivate var date = Text("")
-    /// Connections whose large answers wait, or did when one was last looked for.
-    private var large: [Connection] = []
+    /// The memory that unfinished responses hold.
+    fileprivate var heldBytes = 0
     private let listener: Listener
     private var isClosing = false
 
@@ -82,22 +80,6 @@ final class HTTPFront {
         return limits
     }
 
-    /// Whether large answers wait for slow readers in such numbers that memory sets a bound.
-    fileprivate var isFullOfLarge: Bool {
-        forgetTaken()
-        return large.reduce(0) { $0 + $1.pendingWriteBytes } > HTTPFront.maxLargeBytes
-    }
-
-    /// A connection is given a large answer.
-    fileprivate func noteLarge(_ connection: Connection) {
-        forgetTaken()
-        if !large.contains(where: { $0 === connection }) { large.append(connection) }
-    }
-
-    private func forgetTaken() {
-        large.removeAll { $0.pendingWriteBytes < HTTPFront.largeAnswerBytes }
-    }
-
     private func refreshDate() {
         date = Text(HTTPDate.text(milliseconds: WallClock.now()))
         guard !isClosing else { return }
@@ -124,9 +106,21 @@ struct Exchange {
             trusted: session.front.trustedProxies)
     }
     /// Whether so many large answers wait for slow readers that a further one must be refused.
-    var isFrontFull: Bool { session.front.isFullOfLarge }
-    /// Answers. Exactly once.
+    var isFrontFull: Bool { session.front.heldBytes - session.heldBytes > HTTPFront.maxHeldBytes }
+    /// Counts at least this much memory against the listener's budget until the response ends.
+    func hold(bytes: Int) { session.heldBytes = max(session.heldBytes, bytes) }
+    /// Answers. Exactly once. After `begin` this aborts the connection, so that the client cannot
+    /// mistake a partial body for a complete one.
     func respond(_ response: HTTPResponse) { session.respond(response) }
+    /// Whether `begin` was called and the last part has not been sent.
+    var isStreaming: Bool { session.machine.isStreaming }
+    /// Starts a response of unknown length with its first part. `next` is called when the client
+    /// is ready for more, and never if the client has gone or asked for the head only.
+    func begin(_ response: HTTPResponse, then next: @escaping () -> Void) {
+        session.begin(response, then: next)
+    }
+    /// Sends a further part after `begin`; without `next` it is the last.
+    func send(_ part: [UInt8], then next: (() -> Void)?) { session.send(part[...], then: next) }
     /// The way to answer alone, for an answer that comes later and needs nothing of the request.
     var answering: Answering { Answering(session: session) }
     /// Answers 101 and hands the connection over, with what the client sent behind its request.
@@ -171,9 +165,13 @@ private final class HTTPSession {
     /// Whether the peer may say for whom it asks.
     let isPeerTrusted: Bool
     /// The protocol's state, lent and not copied to whoever asks it something.
-    private var machine: HTTPServerConnection {
+    private(set) var machine: HTTPServerConnection {
         _read { yield core }
         _modify { yield &core }
+    }
+    /// This connection's share of `HTTPFront.heldBytes`.
+    var heldBytes = 0 {
+        didSet { front.heldBytes += heldBytes - oldValue }
     }
     private var core: HTTPServerConnection
     private var isPumping = false
@@ -193,6 +191,8 @@ private final class HTTPSession {
         isPeerTrusted = front.trustedProxies.contains(peer)
         core = HTTPServerConnection(limits: front.limits)
     }
+
+    deinit { front.heldBytes -= heldBytes }
 
     /// The connection's callbacks keep this object alive until it closes.
     func start() {
@@ -214,7 +214,7 @@ private final class HTTPSession {
                 while let request = try machine.nextRequest() {
                     let exchange = Exchange(request: request, session: self, room: room)
                     (room, extraTime) = (nil, .zero)
-                    front.onRequest?(exchange)
+                    dispatch(exchange)
                 }
             } while ask()
             if let interim = machine.takeInterimResponse() { connection.write(interim) }
@@ -223,6 +223,30 @@ private final class HTTPSession {
         }
         isPumping = false
         settle()
+    }
+
+    /// A request waits for the client to read earlier responses, and for the loop to have time.
+    private func dispatch(_ exchange: Exchange) {
+        if connection.pendingWriteBytes > HTTPFront.partBytes {
+            whenDrained { [front] in front.onRequest?(exchange) }
+        } else if front.loop.hasTimeLeft {
+            front.onRequest?(exchange)
+        } else {
+            front.loop.paced { [front] in front.onRequest?(exchange) }
+        }
+    }
+
+    /// Runs `work` once the kernel has taken all that was written; never if the connection ends.
+    private func whenDrained(_ work: @escaping () -> Void) {
+        // Writes are flushed at the end of the turn.
+        front.loop.later { [self] in
+            guard connection.isOpen else { return }
+            guard connection.pendingWriteBytes > 0 else { return front.loop.paced(work) }
+            connection.onDrained = { [self] in
+                connection.onDrained = nil
+                front.loop.paced(work)
+            }
+        }
     }
 
     /// Asks about a large body; true: it is decided already.
@@ -279,13 +303,42 @@ private final class HTTPSession {
 
     func respond(_ response: HTTPResponse) {
         guard connection.isOpen else { return }
-        // A file is one answer; a second one behind it has to wait for a reader who keeps up.
-        if response.body.count > HTTPFront.largeAnswerBytes {
-            connection.maxPendingWriteBytes = max(
-                connection.maxPendingWriteBytes, HTTPFront.maxAnswerBytes)
-            front.noteLarge(connection)
-        }
+        guard !machine.isStreaming else { return connection.close(afterFlush: false) }
+        guard response.body.count <= HTTPFront.partBytes else { return begin(response, then: nil) }
         connection.write { machine.respond(response, date: front.date, into: &$0) }
+        finishResponse()
+    }
+
+    /// Starts a response that is sent in parts; without `next` its body is complete.
+    func begin(_ response: HTTPResponse, then next: (() -> Void)?) {
+        guard connection.isOpen else { return }
+        let count = response.body.count
+        heldBytes = next == nil ? count : heldBytes + count + HTTPFront.partBytes
+        connection.write {
+            machine.beginResponse(
+                response, byteCount: next == nil ? count : nil, date: front.date, into: &$0)
+        }
+        if machine.isStreaming { send(response.body[...], then: next) } else { finishResponse() }
+    }
+
+    func send(_ bytes: ArraySlice<UInt8>, then next: (() -> Void)?) {
+        guard connection.isOpen else { return }
+        let rest = bytes.dropFirst(HTTPFront.partBytes)
+        let isLast = rest.isEmpty && next == nil
+        connection.write {
+            machine.appendBody(bytes.prefix(HTTPFront.partBytes), isLast: isLast, into: &$0)
+        }
+        if !rest.isEmpty {
+            whenDrained { [self] in send(rest, then: next) }
+        } else if let next {
+            whenDrained(next)
+        } else {
+            finishResponse()
+        }
+    }
+
+    private func finishResponse() {
+        heldBytes = 0
         // Inside `pump` the loop there goes on; an answer that comes later starts it again.
         if !isPumping { pump() }
     }

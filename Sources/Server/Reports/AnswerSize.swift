@@ -1,6 +1,8 @@
-/// How much was read for one answer. JSON has up to six bytes for one of a row, and names besides;
-/// more than 24 MiB of it do not fit into a connection's queue, and the answer would never arrive.
+/// How much was read for one response. JSON has up to six bytes for each byte of a row, and names
+/// besides, so the rows of a response are limited to bound its memory.
 struct AnswerSize: Sendable {
+    /// The memory to reserve for building a response of the default size.
+    static let memoryBytes = 32 << 20
     /// What a row counts besides its bytes.
     static let rowBytes = 200
     /// From so many bytes on nothing more is read.
