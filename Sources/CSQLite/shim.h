@@ -15,6 +15,14 @@ static inline int rh_sqlite_no_checkpoint_on_close(sqlite3 *database) {
     return sqlite3_db_config(database, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, (int *)0);
 }
 
+/// Syncs a connection's WAL through its VFS; does nothing when no WAL is open.
+static inline int rh_sqlite_sync_wal(sqlite3 *database) {
+    sqlite3_file *wal = 0;
+    int code = sqlite3_file_control(database, "main", SQLITE_FCNTL_JOURNAL_POINTER, &wal);
+    if (code != SQLITE_OK || wal == 0 || wal->pMethods == 0) return code;
+    return wal->pMethods->xSync(wal, SQLITE_SYNC_NORMAL);
+}
+
 /// Binds a text that SQLite copies: SQLITE_TRANSIENT is a macro that Swift does not import.
 static inline int rh_sqlite_bind_text(
     sqlite3_stmt *statement, int parameter, const void *text, sqlite3_uint64 bytes) {

@@ -210,12 +210,14 @@ public final class ClickSpool: Sendable {
 
     /// How many pages wait in the WAL to be moved into the file.
     var walPages: Int { file.withLock { $0?.database.walPages ?? 0 } }
+    /// No checkpoint is worth trying before this monotonic time.
+    var checkpointNotBefore: Int64 { file.withLock { $0?.database.checkpointNotBefore ?? 0 } }
 
-    /// Moves the WAL into the file and syncs both: from here on a power cut loses nothing older.
+    /// Moves the WAL into the file as far as readers allow; a power cut then loses nothing older.
     /// Once no click is left, nothing of those that were stays in the WAL either.
     func checkpoint() throws(StorageError) {
         try keepingAlive { (file) throws(StorageError) in
-            _ = try file.database.checkpoint(
+            try file.database.checkpointDurably(
                 file.count == 0 ? SQLITE_CHECKPOINT_TRUNCATE : SQLITE_CHECKPOINT_PASSIVE)
         }
     }
@@ -224,7 +226,7 @@ public final class ClickSpool: Sendable {
     public func close() {
         file.withLock { file in
             // A failure leaves the rows in the WAL, where the next open finds them.
-            _ = try? file?.database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
+            try? file?.database.checkpointDurably(SQLITE_CHECKPOINT_TRUNCATE)
             file?.database.close()
             file = nil
         }

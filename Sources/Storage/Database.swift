@@ -18,12 +18,19 @@ final class Database: @unchecked Sendable {
         case reader(StoreOptions)
         /// The only connection to a file that is used without a WAL, and synced at each commit.
         case plain(StoreOptions)
+        /// Reads without creating or changing a file, whether or not a node is running.
+        case inspector
     }
 
     /// The file as it was opened, for messages.
     let file: String
     /// Pages in the WAL after the last commit, as SQLite counts them.
     private(set) var walPages = 0
+    /// No checkpoint is worth trying before this monotonic time: the last one was blocked by a
+    /// reader or by a full disk.
+    private(set) var checkpointNotBefore: Int64 = 0
+    /// The last pause before `checkpointNotBefore`, in nanoseconds; 0 after a complete checkpoint.
+    private var checkpointPause: Int64 = 0
     /// The connection; nil once closed.
     private(set) var handle: OpaquePointer?
     private var statements: [OpaquePointer] = []
@@ -38,6 +45,12 @@ final class Database: @unchecked Sendable {
     /// How long a connection waits for another one's lock.
     private static let patienceMilliseconds: Int32 = 2_000
 
+    /// The pause after an incomplete checkpoint doubles within these bounds, in nanoseconds. The
+    /// node's own readers finish within the first; another process may read for hours.
+    private static let checkpointPauses: ClosedRange<Int64> = 2_000_000...1_000_000_000
+    /// A WAL that grew behind a long reader shrinks to this size when it is reused.
+    private static let keptWALBytes = 64 << 20
+
     /// Done once for the process, before the first connection.
     private static let isConfigured = rh_sqlite_without_memory_statistics() == SQLITE_OK
 
@@ -45,7 +58,8 @@ final class Database: @unchecked Sendable {
         file = path
         // When SQLite was used before us the setting fails, and costs only some speed.
         _ = Database.isConfigured
-        let options: StoreOptions
+        var options: StoreOptions?
+        var name = path
         var flags = SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE
         switch role {
         case .writer(let given):
@@ -57,22 +71,35 @@ final class Database: @unchecked Sendable {
         case .plain(let given):
             options = given
             flags |= SQLITE_OPEN_READWRITE
+        case .inspector:
+            name = Database.inspectionURI(of: path)
+            flags |= SQLITE_OPEN_READONLY | SQLITE_OPEN_URI
         }
-        let code = sqlite3_open_v2(path, &handle, flags, options.vfs)
+        let code = sqlite3_open_v2(name, &handle, flags, options?.vfs)
         do throws(StorageError) {
             try check(code, "opening")
             try check(rh_sqlite_no_checkpoint_on_close(handle), "opening")
             sqlite3_busy_timeout(handle, Database.patienceMilliseconds)
             try execute("PRAGMA wal_autocheckpoint=0")
             switch role {
-            case .writer: try setUpWriter(options)
-            case .reader: break
+            case .writer(let given): try setUpWriter(given)
+            case .reader, .inspector: break
             case .plain: try execute("PRAGMA journal_mode=DELETE; PRAGMA synchronous=FULL")
             }
         } catch {
             close()
             throw error
         }
+    }
+
+    /// An ordinary read-only connection creates the WAL and its index, and rewrites the index.
+    private static func inspectionURI(of path: String) -> String {
+        let escaped = path.utf8.map { ($0 < 16 ? "%0" : "%") + String($0, radix: 16) }.joined()
+        var status = stat()
+        let hasWAL = stat(path + "-wal", &status) == 0
+        if hasWAL, access(path + "-shm", F_OK) == 0 { return "file:\(escaped)?readonly_shm=1" }
+        // A WAL with frames but no index can be read only by building the index.
+        return hasWAL && status.st_size > 0 ? "file:\(escaped)" : "file:\(escaped)?immutable=1"
     }
 
     private func setUpWriter(_ options: StoreOptions) throws(StorageError) {
@@ -86,6 +113,7 @@ final class Database: @unchecked Sendable {
         try execute("PRAGMA cache_size=-\(options.cacheKiB)")
         try execute("PRAGMA secure_delete=\(options.wipes.rawValue)")
         try execute("PRAGMA temp_store=MEMORY")
+        try execute("PRAGMA journal_size_limit=\(Database.keptWALBytes)")
         if let pages = options.maxPages { try execute("PRAGMA max_page_count=\(pages)") }
         // The pointer stays valid: the hook dies with the connection, which this object owns.
         let context = Unmanaged.passUnretained(self).toOpaque()
@@ -164,24 +192,35 @@ final class Database: @unchecked Sendable {
         var isWhole: Bool { !isBusy && frames == moved }
     }
 
-    /// Moves the WAL into the file; `mode` is one of SQLITE_CHECKPOINT_.
+    /// Moves the WAL into the file; `mode` is one of SQLITE_CHECKPOINT_. Writes wait meanwhile, so
+    /// by default it does not wait for readers.
     @discardableResult
-    func checkpoint(_ mode: Int32) throws(StorageError) -> Checkpoint {
+    func checkpoint(
+        _ mode: Int32, waitingMilliseconds: Int32 = 0
+    ) throws(StorageError) -> Checkpoint {
         var frames: Int32 = 0
         var moved: Int32 = 0
+        sqlite3_busy_timeout(handle, waitingMilliseconds)
+        defer { sqlite3_busy_timeout(handle, Database.patienceMilliseconds) }
         let code = sqlite3_wal_checkpoint_v2(handle, nil, mode, &frames, &moved)
         let isBusy = code & 0xff == SQLITE_BUSY
-        if !isBusy { try check(code, "checkpointing") }
         let done = Checkpoint(frames: Int(frames), moved: Int(moved), isBusy: isBusy)
-        if done.isWhole { walPages = 0 }
+        if code == SQLITE_OK, done.isWhole {
+            (walPages, checkpointPause, checkpointNotBefore) = (0, 0, 0)
+        } else {
+            let pauses = Database.checkpointPauses
+            checkpointPause = min(max(checkpointPause * 2, pauses.lowerBound), pauses.upperBound)
+            checkpointNotBefore = monotonicNanoseconds() + checkpointPause
+        }
+        if !isBusy { try check(code, "checkpointing") }
         return done
     }
 
-    /// Moves the WAL into the file and empties it; false when a reader is in the way just now.
-    func emptyWAL() throws(StorageError) -> Bool {
-        sqlite3_busy_timeout(handle, 0)
-        defer { sqlite3_busy_timeout(handle, Database.patienceMilliseconds) }
-        return try checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole
+    /// Makes every commit survive a power cut. SQLite skips its syncs when a reader blocks the
+    /// checkpoint, so the WAL is synced here in that case.
+    func checkpointDurably(_ mode: Int32) throws(StorageError) {
+        guard try !checkpoint(mode).isWhole else { return }
+        try check(rh_sqlite_sync_wal(handle), "syncing the WAL")
     }
 
     /// Throws when a result code is an error.

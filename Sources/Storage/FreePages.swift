@@ -71,7 +71,7 @@ struct FreePages: Sendable {
             }
         case .emptying:
             // A reader may be in the way for a moment.
-            guard try database.emptyWAL() else { return true }
+            guard try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole else { return true }
             stage = .filling
             return false
         }

@@ -12,14 +12,9 @@ extension LogFile {
             try insert.run(1, LogMark(for: identity).encoded)
         }
         // A new generation of the WAL: nothing left behind in it can be taken for new frames.
-        try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
+        try database.checkpointDurably(SQLITE_CHECKPOINT_TRUNCATE)
 
-        let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
-        let found = try select.step() ? LogMark(select.bytes(0)) : nil
-        select.reset()
-        guard let mark = found else {
-            throw StorageError(.corrupt, file: database.file, "table mark, row 1 does not read")
-        }
+        let mark = try LogFile.mark(in: database)
         let (bytes, configuration) = try verify(database, mark, decodeConfiguration)
         let tail = try readTail(database, after: mark.base.index, maxBytes: tailBytes)
         let stored = StoredLog(
@@ -28,9 +23,19 @@ extension LogFile {
         return (try LogFile(database, mark: mark, bytes: bytes), stored)
     }
 
+    /// The mark that a file holds.
+    static func mark(in database: Database) throws(StorageError) -> LogMark {
+        let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
+        defer { select.reset() }
+        guard try select.step(), let mark = LogMark(select.bytes(0)) else {
+            throw StorageError(.corrupt, file: database.file, "table mark, row 1 does not read")
+        }
+        return mark
+    }
+
     /// Walks the chain from the first row to the mark; gives the bytes of the rows and the newest
     /// configuration.
-    private static func verify(
+    static func verify(
         _ database: Database, _ mark: LogMark, _ decodeConfiguration: ([UInt8]) -> Configuration?
     ) throws(StorageError) -> (
         bytes: Int, configuration: (index: LogIndex, configuration: Configuration)?

@@ -115,6 +115,8 @@ public final class LogStore: Sendable {
 
     /// How many pages wait in the WAL to be moved into the file.
     var walPages: Int { writer.withLock { $0?.database.walPages ?? 0 } }
+    /// No checkpoint is worth trying before this monotonic time.
+    var checkpointNotBefore: Int64 { writer.withLock { $0?.database.checkpointNotBefore ?? 0 } }
 
     /// Moves the WAL into the file, as far as readers allow; syncs both.
     func checkpoint() throws(StorageError) {

@@ -167,11 +167,10 @@ public final class LogWriter: Sendable {
     private static func write(
         _ store: LogStore, _ queue: Monitor<Queue>, _ callbacks: Callbacks
     ) {
-        var checkpointsFrom: Int64 = 0
         do throws(StorageError) {
             while true {
-                let pages = monotonicNanoseconds() < checkpointsFrom ? 0 : store.walPages
-                switch nextWork(queue, walPages: pages) {
+                let notBefore = store.checkpointNotBefore
+                switch nextWork(queue, walPages: store.walPages, checkpointNotBefore: notBefore) {
                 case .write(let persists):
                     guard try write(persists, store, queue, callbacks) else { return }
                 case .checkpoint:
@@ -179,7 +178,6 @@ public final class LogWriter: Sendable {
                         try store.checkpoint()
                     } catch  where error.kind == .full {
                         // The WAL grows meanwhile, while there is room for it.
-                        checkpointsFrom = monotonicNanoseconds() + fullPauseNanoseconds
                     }
                 case .cut(let cut): try slice(cut, store, queue)
                 case .clear: try clear(store, queue)
@@ -262,8 +260,10 @@ public final class LogWriter: Sendable {
         } catch  where error.kind == .full {
             isOver = true
         }
+        // The last step is a checkpoint, which a reader can block for a long time.
+        let due = max(monotonicNanoseconds() + cutPauseNanoseconds, store.checkpointNotBefore)
         let ended: Clearing? = queue.withLock { queue in
-            queue.clearing?.due = monotonicNanoseconds() + cutPauseNanoseconds
+            queue.clearing?.due = due
             guard isOver else { return (nil, notify: false) }
             defer { queue.clearing = nil }
             return (queue.clearing, notify: false)
@@ -271,8 +271,12 @@ public final class LogWriter: Sendable {
         ended?.completion(isCleared)
     }
 
-    private static func nextWork(_ queue: Monitor<Queue>, walPages: Int) -> Work {
-        if walPages >= busyCheckpointPages { return .checkpoint }
+    private static func nextWork(
+        _ queue: Monitor<Queue>, walPages: Int, checkpointNotBefore: Int64
+    ) -> Work {
+        if walPages >= busyCheckpointPages, monotonicNanoseconds() >= checkpointNotBefore {
+            return .checkpoint
+        }
         var pauseEnd: Int64?
         return queue.wait { queue, now in
             if let cut = queue.cut, now >= cut.due, !queue.isClosing { return .ready(.cut(cut)) }
@@ -285,7 +289,7 @@ public final class LogWriter: Sendable {
             guard walPages >= idleCheckpointPages else {
                 return due < .max ? .waitUntil(due) : .wait
             }
-            let end = pauseEnd ?? now + pauseNanoseconds
+            let end = pauseEnd ?? max(now + pauseNanoseconds, checkpointNotBefore)
             pauseEnd = end
             return now >= end
                 ? .ready(.checkpoint) : .waitUntil(min(end, due))

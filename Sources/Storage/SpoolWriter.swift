@@ -121,10 +121,10 @@ public final class SpoolWriter: Sendable {
         let nanoseconds = interval.seconds * 1_000_000_000 + interval.attoseconds / 1_000_000_000
         var syncBy: Int64?
         while true {
-            let pages = spool.walPages
+            let (pages, notBefore) = (spool.walPages, spool.checkpointNotBefore)
             if pages == 0 { syncBy = nil }
             let work: Work = queue.wait { queue, now in
-                if pages >= limits.checkpointPages { return .ready(.checkpoint) }
+                if pages >= limits.checkpointPages, now >= notBefore { return .ready(.checkpoint) }
                 if pages > 0 {
                     let moment = syncBy ?? now + nanoseconds
                     syncBy = moment

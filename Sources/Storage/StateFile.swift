@@ -173,10 +173,18 @@ struct StateFile: Sendable {
     /// Moves the WAL into the file. Once all of it is there, synced, what was applied is durable.
     /// False: it is not all there.
     @discardableResult
-    mutating func checkpoint(_ mode: Int32) throws(StorageError) -> Bool {
-        let done = try database.checkpoint(mode)
+    mutating func checkpoint(
+        _ mode: Int32, waitingMilliseconds: Int32 = 0
+    ) throws(StorageError) -> Bool {
+        let done = try database.checkpoint(mode, waitingMilliseconds: waitingMilliseconds)
         if done.isWhole { durable = mark.index }
         return done.isWhole
+    }
+
+    /// Makes everything that was applied survive a power cut, without waiting for readers.
+    mutating func makeDurable() throws(StorageError) {
+        try database.checkpointDurably(SQLITE_CHECKPOINT_PASSIVE)
+        durable = mark.index
     }
 
     /// Begins a copy of the file; one at a time.

@@ -30,6 +30,9 @@ public struct AppliedMark: Hashable, Sendable {
 /// each table add up to: so a row that is missing as a whole is noticed too, when the table is
 /// loaded and by the scrub.
 public final class StateStore: Sendable {
+    /// How long `emptyWAL` holds up writes to let the node's own short reads finish.
+    private static let readerWaitMilliseconds: Int32 = 50
+
     /// The file.
     public let path: String
     private let options: StoreOptions
@@ -50,7 +53,7 @@ public final class StateStore: Sendable {
         let database = try Database(path: path, role: .writer(options))
         do throws(StorageError) {
             var file = try StateFile.open(database, identity: identity)
-            try file.checkpoint(SQLITE_CHECKPOINT_FULL)
+            try file.makeDurable()
             return StateStore(path: path, options: options, file: file)
         } catch {
             database.close()
@@ -103,6 +106,8 @@ public final class StateStore: Sendable {
 
     /// How many pages wait in the WAL to be moved into the file.
     var walPages: Int { file.withLock { $0?.database.walPages ?? 0 } }
+    /// No checkpoint is worth trying before this monotonic time.
+    var checkpointNotBefore: Int64 { file.withLock { $0?.database.checkpointNotBefore ?? 0 } }
 
     /// Moves the WAL into the file, as far as readers allow; syncs both.
     func checkpoint() throws(StorageError) {
@@ -111,19 +116,17 @@ public final class StateStore: Sendable {
         }
     }
 
-    /// As above, and waits a while for readers, so that `durable` is `applied` afterwards unless
-    /// one is too slow.
+    /// As above; `durable` is `applied` afterwards, even if a reader blocks the checkpoint.
     func checkpointWhole() throws(StorageError) {
-        _ = try keepingAlive { (file) throws(StorageError) in
-            try file.checkpoint(SQLITE_CHECKPOINT_FULL)
-        }
+        try keepingAlive { (file) throws(StorageError) in try file.makeDurable() }
     }
 
     /// Moves the WAL into the file and cuts it to nothing, so that it has no word of what was there
     /// before; false when a reader was in the way.
     func emptyWAL() throws(StorageError) -> Bool {
         try keepingAlive { (file) throws(StorageError) in
-            try file.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
+            try file.checkpoint(
+                SQLITE_CHECKPOINT_TRUNCATE, waitingMilliseconds: StateStore.readerWaitMilliseconds)
         }
     }
 

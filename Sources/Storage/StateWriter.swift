@@ -238,7 +238,9 @@ public final class StateWriter: Sendable {
                 switch nextWork(queue, limits, scrubAt: scrub.due) {
                 case .write(let batch):
                     isOver = try !write(batch, store, limits, queue, pending, callbacks.onFull)
-                    if !isOver, store.walPages >= limits.checkpointPages {
+                    if !isOver, store.walPages >= limits.checkpointPages,
+                        monotonicNanoseconds() >= store.checkpointNotBefore
+                    {
                         try skippingWhenFull { () throws(StorageError) in try store.checkpoint() }
                     }
                 case .makeDurable(let completions):
