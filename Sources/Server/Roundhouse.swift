@@ -72,15 +72,25 @@ public enum Roundhouse {
 
     /// Certificates and log level are read again; everything else needs a restart.
     private static func reload(_ host: NodeHost, _ configurationFile: String?) {
-        do {
-            if let configurationFile {
+        var isComplete = true
+        // Each part is reloaded by itself: a bad file must not hold back the others' renewal.
+        func attempt(_ part: String, _ body: () throws -> Void) {
+            do {
+                try body()
+            } catch {
+                isComplete = false
+                host.log.error(
+                    "not reloaded; the old settings stay",
+                    ["part": .text(part), "reason": .text("\(error)")])
+            }
+        }
+        if let configurationFile {
+            attempt("log level") {
                 host.log.setLevel(try NodeConfiguration.read(configurationFile).logLevel)
             }
-            try host.publicTLS?.reload()
-            try host.certificates?.reload()
-            host.log.info("reloaded log level and certificates")
-        } catch {
-            host.log.error("not reloaded; the old settings stay", ["reason": .text("\(error)")])
         }
+        attempt("public certificate") { try host.publicTLS?.reload() }
+        attempt("peer certificate") { try host.certificates?.reload() }
+        if isComplete { host.log.info("reloaded log level and certificates") }
     }
 }

@@ -29,14 +29,18 @@ final class ContextReference: @unchecked Sendable {
         guard SSL_CTX_use_certificate_chain_file(pointer, certificateFile) == 1 else {
             throw .certificate(file: certificateFile, detail: "not a PEM certificate chain")
         }
+        let mismatch = TransportError.certificate(
+            file: keyFile,
+            detail: "the key does not belong to the certificate in \(certificateFile)")
         guard SSL_CTX_use_PrivateKey_file(pointer, keyFile, SSL_FILETYPE_PEM) == 1 else {
-            let code = ERR_peek_last_error()
-            let detail =
-                openssl_reason(code) == X509_R_KEY_VALUES_MISMATCH
-                ? "the key does not belong to the certificate in \(certificateFile)"
-                : "not a PEM private key, or it needs a password"
-            throw .certificate(file: keyFile, detail: detail)
+            if openssl_reason(ERR_peek_last_error()) == X509_R_KEY_VALUES_MISMATCH {
+                throw mismatch
+            }
+            throw .certificate(
+                file: keyFile, detail: "not a PEM private key, or it needs a password")
         }
+        // OpenSSL keeps one pair per key type, so the call above accepts any key of another type.
+        guard SSL_CTX_check_private_key(pointer) == 1 else { throw mismatch }
     }
 
     /// Trusts the authorities of a PEM file.
@@ -79,9 +83,14 @@ public final class TLSServerContext: Sendable {
         self.current = Mutex(try Self.load(certificateFile, keyFile))
     }
 
-    /// Reads the files again; new connections use them. On an error the old ones stay.
+    /// Reads the files again; new connections use them. On an error the old ones stay. An
+    /// expired certificate never replaces one that is still valid.
     public func reload() throws(TransportError) {
         let fresh = try Self.load(certificateFile, keyFile)
+        let now = Int64(time(nil))
+        if let new = fresh.expiry, let old = expiry, new < now, old >= now {
+            throw .certificate(file: certificateFile, detail: "the certificate has expired")
+        }
         current.withLock { $0 = fresh }
     }
 
