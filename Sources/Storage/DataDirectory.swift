@@ -42,6 +42,33 @@ public final class DataDirectory: Sendable {
         return DataDirectory(path: path, descriptor: descriptor)
     }
 
+    /// Throws when `open` could not create or write to the directory. Changes nothing.
+    public static func checkWritable(_ path: String) throws(StorageError) {
+        var status = stat()
+        guard stat(path, &status) == 0 else {
+            let parent = parentDirectory(of: path)
+            guard errno == ENOENT, parent != path else { throw systemError(path, "opening") }
+            return try checkWritable(parent)
+        }
+        guard status.st_mode & S_IFMT == S_IFDIR else {
+            throw StorageError(.inputOutput, file: path, "is not a directory")
+        }
+        guard access(path, R_OK | W_OK | X_OK) == 0 else { throw systemError(path, "writing") }
+        for file in ["lock", "log.db", "state.db", "spool.db"].map({ path + "/" + $0 }) {
+            if access(file, R_OK | W_OK) != 0, errno != ENOENT {
+                throw systemError(file, "opening")
+            }
+        }
+    }
+
+    /// Whether a process holds the directory's lock.
+    public static func isLocked(_ path: String) -> Bool {
+        let descriptor = Glibc.open(path + "/lock", O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { return false }
+        defer { Glibc.close(descriptor) }
+        return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
+    }
+
     private init(path: String, descriptor: Int32) {
         self.path = path
         self.descriptor = descriptor

@@ -54,7 +54,7 @@ extension Database {
         try prepare("UPDATE identity SET body = ? WHERE id = 1").run(1, body)
     }
 
-    private func compareIdentity(
+    func compareIdentity(
         _ kind: FileKind, _ identity: StoreIdentity, anyNode: Bool = false
     ) throws(StorageError) {
         let select = try prepare("SELECT body FROM identity WHERE id = 1")

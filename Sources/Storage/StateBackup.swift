@@ -7,8 +7,9 @@ import Raft
 public enum StateBackup {
     /// Copies the rows of a data directory into a file that is not there yet, reads the copy
     /// through and compares it with its sums, and makes it durable. Gives up to where it goes.
+    /// The copy records `keyFingerprint`, the fingerprint of the directory's cluster key.
     public static func make(
-        of directory: String, to path: String
+        of directory: String, to path: String, keyFingerprint: [UInt8]? = nil
     ) throws(StorageError) -> AppliedMark {
         guard access(path, F_OK) != 0 else {
             throw StorageError(.inputOutput, file: path, "is there already; nothing was changed")
@@ -17,6 +18,7 @@ public enum StateBackup {
         removeFile(partial)
         do throws(StorageError) {
             try copy(stateFile(of: directory), to: partial)
+            try record(keyFingerprint, in: partial)
             try StateInstall.verify(partial)
             let mark = try examine(partial)
             try syncFile(partial)
@@ -34,6 +36,23 @@ public enum StateBackup {
         let database = try Database(path: path, role: .reader(.state))
         defer { database.close() }
         return try StateFile.mark(in: database)
+    }
+
+    /// The fingerprint of the cluster key that a copy records; nil in copies of release 0.1.0.
+    public static func keyFingerprint(of path: String) throws(StorageError) -> [UInt8]? {
+        let database = try Database(path: path, role: .inspector)
+        defer { database.close() }
+        let select = try database.prepare("SELECT body FROM identity WHERE id = 2")
+        return try select.step() ? select.bytes(0) : nil
+    }
+
+    private static func record(_ keyFingerprint: [UInt8]?, in path: String) throws(StorageError) {
+        let database = try Database(path: path, role: .plain(.state))
+        defer { database.close() }
+        // A state file that was restored still has the row of its backup.
+        try database.execute("DELETE FROM identity WHERE id = 2")
+        guard let keyFingerprint else { return }
+        try database.prepare("INSERT INTO identity VALUES(2, ?)").run(1, keyFingerprint)
     }
 
     /// Makes a directory without rows a node's whose rows are the copy's: its log begins behind
@@ -66,11 +85,7 @@ public enum StateBackup {
         }
         let database = try Database(path: path, role: .reader(.log))
         defer { database.close() }
-        let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
-        guard try select.step(), let mark = LogMark(select.bytes(0)) else {
-            throw StorageError(.corrupt, file: path, "table mark, row 1 does not read")
-        }
-        return directory + "/" + (mark.state?.file ?? "state.db")
+        return directory + "/" + (try LogFile.mark(in: database).state?.file ?? "state.db")
     }
 
     private static func copy(_ from: String, to path: String) throws(StorageError) {

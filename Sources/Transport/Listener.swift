@@ -78,6 +78,18 @@ public final class Listener {
         if reserve >= 0 { Glibc.close(reserve) }
     }
 
+    /// Throws when a listener could not bind this address. Never listens, so it does not get in
+    /// the way of a process that is starting.
+    public static func checkAvailable(_ address: SocketAddress) throws(TransportError) {
+        let fd = linux_tcp_socket(address.family)
+        guard fd >= 0 else { throw .system(call: "socket", errno: errno) }
+        defer { Glibc.close(fd) }
+        setOption(fd, SOL_SOCKET, SO_REUSEADDR, 1)
+        guard address.withSockaddr({ bind(fd, $0, $1) }) == 0 else {
+            throw .listen(address: address.description, errno: errno)
+        }
+    }
+
     private static func listen(
         _ address: SocketAddress, limits: ListenerLimits, reusePort: Bool
     ) throws(TransportError) -> Int32 {

@@ -22,13 +22,16 @@ extension Program {
     }
 
     static func restore(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config"], flags: ["force-new-cluster"])
+        let arguments = try Arguments(
+            words, options: ["config"], flags: ["force-new-cluster", "adopt-key"])
         guard let config = arguments.options["config"], arguments.words.count == 1 else {
             throw Arguments.Problem(
-                description: "say `restore BACKUP --config FILE [--force-new-cluster]`")
+                description:
+                    "say `restore BACKUP --config FILE [--force-new-cluster] [--adopt-key]`")
         }
         return try Backup.restore(
             arguments.words[0], try NodeConfiguration.read(config),
-            isForced: arguments.flags.contains("force-new-cluster"))
+            isForced: arguments.flags.contains("force-new-cluster"),
+            adoptsKey: arguments.flags.contains("adopt-key"))
     }
 }

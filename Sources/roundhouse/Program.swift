@@ -32,11 +32,14 @@ enum Program {
                                               these words alone tells what may follow
         roundhouse backup --config FILE --to COPY
                                               copy what a node has, while it runs or not
-        roundhouse restore COPY --config FILE [--force-new-cluster]
+        roundhouse restore COPY --config FILE [--force-new-cluster] [--adopt-key]
                                               make a data directory out of a copy; says what
                                               would be lost, and does it only when forced
-        roundhouse config check FILE          check a configuration
+        roundhouse config check FILE          check a configuration and the files it names
         roundhouse key new                    print a new cluster key
+        roundhouse key adopt --config FILE [--force]
+                                              use a new cluster key with existing data after the
+                                              original was lost
         roundhouse version | help
 
         """
@@ -123,6 +126,9 @@ enum Program {
             throw Arguments.Problem(description: "say `config check FILE`")
         }
         let configuration = try NodeConfiguration.read(arguments.words[1])
+        for note in try ConfigurationCheck.run(configuration) {
+            complain("roundhouse: note: \(note)\n")
+        }
         print(
             "\(arguments.words[1]): good; node \(configuration.node) of cluster "
                 + "\(configuration.cluster), \(max(1, configuration.members.count)) members")
@@ -130,9 +136,14 @@ enum Program {
     }
 
     private static func key(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: [], flags: [])
-        guard arguments.words == ["new"] else {
-            throw Arguments.Problem(description: "say `key new`")
+        let arguments = try Arguments(words, options: ["config"], flags: ["force"])
+        if arguments.words == ["adopt"], let file = arguments.options["config"] {
+            return try KeyAdoption.run(
+                try NodeConfiguration.read(file), isForced: arguments.flags.contains("force"))
+        }
+        guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
+            throw Arguments.Problem(
+                description: "say `key new` or `key adopt --config FILE [--force]`")
         }
         print(ClusterKey.make(), terminator: "")
         return 0

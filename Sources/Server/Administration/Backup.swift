@@ -22,7 +22,9 @@ public enum Backup {
             guard FileManager.default.isWritableFile(atPath: folder) else {
                 throw unwritable(file, "\(folder) is not there, or not yours to write to")
             }
-            let mark = try StateBackup.make(of: configuration.dataDirectory, to: file)
+            let mark = try StateBackup.make(
+                of: configuration.dataDirectory, to: file,
+                keyFingerprint: KeyEvidence.fingerprint(inDirectory: configuration.dataDirectory))
             let copy = try SnapshotFile.open(file)
             let hash = Hex.string(try copy.hash())
             let name = file.split(separator: "/").last.map(String.init) ?? file
@@ -47,9 +49,10 @@ public enum Backup {
 
     /// Tells what a copy has and what its restoration loses; with `isForced` it makes the data
     /// directory of this configuration out of it. Gives the exit code: 0 done, 75 when it was only
-    /// told.
+    /// told. Another cluster key than the backup's is refused unless `adoptsKey` is set.
     public static func restore(
-        _ file: String, _ configuration: NodeConfiguration, isForced: Bool
+        _ file: String, _ configuration: NodeConfiguration, isForced: Bool,
+        adoptsKey: Bool = false
     ) throws(Roundhouse.StartFailure) -> Int32 {
         try reporting {
             let isHashed = try compareHash(of: file)
@@ -66,14 +69,22 @@ public enum Backup {
                     description: "node \(id) was removed from this cluster; take the number of a "
                         + "member, or one above \(highest)", code: 78)
             }
+            let (evidence, keyFile) = (try KeyEvidence(backup: file), configuration.clusterKeyFile)
+            let secrets =
+                adoptsKey
+                ? Secrets(clusterKey: try ClusterKey.read(keyFile))
+                : try evidence.verifiedSecrets(keyFile: keyFile)
             report(file, configuration, mark, meta, isHashed: isHashed)
+            if adoptsKey, !evidence.proves(secrets) {
+                KeyAdoption.report(evidence, secrets, keyFile: keyFile)
+            }
             guard isForced else {
                 print(
                     "Nothing was changed. If that is what you want, and no node of the old cluster "
                         + "will ever run again, repeat it with --force-new-cluster.")
                 return 75
             }
-            try install(file, configuration, members.configuration)
+            try install(file, configuration, members.configuration, secrets)
             return 0
         }
     }
@@ -83,11 +94,13 @@ public enum Backup {
     }
 
     private static func install(
-        _ file: String, _ configuration: NodeConfiguration, _ members: Configuration
+        _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
+        _ secrets: Secrets
     ) throws {
         umask(0o077)
         let id = configuration.node
         let directory = try DataDirectory.open(configuration.dataDirectory)
+        try KeyEvidence.record(secrets, in: directory)
         let (log, mark) = try StateBackup.restore(
             file, into: directory, identity: Stores.identity(configuration),
             decodeConfiguration: Replica.decodeConfiguration)
@@ -156,7 +169,6 @@ public enum Backup {
                 may get them twice. Those that were being sent become `uncertain`.
               - no node of the old cluster may ever start again with its old files: two clusters
                 would both think that they are this one.
-              - it needs the same cluster key: without it tokens and secrets can't be read.
             """)
     }
 
@@ -167,6 +179,8 @@ public enum Backup {
             return try body()
         } catch let failure as Roundhouse.StartFailure {
             throw failure
+        } catch let error as ConfigurationError {
+            throw Roundhouse.StartFailure(description: error.description, code: 78)
         } catch let error as StorageError {
             throw Roundhouse.StartFailure(
                 description: error.description, code: error.kind == .full ? 73 : 74)

@@ -31,9 +31,9 @@ public enum ClusterKey {
         return key
     }
 
-    /// Makes the file if it is missing: only for a node that is a cluster of its own.
-    static func makeIfMissing(_ file: String) throws(ConfigurationError) {
-        // The data directory is locked: no other node of it can make one at the same time.
-        if access(file, F_OK) != 0 { try DurableFile.write(make(), to: file) }
+    /// Whether there is no such file. A file that exists but can't be read is not missing.
+    static func isMissing(_ file: String) -> Bool {
+        var status = stat()
+        return lstat(file, &status) != 0 && errno == ENOENT
     }
 }

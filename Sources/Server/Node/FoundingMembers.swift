@@ -13,26 +13,45 @@ enum FoundingMembers {
     static func configuration(
         of settings: NodeConfiguration, isPinned: Bool
     ) throws(ConfigurationError) -> Configuration {
-        let members =
-            settings.members.isEmpty ? [settings.node] : settings.members.keys.sorted()
-        let listed = Configuration(founding: members, at: settings.members)
-        let file = settings.dataDirectory + "/members"
-        let text = members.map { "\($0)" }.joined(separator: " ")
-        guard let data = FileManager.default.contents(atPath: file) else {
+        let listed = Configuration(founding: members(of: settings), at: settings.members)
+        if isPinned { try checkUnchanged(settings) }
+        guard let founding = recorded(settings) else {
             let isJoining = !settings.join.isEmpty
-            try DurableFile.write((isJoining ? joining : text) + "\n", to: file)
+            try DurableFile.write(
+                (isJoining ? joining : text(of: settings)) + "\n", to: file(of: settings))
             return isJoining ? Configuration(voters: []) : listed
         }
-        let founding = String(decoding: data, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
-        if founding == joining { return Configuration(voters: []) }
-        guard founding == text || !isPinned else {
-            throw ConfigurationError(
-                file: file, path: "$.members",
-                detail: "this node was founded with the members \(founding), the configuration "
-                    + "lists \(text); the members of a running cluster are changed with "
-                    + "`roundhouse members`")
+        return founding == joining ? Configuration(voters: []) : listed
+    }
+
+    /// Throws when the configuration lists other members than at the node's first start.
+    static func checkUnchanged(_ settings: NodeConfiguration) throws(ConfigurationError) {
+        let text = Self.text(of: settings)
+        guard let founding = recorded(settings), founding != joining, founding != text else {
+            return
         }
-        return listed
+        throw ConfigurationError(
+            file: file(of: settings), path: "$.members",
+            detail: "this node was founded with the members \(founding), the configuration "
+                + "lists \(text); the members of a running cluster are changed with "
+                + "`roundhouse members`")
+    }
+
+    private static func members(of settings: NodeConfiguration) -> [NodeID] {
+        settings.members.isEmpty ? [settings.node] : settings.members.keys.sorted()
+    }
+
+    private static func text(of settings: NodeConfiguration) -> String {
+        members(of: settings).map { "\($0)" }.joined(separator: " ")
+    }
+
+    private static func file(of settings: NodeConfiguration) -> String {
+        settings.dataDirectory + "/members"
+    }
+
+    private static func recorded(_ settings: NodeConfiguration) -> String? {
+        FileManager.default.contents(atPath: file(of: settings)).map {
+            String(decoding: $0, as: UTF8.self).trimmingCharacters(in: .whitespacesAndNewlines)
+        }
     }
 }

@@ -49,8 +49,10 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// its own would stay with each that gave way. Two, for a hook's name may be slow to look up.
     private let botNames: Resolver
     private let hookNames: Resolver
-    private var botTrust: TLSClientContext?
-    private var hookTrust: TLSClientContext?
+    private let botTrust: TLSClientContext?
+    private let hookTrust: TLSClientContext
+    private let descriptors: DescriptorBudget
+    private let connectionWatch: ConnectionWatch
     /// How many snapshots this process has installed, and sent.
     private(set) var snapshotsInstalled = 0
     var snapshotsSent = 0
@@ -63,34 +65,35 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     init(_ configuration: NodeConfiguration, _ log: Log) throws {
         self.configuration = configuration
         self.log = log
-        // Locks the directory first: a second process must not touch anything in it.
         decoyHash = configuration.limits.scrypt.decoy()
+        let checked = try Preflight(configuration, log)
+        // Locked before anything is written: a second process must not change anything in it.
         directory = try DataDirectory.open(configuration.dataDirectory)
-        if configuration.members.count <= 1, configuration.join.isEmpty {
-            try ClusterKey.makeIfMissing(configuration.clusterKeyFile)
-        }
-        secrets = Secrets(clusterKey: try ClusterKey.read(configuration.clusterKeyFile))
-        certificates = try configuration.peerTLS.map { files in
-            try PeerCertificates(
-                files, cluster: configuration.cluster, node: configuration.node, log: log)
-        }
+        secrets = try checked.commitKey(in: directory)
+        for warning in checked.warnings { log.warning("start check", ["reason": .text(warning)]) }
+        certificates = checked.certificates
+        publicTLS = checked.publicTLS
+        botTrust = checked.botTrust
+        hookTrust = checked.hookTrust
+        descriptors = checked.descriptors
         loop = try EventLoop()
         stalls = StallWatch(loop: loop, log: log)
         worker = try WorkerPool(name: "starter", threads: 1, queueLimit: 16)
         botNames = try Resolver(loop: loop)
         hookNames = try Resolver(loop: loop)
-        let listener = configuration.publicListener
-        var tls: TLSServerContext?
-        if let certificate = listener.certificateFile, let key = listener.keyFile {
-            tls = try TLSServerContext(certificateFile: certificate, keyFile: key)
-        }
-        publicTLS = tls
+        var bounds = configuration.limits
+        bounds.connections = descriptors.publicConnections
         publicFront = try HTTPFront(
-            loop: loop, listen: listener.listen, tls: tls, bounds: configuration.limits,
-            trustedProxies: configuration.trustedProxies)
+            loop: loop, listen: configuration.publicListener.listen, tls: publicTLS,
+            bounds: bounds, trustedProxies: configuration.trustedProxies)
+        bounds.connections = descriptors.operations
         operationsFront = try HTTPFront(
-            loop: loop, listen: configuration.operationsListen, tls: nil,
-            bounds: configuration.limits, trustedProxies: [])
+            loop: loop, listen: configuration.operationsListen, tls: nil, bounds: bounds,
+            trustedProxies: [])
+        connectionWatch = ConnectionWatch(
+            loop: loop, log: log, budget: descriptors, publicFront: publicFront,
+            operationsFront: operationsFront)
+        connectionWatch.start()
         if configuration.peerListen != nil { certificates?.watch(on: loop) }
         answerNotReady()
     }
@@ -132,7 +135,9 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             cluster: configuration.cluster, node: configuration.node, incarnation: incarnation,
             url: Text(configuration.publicListener.baseURL), key: secrets.peerKey,
             levels: .init(newest: configuration.newestLevel))
-        return PeerLinks(loop: loop, identity: identity, certificates: certificates, log: log)
+        let links = PeerLinks(loop: loop, identity: identity, certificates: certificates, log: log)
+        links.acceptLimit = descriptors.peers
+        return links
     }
 
     // MARK: Loading
@@ -188,7 +193,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         try node.start(
             clicks: ClickIntake(node: node),
             delivery: Delivery(node: node, client: try makeClient()),
-            hooks: try makeSender(of: node))
+            hooks: makeSender(of: node))
         log.info(
             "serving",
             [
@@ -207,19 +212,14 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             throw ConfigurationError(
                 file: "configuration", path: "$.telegram.apiURL", detail: "is no URL")
         }
-        if url.isSecure, botTrust == nil {
-            botTrust = try TLSClientContext(extraCAFile: configuration.telegram.caFile)
-        }
         return BotClient(
             loop: loop, url: url, tls: botTrust, resolver: botNames,
             maxConnections: configuration.limits.botConnections)
     }
 
-    private func makeSender(of node: Node) throws -> HookSender {
-        let trust = try hookTrust ?? TLSClientContext(extraCAFile: configuration.hooks.caFile)
-        hookTrust = trust
-        return HookSender(
-            node: node, tls: trust, resolver: hookNames,
+    private func makeSender(of node: Node) -> HookSender {
+        HookSender(
+            node: node, tls: hookTrust, resolver: hookNames,
             allowsPrivate: configuration.hooks.allowsPrivate)
     }
 

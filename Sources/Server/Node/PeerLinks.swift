@@ -22,6 +22,8 @@ final class PeerLinks {
     /// nothing ends after `patience`, so it takes hundreds of these a second to keep a member out.
     static let maxAccepted = 512
 
+    /// `maxAccepted`, or less when file descriptors are scarce. Set before `start`.
+    var acceptLimit = PeerLinks.maxAccepted
     /// A node can be reached now.
     var onUp: ((NodeID) -> Void)?
     /// A node can't be reached any more.
@@ -86,7 +88,7 @@ final class PeerLinks {
     /// Listens for other nodes.
     func start(listen: SocketAddress) throws(TransportError) {
         var limits = ListenerLimits()
-        limits.maxConnections = PeerLinks.maxAccepted
+        limits.maxConnections = acceptLimit
         limits.connection.handshakeTimeout = PeerLinks.patience
         let listener: Listener
         if let certificates {

@@ -20,6 +20,8 @@ struct Secrets: Sendable {
     let peerKey: [UInt8]
     /// Authenticates operators' tools, which read the key file, to the operations listener.
     let operatorKey: [UInt8]
+    /// Identifies the cluster key without revealing it; stored with the data and in backups.
+    let fingerprint: [UInt8]
 
     /// Secrets under this cluster key.
     init(clusterKey: [UInt8]) {
@@ -32,6 +34,8 @@ struct Secrets: Sendable {
         operatorKey = HKDF.derive(
             key: clusterKey, info: Array("roundhouse operator".utf8), length: 32)
         peerKey = HKDF.derive(key: clusterKey, info: Array("roundhouse peer".utf8), length: 32)
+        fingerprint = HKDF.derive(
+            key: clusterKey, info: Array("roundhouse fingerprint".utf8), length: 16)
     }
 
     /// What a sealed secret is for; a secret sealed for one purpose does not open for another.

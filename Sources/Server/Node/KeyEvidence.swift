@@ -1,0 +1,89 @@
+import Foundation
+import Storage
+import Wire
+
+/// Tells which cluster key a data directory or a backup was written with.
+///
+/// The recorded fingerprint decides. Release 0.1.0 recorded none, so for its data a key is right
+/// if it decrypts a stored secret.
+struct KeyEvidence {
+    /// The directory or the backup, for messages.
+    private let place: String
+    /// What to do when the key is lost, for messages.
+    private let remedy: String
+    private let fingerprint: [UInt8]?
+    private let current: [SealedSecret]
+    /// Secrets in the log; read only when there is no other evidence.
+    private var logged: [SealedSecret] = []
+
+    /// The evidence in a data directory; nil if it has no data, so that any key is right. A node
+    /// with a wrong key gets no entries from its peers, and must start once the key is corrected.
+    init?(directory path: String) {
+        let directory = DirectoryInspection(path)
+        guard directory.hasData else { return nil }
+        place = "the data in \(path)"
+        remedy = "run `roundhouse key adopt --config FILE` with a new key"
+        fingerprint = KeyEvidence.fingerprint(inDirectory: path)
+        current = SealedSecret.all(inStateFile: directory.statePath)
+        if fingerprint == nil, current.isEmpty { logged = SealedSecret.all(inLogOf: directory) }
+    }
+
+    /// The evidence in a backup.
+    init(backup file: String) throws(StorageError) {
+        place = "the backup \(file)"
+        remedy = "restore with a new key and --adopt-key"
+        fingerprint = try StateBackup.keyFingerprint(of: file)
+        current = SealedSecret.all(inStateFile: file)
+    }
+
+    /// Reads the key file; throws if it is missing or holds another key than the data's.
+    func verifiedSecrets(keyFile: String) throws(ConfigurationError) -> Secrets {
+        func refusal(_ problem: String) -> ConfigurationError {
+            ConfigurationError(
+                file: keyFile, path: "",
+                detail: "\(problem) the cluster key that \(place) was written with; put the "
+                    + "original key file there. If that key is lost, \(remedy) (see \"A lost "
+                    + "cluster key\" in docs/OPERATIONS.md)")
+        }
+        guard !ClusterKey.isMissing(keyFile) else { throw refusal("is missing; it must hold") }
+        let secrets = Secrets(clusterKey: try ClusterKey.read(keyFile))
+        let sealed = current + logged
+        let isRight =
+            fingerprint.map { $0 == secrets.fingerprint }
+            ?? (sealed.isEmpty || sealed.contains { $0.opens(with: secrets) })
+        guard isRight else { throw refusal("is not") }
+        return secrets
+    }
+
+    /// Whether the key is known to be the data's, rather than just not known to be wrong.
+    func proves(_ secrets: Secrets) -> Bool {
+        if let fingerprint { return fingerprint == secrets.fingerprint }
+        let sealed = current + logged
+        return !sealed.isEmpty && sealed.allSatisfy { $0.opens(with: secrets) }
+    }
+
+    /// The names of the secrets that this key can't decrypt.
+    func unreadable(with secrets: Secrets) -> [String] {
+        current.filter { !$0.opens(with: secrets) }.map(\.name)
+    }
+
+    // MARK: The fingerprint file
+
+    private static func file(inDirectory path: String) -> String { path + "/key-fingerprint" }
+
+    /// The fingerprint that a data directory records; nil if it has none that can be read.
+    static func fingerprint(inDirectory path: String) -> [UInt8]? {
+        guard let text = try? String(contentsOfFile: file(inDirectory: path), encoding: .utf8),
+            let bytes = Hex.decode(text.trimmingCharacters(in: .whitespacesAndNewlines)),
+            !bytes.isEmpty
+        else { return nil }
+        return bytes
+    }
+
+    /// Records that the directory's data belongs to this key.
+    static func record(_ secrets: Secrets, in directory: DataDirectory) throws(ConfigurationError) {
+        guard fingerprint(inDirectory: directory.path) != secrets.fingerprint else { return }
+        try DurableFile.write(
+            Hex.string(secrets.fingerprint) + "\n", to: file(inDirectory: directory.path))
+    }
+}

@@ -1,0 +1,122 @@
+import Crypto
+import Foundation
+import Glibc
+import Routing
+import Storage
+import Transport
+import Wire
+
+/// Loads and checks what a node needs before it may touch its data directory. `serve` starts from
+/// the result and `config check` reports on it. Creating one changes no file.
+struct Preflight {
+    let descriptors: DescriptorBudget
+    /// What this node shows to other nodes; nil in clear.
+    let certificates: PeerCertificates?
+    let publicTLS: TLSServerContext?
+    /// Nil when the Bot API is reached without TLS.
+    let botTrust: TLSClientContext?
+    let hookTrust: TLSClientContext
+    /// Problems that don't prevent a start.
+    private(set) var warnings: [String] = []
+
+    private let configuration: NodeConfiguration
+    /// Nil: the directory has no data yet.
+    private let evidence: KeyEvidence?
+    /// Nil: a new single node creates its key.
+    private let secrets: Secrets?
+
+    init(_ configuration: NodeConfiguration, _ log: Log) throws {
+        self.configuration = configuration
+        descriptors = try DescriptorBudget(
+            limit: DescriptorBudget.raiseLimit(), configuration.limits)
+        try Self.checkDirectory(configuration)
+        evidence = KeyEvidence(directory: configuration.dataDirectory)
+        secrets = try Self.readKey(configuration, evidence)
+        certificates = try configuration.peerTLS.map { files in
+            try PeerCertificates(
+                files, cluster: configuration.cluster, node: configuration.node, log: log)
+        }
+        let listener = configuration.publicListener
+        if let certificate = listener.certificateFile, let key = listener.keyFile {
+            publicTLS = try TLSServerContext(certificateFile: certificate, keyFile: key)
+        } else {
+            publicTLS = nil
+        }
+        botTrust =
+            ServiceURL(configuration.telegram.apiURL)?.isSecure == true
+            ? try TLSClientContext(extraCAFile: configuration.telegram.caFile) : nil
+        hookTrust = try TLSClientContext(extraCAFile: configuration.hooks.caFile)
+        warnings = findWarnings()
+    }
+
+    /// Whether `commitKey` will create the key file.
+    var createsKey: Bool { secrets == nil }
+
+    /// Creates the key of a new single node and records the key's fingerprint.
+    func commitKey(in directory: DataDirectory) throws(ConfigurationError) -> Secrets {
+        let file = configuration.clusterKeyFile
+        // The directory is locked, so no other process of this node creates a key meanwhile.
+        if createsKey, ClusterKey.isMissing(file) {
+            try DurableFile.write(ClusterKey.make(), to: file)
+        }
+        let found: Secrets
+        if let secrets {
+            found = secrets
+        } else {
+            found = Secrets(clusterKey: try ClusterKey.read(file))
+        }
+        // An unproven key may be a mistake, and recording it would lock the right one out.
+        if evidence?.proves(found) ?? true { try KeyEvidence.record(found, in: directory) }
+        return found
+    }
+
+    private static func checkDirectory(_ configuration: NodeConfiguration) throws {
+        try DataDirectory.checkWritable(configuration.dataDirectory)
+        let directory = DirectoryInspection(configuration.dataDirectory)
+        try directory.checkIdentity(Stores.identity(configuration))
+        var state = RoutingState()
+        let file = directory.statePath
+        // A missing or damaged state file is rebuilt by the start.
+        try? DirectoryInspection.visitRows(of: [.scalar], in: file) {
+            try? state.load(table: $0, major: $1, minor: $2, value: $3)
+        }
+        guard state.level <= configuration.newestLevel else {
+            throw NewerLevel(file: file, level: state.level, newest: configuration.newestLevel)
+        }
+    }
+
+    private static func readKey(
+        _ configuration: NodeConfiguration, _ evidence: KeyEvidence?
+    ) throws(ConfigurationError) -> Secrets? {
+        let file = configuration.clusterKeyFile
+        if let evidence { return try evidence.verifiedSecrets(keyFile: file) }
+        guard configuration.members.count <= 1, configuration.join.isEmpty,
+            ClusterKey.isMissing(file)
+        else { return Secrets(clusterKey: try ClusterKey.read(file)) }
+        let folder = URL(fileURLWithPath: file).standardized.deletingLastPathComponent().path
+        // The data directory and its parents are created before the key.
+        let data = URL(fileURLWithPath: configuration.dataDirectory).standardized.path
+        let willExist = access(folder, F_OK) != 0 && (data + "/").hasPrefix(folder + "/")
+        guard willExist || access(folder, W_OK | X_OK) == 0 else {
+            throw ConfigurationError(
+                file: file, path: "",
+                detail: "is missing and can't be created: \(folder) is not a writable directory")
+        }
+        return nil
+    }
+
+    private func findWarnings() -> [String] {
+        var found = descriptors.shortage.map { [$0] } ?? []
+        if let expiry = publicTLS?.expiry, expiry < WallClock.now() / 1000,
+            let file = configuration.publicListener.certificateFile
+        {
+            found.append("the certificate in \(file) has expired; clients will refuse it")
+        }
+        if let secrets, let names = evidence?.unreadable(with: secrets), !names.isEmpty {
+            found.append(
+                "the key in \(configuration.clusterKeyFile) can't decrypt these secrets; set "
+                    + "them again: \(names.joined(separator: ", "))")
+        }
+        return found
+    }
+}
