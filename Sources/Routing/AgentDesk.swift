@@ -21,6 +21,8 @@ struct AgentDesk: Equatable, Sendable {
     private(set) var open = OrderedSet<OpenSession>()
     /// Open sessions by project, ascending; none with 0.
     private(set) var openCounts: [OpenCount] = []
+    /// Completed sessions that the agent owned last; no set is empty.
+    var completed: [ProjectID: OrderedSet<SessionID>] = [:]
     /// Assignments of late.
     var load = Load()
     /// Living console connections, ascending by key.
@@ -38,6 +40,16 @@ struct AgentDesk: Equatable, Sendable {
     func openCount(in project: ProjectID) -> Int {
         for entry in openCounts where entry.project == project { return entry.count }
         return 0
+    }
+
+    /// The open sessions in a project.
+    func openSessions(in project: ProjectID) -> OrderedSet<SessionID> {
+        let start = OpenSession(project: project, session: SessionID(.min))
+        var sessions = OrderedSet<SessionID>()
+        for each in open.ascending(after: start, limit: openCount(in: project)) {
+            sessions.insert(each.session)
+        }
+        return sessions
     }
 
     /// A session became the agent's.

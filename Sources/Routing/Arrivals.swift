@@ -79,7 +79,7 @@ extension RoutingState {
             guard mayReopen(session, arrival.touch, in: slot) else {
                 return open(arrival, chat, after: session, in: slot)
             }
-            rooms[slot].completed.remove(session.id)
+            unlistCompleted(session, in: slot)
             session.place = now.time
             session.isAnswered = false
             session.forgetNeglect(byHand: false)
@@ -131,7 +131,7 @@ extension RoutingState {
         var session = begin(arrival.message, chat, after: nil, in: slot)
         session.state = .completed
         session.completedAt = now.time
-        rooms[slot].completed.insert(session.id)
+        listCompleted(session.id, lastOwner: nil, in: slot)
         take(arrival, opening: .none, nil, into: &session)
         store(session)
         return session.id

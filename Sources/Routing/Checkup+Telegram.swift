@@ -50,7 +50,7 @@ extension RoutingState {
     }
 
     func links(
-        in slot: Int, _ bot: CheckupEvidence.Answer<Text>, at time: LogTime
+        in slot: Int, _ evidence: CheckupEvidence, at time: LogTime
     ) -> [Checkup.LinkFinding] {
         let project = rooms[slot].project
         var findings: [Checkup.LinkFinding] = []
@@ -62,7 +62,7 @@ extension RoutingState {
             } else if let expires = link.settings.expires, expires <= time {
                 findings.append(.expired(link.id, expires))
             } else {
-                if case .told(let username) = bot,
+                if case .told(let username) = evidence.bot,
                     username.lowercased != project.settings.botUsername.lowercased
                 {
                     findings.append(
@@ -72,7 +72,9 @@ extension RoutingState {
                     findings.append(.withoutPool(link.id))
                 }
                 for target in Set(link.terms.rules.map(\.project)).sorted()
-                where self.project(target)?.settings.sealedToken.isEmpty ?? true {
+                where isManager(evidence.reader, of: target)
+                    && self.project(target)?.settings.sealedToken.isEmpty ?? true
+                {
                     findings.append(.toUnready(link.id, target))
                 }
             }

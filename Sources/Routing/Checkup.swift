@@ -131,6 +131,9 @@ public struct CheckupEvidence: Hashable, Sendable {
     public var webhook: Answer<Webhook>
     /// How the nodes are reached from outside, each without a final slash.
     public var addresses: [Text]
+    /// Who reads the checkup. It says nothing about projects that they do not manage.
+    public var reader: AgentID?
+
     /// Evidence of these parts.
     public init(bot: Answer<Text>, webhook: Answer<Webhook>, addresses: [Text]) {
         self.bot = bot
@@ -158,7 +161,7 @@ extension RoutingState {
             switch check {
             case .botToken: token(in: slot, evidence.bot).map { .telegram($0) }
             case .webhook: webhook(in: slot, evidence, at: time).map { .telegram($0) }
-            case .links: links(in: slot, evidence.bot, at: time).map { .link($0) }
+            case .links: links(in: slot, evidence, at: time).map { .link($0) }
             case .roster: roster(in: slot).map { .roster($0) }
             case .scope: scope(in: slot).map { .roster($0) }
             case .seats: seats(in: slot).map { .roster($0) }

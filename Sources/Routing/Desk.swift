@@ -162,7 +162,7 @@ extension RoutingState {
             decision = byHand(
                 .reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
         }
-        rooms[slot].completed.remove(id)
+        unlistCompleted(session, in: slot)
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.reopened(by: agent), decision, in: &session)

@@ -13,6 +13,10 @@ extension RoutingState {
             check(session, in: slot)
             precondition(rooms[slot].sessions.contains(id))
             precondition(rooms[slot].completed.contains(id) == (session.state == .completed))
+            if let owner = session.lastOwner {
+                let listed = desks[deskSlots[owner]!].completed[session.project]?.contains(id)
+                precondition((listed ?? false) == (session.state == .completed))
+            }
             switch session.state {
             case .unassigned: waiting += 1
             case .assigned: owned += 1

@@ -190,7 +190,8 @@ extension RoutingState {
         }
         unplacedSessions.append(
             UnplacedSession(
-                id: session.id, project: session.project, isOpen: session.state != .completed))
+                id: session.id, project: session.project, lastOwner: session.lastOwner,
+                isOpen: session.state != .completed))
     }
 
     /// Puts a session where it belongs: a queue, its agent's desk, the completed ones.
@@ -199,8 +200,7 @@ extension RoutingState {
         rooms[slot].sessions.insert(unplaced.id)
         // A completed one need not be read again.
         guard unplaced.isOpen, let session = sessions[unplaced.id] else {
-            rooms[slot].completed.insert(unplaced.id)
-            return
+            return listCompleted(unplaced.id, lastOwner: unplaced.lastOwner, in: slot)
         }
         if session.isAlerted { rooms[slot].alerted.insert(session.id) }
         if session.isUntold { untold.insert(session.id) }
@@ -222,5 +222,6 @@ extension RoutingState {
 struct UnplacedSession: Sendable {
     var id: SessionID
     var project: ProjectID
+    var lastOwner: AgentID?
     var isOpen: Bool
 }

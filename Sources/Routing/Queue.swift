@@ -122,7 +122,7 @@ extension RoutingState {
         session.completedAt = now.time
         session.leaveQueue()
         clearExclusions(&session)
-        rooms[slot].completed.insert(session.id)
+        listCompleted(session.id, lastOwner: session.lastOwner, in: slot)
         forgetUndelivered(in: session)
         tellHooks(completed: session)
     }

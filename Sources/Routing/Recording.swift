@@ -22,8 +22,8 @@ struct Recording: Sendable {
     private(set) var deeds: [Chat: [Deed]] = [:]
     /// For each entry, when the next deadline was due just before it.
     private(set) var deadlines: [LogTime?] = []
-    /// Commands on sessions that the base does not have.
-    private(set) var unknown = 0
+    /// The session of each command on one that the base does not have, of any project.
+    private(set) var unknown: [SessionID] = []
     private(set) var tally: RoutingTally
     private var paces: [Chat: Pace] = [:]
     private var owners: Owners
@@ -63,7 +63,7 @@ struct Recording: Sendable {
         }
         guard let (id, by) = entry.command.deed else { return }
         guard outcome.isDone else {
-            if before == nil, id.rawValue < entry.index { unknown += 1 }
+            if before == nil, id.rawValue < entry.index { unknown.append(id) }
             return notes[entry.index] = .refused
         }
         guard let before else { return }

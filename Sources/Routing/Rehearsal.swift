@@ -119,7 +119,7 @@ struct Rehearsal: Sendable {
         let command = command(deed)
         let isDone = apply(command ?? .advance, at: place).isDone && command != nil
         if !isDone {
-            notRepeated += 1
+            noteNotRepeated(in: chat)
             // Who comes after the one to whom it went is who has it.
             if deed.handsOn { paces[chat, default: Pace()].hands += 1 }
         }
@@ -152,11 +152,11 @@ struct Rehearsal: Sendable {
         let session = state.latest[chat].flatMap { state.sessions[$0] }
         // A reply that claimed nothing must not claim what waits here.
         guard let session, !entry.command.isReply || session.state == .assigned else {
-            notRepeated += 1
+            noteNotRepeated(in: chat)
             return _ = apply(.advance, at: entry.place)
         }
         let command = entry.command.done(with: session, by: by)
-        if !apply(command, at: entry.place).isDone { notRepeated += 1 }
+        if !apply(command, at: entry.place).isDone { noteNotRepeated(in: chat) }
         look(at: chat)
     }
 
@@ -168,6 +168,11 @@ struct Rehearsal: Sendable {
     }
 
     // MARK: Details
+
+    /// Other projects are replayed too, because they share agents, but they are not reported.
+    private mutating func noteNotRepeated(in chat: Chat) {
+        if chat.project == tally.project { notRepeated += 1 }
+    }
 
     @discardableResult
     private mutating func apply(_ command: Command, at place: LogPlace) -> Outcome {

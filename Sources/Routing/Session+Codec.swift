@@ -243,6 +243,14 @@ extension Session {
         return (state, try AgentID(from: &reader))
     }
 
+    /// The project of the session in a row.
+    static func project(in row: [UInt8]) throws(WireError) -> ProjectID {
+        var reader = ByteReader(row)
+        _ = try reader.u8()
+        _ = try takeState(from: &reader)
+        return try reader.take()
+    }
+
     /// The session of a row.
     init(id: SessionID, value: [UInt8]) throws(WireError) {
         var reader = ByteReader(value)

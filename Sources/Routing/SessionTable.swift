@@ -26,6 +26,9 @@ struct SessionTable: Sendable {
         read(id, Session.standing)
     }
 
+    /// The session's project, without reading its texts.
+    func project(of id: SessionID) -> ProjectID? { read(id, Session.project(in:)) }
+
     /// The row of the session with this id; nil when there is none.
     func row(of id: SessionID) -> [UInt8]? { rows[id] }
 

@@ -153,11 +153,15 @@ extension RoutingState {
         return presence(of: agent, rooms[slot].project.settings.hiddenGraceMilliseconds, at: time)
     }
 
-    /// An agent's presence in general: with the longest grace of the agent's projects.
-    public func presence(of agent: AgentID, at time: LogTime) -> Presence {
+    /// An agent's presence in general: with the longest grace of the agent's projects, of those
+    /// that the viewer sees if there is a viewer.
+    public func presence(
+        of agent: AgentID, seenBy viewer: AgentID? = nil, at time: LogTime
+    ) -> Presence {
         guard let desk = deskSlots[agent] else { return .offline }
         var longest: Int64 = 0
         for slot in desks[desk].rooms {
+            if let viewer, permissions(of: viewer, in: rooms[slot].project.id).isEmpty { continue }
             guard let grace = rooms[slot].project.settings.hiddenGraceMilliseconds else {
                 return presence(of: agent, nil, at: time)
             }

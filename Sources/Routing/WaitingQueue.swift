@@ -25,8 +25,11 @@ struct WaitingQueue: Equatable, Sendable {
     }
     /// Ascending by kind.
     private(set) var classes: [Class] = []
+    /// The same sessions in order of creation.
+    private(set) var sessions = OrderedSet<SessionID>()
+
     /// How many sessions wait.
-    private(set) var count = 0
+    var count: Int { sessions.count }
 
     /// Whether nobody waits.
     var isEmpty: Bool { count == 0 }
@@ -48,7 +51,7 @@ struct WaitingQueue: Equatable, Sendable {
         }
         let isNew = classes[index].places.insert(session.queuePlace)
         precondition(isNew, "a session waits twice")
-        count += 1
+        sessions.insert(session.id)
     }
 
     /// Takes a session out.
@@ -59,7 +62,7 @@ struct WaitingQueue: Equatable, Sendable {
         let wasThere = classes[index].places.remove(session.queuePlace)
         precondition(wasThere, "a session that does not wait leaves the queue")
         if classes[index].places.isEmpty { classes.remove(at: index) }
-        count -= 1
+        sessions.remove(session.id)
     }
 
     /// At most `limit` sessions in order, from the start or from after a place.

@@ -154,8 +154,9 @@ public struct WhatIf: Sendable {
         rehearsal!.play(entry)
     }
 
-    /// The comparison; after the last entry.
-    public mutating func finish() -> Report {
+    /// The comparison; after the last entry. The base cannot tell the project of a session that it
+    /// does not have, so `isOfProject` does.
+    public mutating func finish(isOfProject: (SessionID) -> Bool = { _ in true }) -> Report {
         rehearsal!.finish(at: end)
         let (was, asked) = (recording!.tally, rehearsal!.tally)
         let before = WhatIf.agents(was.assignments)
@@ -167,7 +168,8 @@ public struct WhatIf: Sendable {
         return Report(
             asItWas: was.figures(until: end), asAsked: asked.figures(until: end),
             changed: changed.count, differences: Array(differences),
-            notRepeated: rehearsal!.notRepeated, unknown: recording!.unknown,
+            notRepeated: rehearsal!.notRepeated,
+            unknown: recording!.unknown.count(where: isOfProject),
             assignments: was.assignments)
     }
 

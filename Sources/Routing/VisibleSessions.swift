@@ -1,0 +1,106 @@
+/// The sessions that one agent may see at one moment, by the rule of `canSee`.
+///
+/// Lists and searches read these and nothing else, so their page sizes and cursors cannot depend on
+/// hidden sessions. The sets share their storage with the state and may be read on any thread.
+public struct VisibleSessions: Sendable {
+    /// Disjoint and not empty.
+    private var sets: [OrderedSet<SessionID>] = []
+
+    /// No sessions.
+    public init() {}
+
+    /// Whether a session is among them.
+    public func contains(_ id: SessionID) -> Bool { sets.contains { $0.contains(id) } }
+
+    /// At most `limit` of them, newest first, from the end or from before an id.
+    public func newest(before: SessionID?, limit: Int) -> [SessionID] {
+        var found: [SessionID] = []
+        for set in sets {
+            let oldest = found.count == limit ? found.last : nil
+            let newer = set.descending(before: before, limit: limit).prefix { id in
+                oldest.map { id > $0 } ?? true
+            }
+            if !newer.isEmpty { found = Array((found + newer).sorted(by: >).prefix(limit)) }
+        }
+        return found
+    }
+
+    fileprivate mutating func add(_ set: OrderedSet<SessionID>?) {
+        if let set, !set.isEmpty { sets.append(set) }
+    }
+}
+
+extension RoutingState {
+    /// How long after an assignment a late claim or reply is told who has the session.
+    static let contestMilliseconds: Int64 = 120_000
+
+    /// The sessions that an agent may see in these projects, or only the completed ones.
+    public func sessions(
+        seenBy agent: AgentID, in projects: [ProjectID], completedOnly: Bool = false
+    ) -> VisibleSessions {
+        var visible = VisibleSessions()
+        guard let desk = deskSlots[agent] else { return visible }
+        for project in projects {
+            guard let slot = roomSlots[project] else { continue }
+            if seesAllSessions(agent, of: project) {
+                visible.add(completedOnly ? rooms[slot].completed : rooms[slot].sessions)
+            } else if canReply(agent, project) {
+                visible.add(desks[desk].completed[project])
+                if completedOnly { continue }
+                visible.add(rooms[slot].queue.sessions)
+                visible.add(desks[desk].openSessions(in: project))
+            }
+        }
+        return visible
+    }
+
+    /// The project of a session, without decoding the rest of it.
+    public func project(of id: SessionID) -> ProjectID? { sessions.project(of: id) }
+
+    /// The log time of the last entry that was applied.
+    public var entryTime: LogTime { now.time }
+
+    /// The projects in which an agent has any permission, in order of creation.
+    public func projects(seenBy agent: AgentID) -> [ProjectID] {
+        rooms.map(\.project.id).filter { !permissions(of: agent, in: $0).isEmpty }
+    }
+
+    /// Whether an agent may see every session of a project.
+    public func seesAllSessions(_ agent: AgentID, of project: ProjectID) -> Bool {
+        !permissions(of: agent, in: project).isDisjoint(with: [.view, .manage])
+    }
+
+    /// How many of an agent's open sessions a viewer may see.
+    public func openCount(of agent: AgentID, seenBy viewer: AgentID) -> Int {
+        guard let desk = deskSlots[agent] else { return 0 }
+        return desks[desk].openCounts.reduce(0) { sum, open in
+            agent == viewer || seesAllSessions(viewer, of: open.project) ? sum + open.count : sum
+        }
+    }
+
+    /// Whether an agent sees a session, or may have lost the race for it a moment ago. A session
+    /// that was assigned on arrival was never offered to anybody else.
+    public func canContest(_ agent: AgentID, _ id: SessionID, at time: LogTime) -> Bool {
+        guard let session = visible(id, to: agent) else { return false }
+        if canSee(agent, session) { return true }
+        guard let assignedAt = session.assignedAt, session.place < assignedAt else { return false }
+        return time < assignedAt.adding(milliseconds: Self.contestMilliseconds)
+    }
+
+    /// Adds a session to the completed ones of its project and of its last owner.
+    mutating func listCompleted(_ id: SessionID, lastOwner: AgentID?, in slot: Int) {
+        rooms[slot].completed.insert(id)
+        guard let desk = lastOwner.flatMap({ deskSlots[$0] }) else { return }
+        desks[desk].completed[rooms[slot].project.id, default: OrderedSet()].insert(id)
+    }
+
+    /// Undoes `listCompleted` for a session that is about to be reopened.
+    mutating func unlistCompleted(_ session: Session, in slot: Int) {
+        rooms[slot].completed.remove(session.id)
+        guard let desk = session.lastOwner.flatMap({ deskSlots[$0] }) else { return }
+        desks[desk].completed[session.project]?.remove(session.id)
+        if desks[desk].completed[session.project]?.isEmpty == true {
+            desks[desk].completed[session.project] = nil
+        }
+    }
+}
