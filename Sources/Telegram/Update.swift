@@ -42,7 +42,7 @@ public struct Update: Hashable, Sendable {
     /// The update in a webhook's body, or in one element of `getUpdates`.
     public static func decode(_ body: [UInt8]) throws(TelegramError) -> Update {
         do {
-            var json = JSONScanner(body, depthLimit: depthLimit)
+            var json = JSONScanner(body, depthLimit: depthLimit, itemLimit: UpdateLimits.items)
             let update = try decode(&json)
             try json.expectEnd()
             guard let update else { throw TelegramError.noUpdateID }

@@ -11,4 +11,7 @@ public enum UpdateLimits {
     /// The URLs and language names of one message's entities together. An entity that does not
     /// fit is dropped, since a truncated URL would lead somewhere else.
     public static let entityValues = 32 << 10
+    /// Not bytes: the fields and list elements that are examined in one update. A message with an
+    /// entity for every character has about half as many.
+    public static let items = 10_000
 }

@@ -26,9 +26,15 @@ public struct JSONScanner: Sendable {
     /// Whether a part of the document was dropped for its size; callers with limits of their own
     /// set it too.
     public var hasTruncated = false
+    /// How many more keys and elements of nested containers the caller is shown.
+    @usableFromInline var itemsLeft: Int
 
     /// A scanner at the start of these bytes, which may nest `depthLimit` containers.
-    public init(_ bytes: [UInt8], depthLimit: Int = 64) {
+    ///
+    /// After `itemLimit` keys and elements below the top level, not counting those inside skipped
+    /// values, such containers appear to end: their rest is checked and skipped.
+    public init(_ bytes: [UInt8], depthLimit: Int = 64, itemLimit: Int = .max) {
+        itemsLeft = itemLimit
         self.bytes = bytes
         self.depthLimit = depthLimit
     }
@@ -59,6 +65,14 @@ public struct JSONScanner: Sendable {
 
     /// Moves to the value of the object's next key; false when the object has ended and was left.
     public mutating func nextKey() throws(WireError) -> Bool {
+        while try stepToKey() {
+            if takeItem() { return true }
+            try skipValue()
+        }
+        return false
+    }
+
+    private mutating func stepToKey() throws(WireError) -> Bool {
         guard try step(closing: UInt8(ascii: "}")) else { return false }
         guard try nextByte() == UInt8(ascii: "\"") else { throw bad("no key") }
         let (range, escaped) = try scanString()
@@ -71,7 +85,22 @@ public struct JSONScanner: Sendable {
 
     /// Moves to the array's next element; false when the array has ended and was left.
     public mutating func nextElement() throws(WireError) -> Bool {
-        try step(closing: UInt8(ascii: "]"))
+        while try step(closing: UInt8(ascii: "]")) {
+            if takeItem() { return true }
+            try skipValue()
+        }
+        return false
+    }
+
+    /// Counts a key or an element; false when it is beyond the limit.
+    private mutating func takeItem() -> Bool {
+        guard depth > 1 else { return true }
+        guard itemsLeft > 0 else {
+            hasTruncated = true
+            return false
+        }
+        itemsLeft -= 1
+        return true
     }
 
     /// Whether the key that `nextKey` found is this one; to be asked before its value is taken.
@@ -166,10 +195,24 @@ public struct JSONScanner: Sendable {
 
     /// An integer as `int64` takes it; nil, and nothing taken, when the value is none.
     public mutating func int64OrStay() -> Int64? {
-        let start = position
-        if let value = try? int64() { return value }
-        position = start
-        return nil
+        // Throwing costs microseconds, which a document of many fractions would multiply.
+        skipSpace()
+        var end = position
+        let isNegative = end < bytes.count && bytes[end] == UInt8(ascii: "-")
+        if isNegative { end += 1 }
+        let digits = end
+        var magnitude: UInt64 = 0
+        while end < bytes.count, bytes[end] &- 0x30 < 10 {
+            guard end - digits < 19 else { return nil }
+            magnitude = magnitude * 10 + UInt64(bytes[end] &- 0x30)
+            end += 1
+        }
+        guard end > digits, bytes[digits] != 0x30 || end == digits + 1,
+            end == bytes.count || (bytes[end] != 0x2e && bytes[end] | 0x20 != 0x65),
+            magnitude <= UInt64(Int64.max) + (isNegative ? 1 : 0)
+        else { return nil }
+        position = end
+        return Int64(bitPattern: isNegative ? 0 &- magnitude : magnitude)
     }
 
     /// Whether the next value is this text, written without escapes. Takes nothing.
@@ -222,10 +265,10 @@ public struct JSONScanner: Sendable {
         switch kind {
         case .object:
             try beginObject()
-            while try nextKey() { try skipValue() }
+            while try stepToKey() { try skipValue() }
         case .array:
             try beginArray()
-            while try nextElement() { try skipValue() }
+            while try step(closing: UInt8(ascii: "]")) { try skipValue() }
         case .text: _ = try scanString()
         case .number: try skipNumber()
         case .bool: _ = try bool()

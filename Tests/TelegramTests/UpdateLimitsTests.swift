@@ -61,6 +61,29 @@ import Wire
         #expect(!update.isTruncated)
     }
 
+    @Test func `Fields beyond the limit for their number are skipped, but not the update ID`()
+        throws
+    {
+        let filler = String(repeating: #""date":0.5,"#, count: UpdateLimits.items)
+        let content = message(#""text":"kept",\#(filler)"text":"skipped""#)
+        let update = try Update.decode(Array("{\(content),\"update_id\":9}".utf8))
+        guard case .message(let found) = update.content else {
+            Issue.record("no message")
+            return
+        }
+        #expect(update.id == 9 && found.text == "kept" && update.isTruncated)
+    }
+
+    @Test(arguments: [
+        "0", "-0", " 12", "-7", "9223372036854775807", "9223372036854775808", "1.5", "1e3", "1E3",
+        "-9223372036854775808", "-9223372036854775809", "99999999999999999999", "01", "-", "x", "",
+    ])
+    func `The lenient and the strict reader of integers agree`(number: String) {
+        var strict = JSONScanner(Array(number.utf8))
+        var lenient = strict
+        #expect(lenient.int64OrStay() == (try? strict.int64()))
+    }
+
     @Test func `Entities beyond the limit for their URLs are dropped whole`() throws {
         let link = #"{"type":"text_link","offset":0,"length":1,"url":"$"}"#
         let list = Array(repeating: link, count: 100).joined(separator: ",")
