@@ -15,8 +15,12 @@ struct RuleAlphabet: Sendable {
     /// non-digits and all digits that no rule names.
     private(set) var isDigit = [false, true]
     private var numbers: [UInt32: UInt16] = [:]
-    /// `classify` of each ASCII character.
-    private var ascii: [(number: UInt16, isSpaced: Bool)] = []
+    /// `classify` of each short character.
+    private var shortClasses: [(number: UInt16, isSpaced: Bool)] = []
+
+    /// Characters of one or two bytes. A text can hold the most of these, so they have tables.
+    private static let shortScalars = (UInt32(0)..<0x800).compactMap(Unicode.Scalar.init)
+    private static let shortFolded = shortScalars.map { Array(fold($0)) }
 
     /// The alphabet of these rules.
     init(_ rules: [CompiledRule]) {
@@ -26,7 +30,7 @@ struct RuleAlphabet: Sendable {
                 isDigit.append(scalar.properties.numericType == .decimal)
             }
         }
-        ascii = (0..<0x80).map { classify(Unicode.Scalar(UInt8($0))) }
+        if !rules.isEmpty { shortClasses = Self.shortScalars.map { classify($0) } }
     }
 
     /// The number of a character that is already folded.
@@ -40,7 +44,9 @@ struct RuleAlphabet: Sendable {
         symbols.reserveCapacity(text.utf8.count)
         var wasSpaced = false
         for scalar in Self.folded(text) {
-            let (number, isSpaced) = scalar.isASCII ? ascii[Int(scalar.value)] : classify(scalar)
+            let (number, isSpaced) =
+                scalar.value < shortClasses.count
+                ? shortClasses[Int(scalar.value)] : classify(scalar)
             symbols.append(Symbol(number: number, isEdge: !(wasSpaced && isSpaced)))
             wasSpaced = isSpaced
         }
@@ -54,14 +60,19 @@ struct RuleAlphabet: Sendable {
         for scalar in text.lowercased.string.unicodeScalars {
             if scalar.isASCII {
                 scalars.append(scalar)
-                continue
-            }
-            for lower in scalar.properties.lowercaseMapping.unicodeScalars
-            where !lower.properties.isDefaultIgnorableCodePoint {
-                scalars.append(lower)
+            } else if scalar.value < shortFolded.count {
+                for lower in shortFolded[Int(scalar.value)] { scalars.append(lower) }
+            } else {
+                for lower in fold(scalar) { scalars.append(lower) }
             }
         }
         return scalars
+    }
+
+    private static func fold(_ scalar: Unicode.Scalar) -> some Sequence<Unicode.Scalar> {
+        scalar.properties.lowercaseMapping.unicodeScalars.lazy.filter {
+            !$0.properties.isDefaultIgnorableCodePoint
+        }
     }
 
     private func classify(_ scalar: Unicode.Scalar) -> (number: UInt16, isSpaced: Bool) {
