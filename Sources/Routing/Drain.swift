@@ -55,6 +55,13 @@ extension RoutingState {
         if !toDrain.isEmpty || isDrainPending { drain(&budget) }
     }
 
+    /// How much of an entry's budget one routing decision uses. A decision assesses and records
+    /// every member, so from level 3 on an entry makes fewer of them in a large project.
+    func decisionCost(in slot: Int) -> Int {
+        let membersPerUnit = 125
+        return level >= .third ? max(1, rooms[slot].roster.count / membersPerUnit) : 1
+    }
+
     /// Gives waiting sessions of all projects, oldest unanswered message first, as long as one has
     /// a candidate.
     ///
@@ -63,7 +70,7 @@ extension RoutingState {
         var openings: [Openings?] = Array(repeating: nil, count: toDrain.count)
         while let next = nextPlaceable(&openings) {
             guard budget > 0 else { return setDrainPending(true) }
-            budget -= 1
+            budget -= decisionCost(in: next.slot)
             let agent = give(next.session, in: next.slot)
             // The agent's load changed, which all of their projects see, and nothing else.
             for (index, slot) in toDrain.enumerated() where openings[index] != nil {
@@ -208,7 +215,7 @@ extension RoutingState {
                 continue
             }
             guard budget > 0 else { return }
-            budget -= 1
+            budget -= decisionCost(in: roomSlots[entry.project]!)
             var session = sessions[id]!
             switch entry.way {
             case .left: letGo(&session, entry)

@@ -9,8 +9,13 @@ extension RoutingState {
     /// the nodes would differ. So they have no bound but the office's size.
     mutating func fireDue() {
         while let trigger = triggers.popDue(at: now.time) { fire(trigger) }
-        for _ in 0..<Limits.expiriesPerEntry {
-            guard let expiry = expiries.popDue(at: now.time) else { return }
+        var budget = Limits.expiriesPerEntry
+        while budget > 0, let expiry = expiries.popDue(at: now.time) {
+            if case .firstReply(let key) = expiry {
+                budget -= decisionCost(in: roomSlots[key.project]!)
+            } else {
+                budget -= 1
+            }
             end(expiry)
         }
     }
