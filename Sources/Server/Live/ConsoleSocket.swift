@@ -8,6 +8,11 @@ final class ConsoleSocket {
     enum Limits {
         /// The longest message that a console sends.
         static let messageBytes = 16 << 10
+        /// Messages and control frames handled per `burstTime`. Each may become a log entry, so a
+        /// console that sends more is read more slowly; nothing is dropped.
+        static let burst = 20
+        /// See `burst`, in nanoseconds.
+        static let burstTime: Int64 = 100_000_000
         /// How often the server pings; a browser answers without the page's help.
         static let ping: Duration = .seconds(10)
         /// Silence after which the console counts as gone: three pings and some.
@@ -28,6 +33,10 @@ final class ConsoleSocket {
         role: .server, limits: WebSocketConnection.Limits(maxMessageBytes: Limits.messageBytes))
     private var pingTimer: LoopTimer?
     private var isClosing = false
+    private var burstEnd: Int64 = .min
+    private var burstCount = 0
+    /// Runs while reading is paused.
+    private var resumeTimer: LoopTimer?
 
     /// A socket over a connection that was just upgraded; `first` came behind the request.
     init(_ connection: Connection, first: [UInt8]) {
@@ -45,6 +54,7 @@ final class ConsoleSocket {
         connection.onDrained = { [weak self] in self?.onDrained?() }
         connection.onClosed = { [weak self] _ in
             self?.pingTimer?.cancel()
+            self?.resumeTimer?.cancel()
             self?.onClosed?()
         }
         machine.receive(first)
@@ -73,7 +83,8 @@ final class ConsoleSocket {
 
     private func advance() {
         do {
-            while let event = try machine.next() {
+            while mayRead(), let event = try machine.next() {
+                burstCount += 1
                 if let reply = machine.reply(to: event) { write(reply) }
                 switch event {
                 case .text(let text): onMessage?(text)
@@ -87,6 +98,22 @@ final class ConsoleSocket {
             close(code: error.code, reason: Text(error.reason))
             connection.close()
         }
+    }
+
+    /// Whether the current burst allows another frame; if not, pauses reading until the next.
+    private func mayRead() -> Bool {
+        guard resumeTimer == nil else { return false }
+        let now = connection.loop.now
+        if now >= burstEnd { (burstEnd, burstCount) = (now + Limits.burstTime, 0) }
+        if burstCount < Limits.burst { return true }
+        connection.pauseReading()
+        resumeTimer = connection.loop.schedule(after: .nanoseconds(burstEnd - now)) { [weak self] in
+            guard let self else { return }
+            (resumeTimer, burstEnd) = (nil, .min)
+            advance()
+            if resumeTimer == nil { connection.resumeReading() }
+        }
+        return false
     }
 
     private func schedulePing() {
