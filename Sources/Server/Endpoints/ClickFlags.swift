@@ -5,6 +5,8 @@ import Routing
 struct ClickFlags {
     /// `User-Agent`s remembered before all are forgotten.
     static let maxRemembered = 4096
+    /// The longest `User-Agent` that is remembered, in bytes.
+    static let maxRememberedBytes = 512
 
     private var agents: [[UInt8]: Click.Flag] = [:]
 
@@ -22,8 +24,10 @@ struct ClickFlags {
         let isBot =
             ClickFlags.contains(agent, "bot", notBehind: "cu")
             || ClickFlags.previewBots.contains { ClickFlags.contains(agent, $0) }
-        if agents.count >= ClickFlags.maxRemembered { agents = [:] }
-        agents[agent] = isBot ? .bot : .human
+        if agent.count <= ClickFlags.maxRememberedBytes {
+            if agents.count >= ClickFlags.maxRemembered { agents = [:] }
+            agents[agent] = isBot ? .bot : .human
+        }
         return isBot ? .bot : .human
     }
 

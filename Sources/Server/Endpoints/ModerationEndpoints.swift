@@ -100,8 +100,11 @@ extension Text {
     /// The text, and in lines of their own the addresses that lie behind its words: what leads
     /// somewhere is said, too.
     func withAddresses(of entities: [TextEntity]) -> Text {
-        let addresses = entities.filter { $0.kind == .textLink }.map(\.value)
-        guard !addresses.isEmpty else { return self }
-        return Text(addresses.reduce(utf8) { $0 + [UInt8(ascii: "\n")] + $1.utf8 })
+        var text = self
+        for entity in entities where entity.kind == .textLink {
+            text.utf8.append(UInt8(ascii: "\n"))
+            text.utf8 += entity.value.utf8
+        }
+        return text
     }
 }
