@@ -41,11 +41,12 @@ extension Node {
         if let text = inbound.content.text {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
-        let (id, sequel) = (update.id, Sequel(of: update))
+        let (id, sequel, isTruncated) = (update.id, Sequel(of: update), update.isTruncated)
         submit(.update(inbound)) { [self] answer in
             switch answer {
             case .applied(_, .done):
                 metrics.count(.updatesAccepted)
+                if isTruncated { reportTruncated(id, of: project) }
                 finishWebhook(answering, Node.accepted, started)
                 if let sequel { follow(sequel, of: project) }
             case .applied(_, .duplicate):
@@ -79,6 +80,13 @@ extension Node {
                 "project": .count(project.rawValue), "update": .number(update),
                 "reason": .text(reason),
             ])
+    }
+
+    private func reportTruncated(_ update: Int64, of project: ProjectID) {
+        metrics.count(.updatesTruncated)
+        log.warning(
+            "update truncated: a field is longer than Telegram allows",
+            ["project": .count(project.rawValue), "update": .number(update)])
     }
 
     private func follow(_ sequel: Sequel, of project: ProjectID) {

@@ -21,6 +21,7 @@ struct Metrics {
         case updatesDuplicate
         case updatesRefused
         case updatesTooLarge
+        case updatesTruncated
         case textsModerated
         case clicksAccepted
         case clicksForwarded
@@ -52,6 +53,7 @@ struct Metrics {
             case .updatesDuplicate: "roundhouse_updates_duplicate_total"
             case .updatesRefused: "roundhouse_updates_refused_total"
             case .updatesTooLarge: "roundhouse_updates_too_large_total"
+            case .updatesTruncated: "roundhouse_updates_truncated_total"
             case .textsModerated: "roundhouse_texts_moderated_total"
             case .clicksAccepted: "roundhouse_clicks_accepted_total"
             case .clicksForwarded: "roundhouse_clicks_forwarded_total"
