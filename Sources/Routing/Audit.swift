@@ -146,9 +146,9 @@ extension RoutingState {
             changes: Array(changes.prefix(AuditLine.Limits.changes)),
             more: UInt32(max(0, changes.count - AuditLine.Limits.changes)))
         draft.applied.write(.audit, now.index, as: line.encoded())
-        let mark = AuditTrail.Mark(
-            index: now.index, at: now.time, actor: audited.by, project: project)
-        for old in trail.add(mark) { draft.applied.write(.audit, old, as: nil) }
+        for old in trail.add(AuditTrail.Mark(line, index: now.index), at: level) {
+            draft.applied.write(.audit, old, as: nil)
+        }
         return outcome
     }
 
