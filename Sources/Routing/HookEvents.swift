@@ -32,8 +32,9 @@ extension RoutingState {
         }
     }
 
-    /// Lets an event wait for a hook; gives its number. The oldest make way where too many wait.
-    /// Nil: it is dropped itself, for its entry has no number left.
+    /// Lets an event wait for a hook; gives its number. A full queue evicts one delivery.
+    /// Nil: the event itself is dropped, because its entry has no number left or because it may
+    /// not displace anything in the queue.
     mutating func tell(_ id: HookID, _ what: HookDelivery.What) -> Int64? {
         guard draft.deliveries < HookDelivery.perEntry else {
             hooks.all[id]!.dropped += 1
@@ -46,10 +47,11 @@ extension RoutingState {
         hooks.queues[id, default: HookQueue()].append(delivery)
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: delivery.encoded())
         while hooks.queues[id]!.count > Hook.Limits.pending {
-            let oldest = hooks.queues[id]!.removeFirst()
-            draft.applied.write(.hookDelivery, id.rawValue, oldest.sequence, as: nil)
+            let evicted = hooks.queues[id]!.evict(at: level)
+            draft.applied.write(.hookDelivery, id.rawValue, evicted, as: nil)
             hooks.all[id]!.dropped += 1
             draft.hooks.note(id)
+            if evicted == sequence { return nil }
         }
         draft.hooked.note(id)
         return sequence
