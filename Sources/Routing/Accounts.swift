@@ -113,8 +113,8 @@ extension RoutingState {
     /// A browser signs in or out, or goes on at another address.
     mutating func apply(signIn command: Command) -> Outcome {
         switch command {
-        case .signIn(let id, let hash, let idle, let absolute):
-            signIn(id, Text(hash), idle: idle, absolute: absolute)
+        case .signIn(let id, let hash, let idle, let absolute, let network):
+            signIn(id, Text(hash), idle: idle, absolute: absolute, network: network)
         case .signOut(let id, let hash): signOut(id, Text(hash))
         case .moveSignIn(let old, let new): moveSignIn(from: Text(old), to: Text(new))
         default: preconditionFailure("no command of a sign-in")
@@ -123,7 +123,7 @@ extension RoutingState {
 
     /// A browser signed in; the same hash again counts as use.
     mutating func signIn(
-        _ id: AgentID, _ tokenHash: Text, idle: Int64, absolute: Int64
+        _ id: AgentID, _ tokenHash: Text, idle: Int64, absolute: Int64, network: UInt64?
     ) -> Outcome {
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
         guard desks[desk].account.isActive else { return .refused(.forbidden) }
@@ -141,6 +141,7 @@ extension RoutingState {
             removeSignIn(desks[desk].signIns[0])
         }
         desks[desk].account.lastSignIn = now.time
+        if let network { desks[desk].account.networks.add(network) }
         draft.desks.note(desk)
         keep(
             SignIn(

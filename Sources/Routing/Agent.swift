@@ -28,6 +28,8 @@ public struct Agent: Hashable, Sendable {
     public internal(set) var onlineSince: LogTime?
     /// How long they were online before that, in milliseconds.
     public internal(set) var onlineMilliseconds: Int64 = 0
+    /// The client networks of the latest sign-ins; empty before level 3.
+    public internal(set) var networks = KnownNetworks()
 
     /// Open sessions of a new account.
     public static let defaultOpenLimit: UInt32 = 20

@@ -68,6 +68,7 @@ enum CommandTag: UInt8, CaseIterable {
     case reviseQueued = 122
     case ifUnchanged = 130
     case moveSignIn = 131
+    case signInFromNetwork = 132
     case replyWithFile = 140
     case forgetFiles = 141
     case answer = 150
@@ -93,8 +94,9 @@ extension Command {
         case .createAgent(let by, let login, let name, let hash, let isAdmin):
             writer.put(.createAgent, by, login, name, hash, isAdmin)
         case .updateAgent(let id, let by, let change): writer.put(.updateAgent, id, by, change)
-        case .signIn(let id, let hash, let idle, let absolute):
-            writer.put(.signIn, id, Text(hash), idle, absolute)
+        case .signIn(let id, let hash, let idle, let end, let network):
+            writer.put(network == nil ? .signIn : .signInFromNetwork, id, Text(hash), idle, end)
+            if let network { writer.put(network) }
         case .signOut(let id, let hash): writer.put(.signOut, id, Text(hash))
         case .createProject(let by, let settings): writer.put(.createProject, by, settings)
         case .updateProject(let id, let by, let new): writer.put(.updateProject, id, by, new)
@@ -177,7 +179,7 @@ extension Command: Coded {
                 by: try r.take(), login: try r.take(), name: try r.take(),
                 passwordHash: try r.take(), isAdmin: try r.take())
         case .updateAgent: self = .updateAgent(try r.take(), by: try r.take(), try r.take())
-        case .signIn: self = try Command(signInFrom: &r)
+        case .signIn, .signInFromNetwork: self = try Command(signIn: tag, from: &r)
         case .signOut: self = .signOut(try r.take(), tokenHash: try r.blob())
         case .createProject: self = .createProject(by: try r.take(), try r.take())
         case .updateProject: self = .updateProject(try r.take(), by: try r.take(), try r.take())
@@ -239,10 +241,11 @@ extension Command: Coded {
         self = .through(token, command)
     }
 
-    private init(signInFrom r: inout ByteReader) throws(WireError) {
+    private init(signIn tag: CommandTag, from r: inout ByteReader) throws(WireError) {
         self = .signIn(
             try r.take(), tokenHash: try r.blob(), idleMilliseconds: try r.take(),
-            absoluteMilliseconds: try r.take())
+            absoluteMilliseconds: try r.take(),
+            network: tag == .signInFromNetwork ? try UInt64(from: &r) : nil)
     }
 
     private init(handingOverFrom r: inout ByteReader) throws(WireError) {

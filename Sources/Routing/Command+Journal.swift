@@ -18,7 +18,7 @@ extension Command {
                 by: by, login: login.masked, name: "", passwordHash: "", isAdmin: isAdmin)
         case .updateAgent(let id, let by, let change):
             .updateAgent(id, by: by, change.forJournal)
-        case .signIn(let id, let hash, let idle, let absolute):
+        case .signIn(let id, let hash, let idle, let absolute, _):
             .signIn(
                 id, tokenHash: hash.maskedHash, idleMilliseconds: idle,
                 absoluteMilliseconds: absolute)

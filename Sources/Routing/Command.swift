@@ -12,8 +12,11 @@ public enum Command: Hashable, Sendable {
     case createAgent(by: AgentID?, login: Text, name: Text, passwordHash: Text, isAdmin: Bool)
     /// Changes the given fields of an agent; nil leaves a field.
     case updateAgent(AgentID, by: AgentID?, AgentChange)
-    /// A browser signed in: `tokenHash` is SHA-256 of its cookie.
-    case signIn(AgentID, tokenHash: [UInt8], idleMilliseconds: Int64, absoluteMilliseconds: Int64)
+    /// A browser signed in: `tokenHash` is SHA-256 of its cookie. From level 3 on, `network` is a
+    /// keyed hash of the client's network.
+    case signIn(
+        AgentID, tokenHash: [UInt8], idleMilliseconds: Int64, absoluteMilliseconds: Int64,
+        network: UInt64? = nil)
     /// The browser signed out, or was signed out.
     case signOut(AgentID, tokenHash: [UInt8])
 

@@ -48,6 +48,7 @@ extension Command {
         case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar, .resolveHours,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
+        case .signIn(_, _, _, _, let network): network == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first
         case .renewLeases(_, _, let leases): leases.tellHiddenTimes ? .second : .first
         case .setMembers(_, _, let members, let successor):
@@ -71,7 +72,7 @@ extension Command {
             .revise, .reviseQueued, .replyWithFile, .forgetFiles, .finishSending(_, _, .sentFile):
             .second
         case .through(_, let command), .ifUnchanged(_, let command): max(command.level, .second)
-        case .advance, .bootstrap, .createAgent, .signIn, .signOut, .closeConnections,
+        case .advance, .bootstrap, .createAgent, .signOut, .closeConnections,
             .setAway, .reply, .claim, .transfer, .giveBack, .complete, .reopen,
             .beginEpoch, .startSending, .finishSending, .resend:
             .first

@@ -20,6 +20,7 @@ extension Agent {
             writer.put(onlineSince)
             writer.put(onlineMilliseconds)
         }
+        if level >= .third, !networks.hashes.isEmpty { writer.put(networks.hashes) }
         return writer.bytes
     }
 
@@ -38,6 +39,7 @@ extension Agent {
             onlineSince = try reader.take()
             onlineMilliseconds = try reader.take()
         }
+        if !reader.isAtEnd { networks.hashes = try reader.take() }
         try reader.expectEnd()
     }
 }

@@ -219,6 +219,7 @@ import Wire
             .pingHook, .passOverDelivery, .finishDeliveries, .moveSignIn, .eraseSession,
             .finishErasure, .forgetClicks, .tellErased, .formattedReply, .revise, .reviseQueued,
             .answer, .replyWithFile, .forgetFiles, .barSeen, .renewHiddenLeases,
+            .signInFromNetwork,
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [.bootstrap, .raiseLevel, .through, .ifUnchanged]
@@ -314,16 +315,18 @@ import Wire
         #expect(welcome.before.utf8.count == AuditLine.Limits.value)
     }
 
-    @Test func `Lines go after 400 days, and when there are too many`() {
+    @Test(arguments: [FeatureLevel.second, .third])
+    func `Lines go after 400 days, and when there are too many`(level: FeatureLevel) {
         var trail = AuditTrail()
         let day: Int64 = 86_400_000
         func mark(_ index: Int64, day number: Int64 = 0) -> AuditTrail.Mark {
             AuditTrail.Mark(index: index, at: LogTime(milliseconds: number * day))
         }
-        for index in 1...Int64(AuditTrail.limit) { #expect(trail.add(mark(index)).isEmpty) }
-        #expect(trail.add(mark(30_000)) == [1], "one too many")
-        #expect(trail.add(mark(30_001, day: 400)) == [2], "not older than 400 days")
-        #expect(trail.add(mark(30_002, day: 401)) == [3, 4], "older, and a bounded number at once")
+        func add(_ mark: AuditTrail.Mark) -> [Int64] { trail.add(mark, at: level) }
+        for index in 1...Int64(AuditTrail.limit) { #expect(add(mark(index)).isEmpty) }
+        #expect(add(mark(30_000)) == [1], "one too many")
+        #expect(add(mark(30_001, day: 400)) == [2], "not older than 400 days")
+        #expect(add(mark(30_002, day: 401)) == [3, 4], "older, and a bounded number at once")
         #expect(trail.marks.count == AuditTrail.limit - 1)
     }
 

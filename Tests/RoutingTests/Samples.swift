@@ -96,8 +96,12 @@ enum Samples {
     static var commands: [Command] {
         office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
-            + files + unreachable + whole + seen
+            + files + unreachable + whole + seen + [signInFromNetwork]
     }
+
+    private static let signInFromNetwork = Command.signIn(
+        AgentID(2), tokenHash: [9, 8, 7], idleMilliseconds: 1000, absoluteMilliseconds: 2000,
+        network: 5)
 
     private static var unreachable: [Command] {
         [.chatNotFound, .notAllowed].map { why in
