@@ -21,7 +21,7 @@ final class LiveHub {
         static let renewal: Duration = .seconds(10)
         /// The shortest time between two tellings, in nanoseconds: a flood is told in batches.
         static let pace: Int64 = 50_000_000
-        /// Sessions told at once; past it consoles are told to read anew.
+        /// Sessions of one project told at once; past it its consoles are told to reload.
         static let changes = 200
         /// The shortest time between two such orders to one console, in nanoseconds.
         static let readAnewPause: Int64 = 1_000_000_000
@@ -65,8 +65,10 @@ final class LiveHub {
     private var recent: [(index: LogIndex, event: Event)] = []
     private var rememberedFrom: LogIndex = .zero
     private var sights = SightWatch()
+    /// The log time up to which `sights` has seen the entries.
+    private var lookedAt = LogTime(milliseconds: 0)
     private var projects = ProjectWatch()
-    private var changes = Changes()
+    private var changes = LiveChanges()
     private var telling: LoopTimer?
     private var toldAt: Int64 = 0
 
@@ -100,6 +102,7 @@ final class LiveHub {
             number: nextNumber, caller: caller, socket: socket, hiddenAt: hiddenAt)
         if nextNumber == 1 {
             rememberedFrom = node.appliedIndex
+            lookedAt = node.state.entryTime
             projects.begin(in: node.state)
         }
         nextNumber += 1
@@ -245,47 +248,50 @@ final class LiveHub {
             sights.forget(through: rememberedFrom)
             projects.forget(through: rememberedFrom)
         }
-        let left = sights.look(at: effects.events) { node.state.standing(of: $0) }
+        let left = departures(in: effects.events)
         let others = projects.look(at: effects.events, in: node.state)
         guard !consoles.isEmpty else { return }
-        if changes.isTooMuch {
-            // The consoles will read anew; only the end of a sign-in can't wait.
-            for case (_, .signedOut(_, let hash)) in effects.events { endSignIns(hash) }
-            return
-        }
         // In a flood all of them wait for their turn to read anew, which they will do after this.
         let isHeard = consoles.values.contains { $0.readingAnew == nil }
         for (_, event) in effects.events {
             switch event {
             case .sessionChanged where !isHeard, .historyAdded where !isHeard: break
-            case .sessionChanged(let id): changes.sessions.insert(id)
+            case .sessionChanged(let id):
+                changes.record(in: node.state.project(of: id)) { $0.changed.insert(id) }
             case .historyAdded(let id, let ordinal):
-                changes.added[ItemKey(session: id, ordinal: ordinal)] = []
+                let key = LiveChanges.ItemKey(session: id, ordinal: ordinal)
+                changes.record(in: node.state.project(of: id)) { $0.added[key] = [] }
             case .agentChanged(let id): changes.agents.insert(id)
             case .signedOut(_, let hash): endSignIns(hash)
-            case .outboxChanged(let id): changes.outbox.insert(id)
+            case .outboxChanged(let id):
+                let project = node.state.outbox(id).flatMap { node.state.project(of: $0.session) }
+                changes.record(in: project) { $0.outbox.insert(id) }
             case .projectChanged, .linkChanged, .outboxQueued, .hookChanged: break
             }
         }
         changes.projects.formUnion(others.compactMap(\.project))
         for each in others { changes.affected.formUnion(each.agents) }
-        if changes.sessions.count > Limits.changes || changes.added.count > Limits.changes
-            || changes.outbox.count > Limits.changes
-        {
-            changes.forgetAll()
-        } else if !changes.added.isEmpty {
-            for row in effects.rows where row.table == .history {
-                let key = ItemKey(session: SessionID(row.major), ordinal: row.minor)
-                if changes.added[key] != nil { changes.added[key] = row.value ?? [] }
+        changes.keep(effects.rows) { [node] in node.state.project(of: $0) }
+        for each in left where isHeard {
+            changes.record(in: node.state.project(of: each.session)) {
+                $0.left[each.session, default: []].insert(each.from)
             }
-            for row in effects.rows where row.table == .note {
-                changes.notes[row.minor] = row.value
-            }
-        }
-        if !changes.isTooMuch {
-            for each in left { changes.left[each.session, default: []].insert(each.from) }
         }
         scheduleTelling()
+    }
+
+    /// The sessions that changed hands since the last look.
+    private func departures(in events: [(index: LogIndex, event: Event)]) -> [SightWatch.Departure]
+    {
+        defer { lookedAt = node.state.entryTime }
+        return sights.look(
+            at: events, standing: { node.state.standing(of: $0) },
+            mayHaveMoved: { id in
+                guard let session = node.state.session(id),
+                    let since = session.completedAt ?? session.assignedAt
+                else { return false }
+                return since >= lookedAt
+            })
     }
 
     private func scheduleTelling() {
@@ -300,19 +306,18 @@ final class LiveHub {
     private func tellChanges() {
         toldAt = node.loop.now
         let told = changes
-        changes = Changes()
-        let sessions = told.sessions.sorted()
+        changes = LiveChanges()
         let agents = told.agents.sorted()
-        let items = told.added.keys.sorted()
         let projects = told.projects.sorted()
+        let batches = told.sessions.sorted { $0.key < $1.key }.map { batch($0.value, of: $0.key) }
         var written: ProjectMessages = [:]
-        // Messages whose item is not told anyway: no row says that they are being sent.
-        let moved = told.outbox.sorted().compactMap { node.state.outbox($0) }.filter {
-            told.added[ItemKey(session: $0.session, ordinal: $0.ordinal)] == nil
-        }
         for number in consoles.keys.sorted() {
             guard let console = consoles[number] else { continue }
-            if told.isTooMuch || told.affected.contains(console.caller.agent) {
+            let agent = console.caller.agent
+            func sees(_ project: ProjectID) -> Bool {
+                !node.state.permissions(of: agent, in: project).isEmpty
+            }
+            if told.flooded.contains(where: sees) || told.affected.contains(agent) {
                 console.mustReadAnew = true
             }
             for id in agents { tell(id, to: console) }
@@ -321,26 +326,48 @@ final class LiveHub {
                 continue
             }
             for id in projects { tell(id, to: console, written: &written) }
-            for id in sessions where !console.mustReadAnew {
-                tell(id, to: console, left: told.left[id] ?? [])
-            }
-            for key in items where !console.mustReadAnew {
-                guard let row = told.added[key] else { continue }
-                tell(key.session, to: console) {
-                    guard let item = try? HistoryItem(value: row) else { return nil }
-                    var view = node.state.view(item, ordinal: key.ordinal)
-                    if case .noted(by: console.caller.agent) = item.what {
-                        view.text = told.note(at: item.index, by: console.caller.agent)
-                    }
-                    return view
-                }
-            }
-            for message in moved where !console.mustReadAnew {
-                tell(message.session, to: console) {
-                    node.state.view(message.historyItem, ordinal: message.ordinal)
-                }
-            }
+            for batch in batches where sees(batch.project) { tell(batch, of: told, to: console) }
             if console.mustReadAnew { tellToReadAnew(console) }
+        }
+    }
+
+    /// The changes in one project's sessions, in the order in which they are sent.
+    private struct Batch {
+        var project: ProjectID
+        var sessions: [(id: SessionID, left: Set<SightWatch.Audience>)]
+        var items: [(key: LiveChanges.ItemKey, value: [UInt8])]
+        /// Messages whose item is not sent anyway: no row says that they are being sent.
+        var moved: [OutboxMessage]
+    }
+
+    private func batch(_ changes: LiveChanges.Sessions, of project: ProjectID) -> Batch {
+        Batch(
+            project: project,
+            sessions: changes.changed.sorted().map { ($0, changes.left[$0] ?? []) },
+            items: changes.added.sorted { $0.key < $1.key },
+            moved: changes.outbox.sorted().compactMap { node.state.outbox($0) }.filter {
+                changes.added[LiveChanges.ItemKey(session: $0.session, ordinal: $0.ordinal)] == nil
+            })
+    }
+
+    private func tell(_ batch: Batch, of changes: LiveChanges, to console: Console) {
+        for (id, left) in batch.sessions where !console.mustReadAnew {
+            tell(id, to: console, left: left)
+        }
+        for (key, row) in batch.items where !console.mustReadAnew {
+            tell(key.session, to: console) {
+                guard let item = try? HistoryItem(value: row) else { return nil }
+                var view = node.state.view(item, ordinal: key.ordinal)
+                if case .noted(by: console.caller.agent) = item.what {
+                    view.text = changes.note(at: item.index, by: console.caller.agent)
+                }
+                return view
+            }
+        }
+        for message in batch.moved where !console.mustReadAnew {
+            tell(message.session, to: console) {
+                node.state.view(message.historyItem, ordinal: message.ordinal)
+            }
         }
     }
 
@@ -375,66 +402,21 @@ final class LiveHub {
         send(LiveMessage.refresh, to: console)
     }
 
-    /// One item of one session's history.
-    private struct ItemKey: Hashable, Comparable {
-        var session: SessionID
-        var ordinal: Int64
-        static func < (a: ItemKey, b: ItemKey) -> Bool {
-            (a.session, a.ordinal) < (b.session, b.ordinal)
-        }
-    }
-
-    /// What changed since the consoles were told last.
-    private struct Changes {
-        var sessions: Set<SessionID> = []
-        /// Whose they were, of those that are no more for whom they were.
-        var left: [SessionID: Set<SightWatch.Audience>] = [:]
-        /// The rows of history items; empty until seen.
-        var added: [ItemKey: [UInt8]] = [:]
-        /// The rows of private notes, by log index.
-        var notes: [Int64: [UInt8]] = [:]
-        var agents: Set<AgentID> = []
-        var projects: Set<ProjectID> = []
-        /// Whose permissions changed.
-        var affected: Set<AgentID> = []
-        /// Messages to customers that are being sent, or wait anew.
-        var outbox: Set<OutboxID> = []
-        /// So much changed that reading anew is cheaper than being told.
-        var isTooMuch = false
-
-        var isEmpty: Bool {
-            sessions.isEmpty && added.isEmpty && agents.isEmpty && projects.isEmpty
-                && affected.isEmpty && outbox.isEmpty && !isTooMuch
-        }
-        /// The text of a note, for its author.
-        func note(at index: Int64, by author: AgentID) -> String? {
-            notes[index].flatMap {
-                try? PrivateNote(author: author, index: index, value: $0).text.string
-            }
-        }
-        mutating func forgetAll() {
-            notes.removeAll(keepingCapacity: true)
-            sessions.removeAll(keepingCapacity: true)
-            left.removeAll(keepingCapacity: true)
-            added.removeAll(keepingCapacity: true)
-            outbox.removeAll(keepingCapacity: true)
-            isTooMuch = true
-        }
-    }
-
     /// Tells a session as it is. One that went out of sight is told gone to whoever may have it on
     /// the page: it was told here, or it was theirs, or it waited, where a list showed it to all
     /// who may answer.
     private func tell(
         _ id: SessionID, to console: Console, left: Set<SightWatch.Audience>
     ) {
-        guard let session = node.state.session(id) else { return }
+        guard let session = node.state.session(id),
+            !node.state.permissions(of: console.caller.agent, in: session.project).isEmpty
+        else { return }
         if node.state.canSee(console.caller.agent, id) {
             guard mayTell(console) else { return }
             if console.shown.count < Limits.shown { console.shown.insert(id) }
             let view = node.state.view(session, for: console.caller.agent, at: node.logTime)
             send(LiveMessage.session(view, index: node.appliedIndex), to: console)
-        } else if console.shown.remove(id) != nil || session.lastOwner == console.caller.agent
+        } else if console.shown.remove(id) != nil
             || isAmong(left, console.caller.agent, session.project)
         {
             send(LiveMessage.gone(id, index: node.appliedIndex), to: console)
@@ -454,7 +436,9 @@ final class LiveHub {
                 && !node.state.permissions(of: console.caller.agent, in: project.id).isEmpty
         }
         guard shares || id == console.caller.agent else { return }
-        let view = node.state.summary(id, in: nil, at: node.logTime)
+        let view = node.state.summary(
+            id,
+            presence: node.state.presence(of: id, seenBy: console.caller.agent, at: node.logTime))
         let isAway = node.state.agent(id)?.isAway ?? false
         send(LiveMessage.agent(view, isAway: isAway), to: console)
     }

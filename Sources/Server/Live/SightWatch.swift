@@ -33,18 +33,21 @@ struct SightWatch {
         var from: Audience
     }
 
-    /// Open sessions that changed since the first look. In shards: a dictionary that grows holds
-    /// the loop up.
+    /// Open and recently completed sessions that changed since the first look. In shards: a
+    /// dictionary that grows holds the loop up.
     private var audiences = ShardedDictionary<SessionID, Audience>()
+    /// The completed sessions in `audiences`, with the index of their last change.
+    private var completed: [SessionID: LogIndex] = [:]
     /// In order.
     private var departures: [Departure] = []
 
     /// Looks at sessions that changed, once for each turn: nothing can be read in between. Gives
     /// those that are no more for whom they were. `standing` asks `RoutingState`, which would be
-    /// copied on its way here.
+    /// copied on its way here. `mayHaveMoved` is asked about sessions whose audience is not known.
     mutating func look(
         at events: [(index: LogIndex, event: Event)],
-        standing: (SessionID) -> (state: Session.State, agent: AgentID?)?
+        standing: (SessionID) -> (state: Session.State, agent: AgentID?)?,
+        mayHaveMoved: (SessionID) -> Bool = { _ in true }
     ) -> [Departure] {
         var found: [Departure] = []
         for (index, event) in events {
@@ -52,12 +55,11 @@ struct SightWatch {
                 continue
             }
             let now = Audience(of: state, agent)
-            let known =
-                state == .completed
-                ? audiences.removeValue(forKey: id) : audiences.updateValue(now, forKey: id)
+            let known = audiences.updateValue(now, forKey: id)
+            completed[id] = state == .completed ? index : nil
             // A session is named by the entry that opened it: nobody saw it before.
             let isNew = index.rawValue == UInt64(bitPattern: id.rawValue)
-            let before = known ?? (isNew ? now : .everyone)
+            let before = known ?? (isNew || !mayHaveMoved(id) ? now : .everyone)
             guard before != now else { continue }
             found.append(Departure(index: index, session: id, from: before))
         }
@@ -73,5 +75,9 @@ struct SightWatch {
     /// Nobody asks about what happened up to an index any more.
     mutating func forget(through index: LogIndex) {
         departures.removeAll { $0.index <= index }
+        for (id, changed) in completed where changed <= index {
+            _ = audiences.removeValue(forKey: id)
+        }
+        completed = completed.filter { $0.value > index }
     }
 }
