@@ -110,10 +110,9 @@ extension API.CustomerData.OneSession {
         language = session.language.string
         tags = state.tags(of: session.id).map(\.string)
         links = session.touches.map { touch in
-            let link = state.link(touch.link)
-            return API.CustomerData.Led(
+            API.CustomerData.Led(
                 link: API.Named(
-                    id: "\(touch.link)", name: link?.settings.name.string ?? "link \(touch.link)"),
+                    id: "\(touch.link)", name: state.linkName(of: touch) ?? "link \(touch.link)"),
                 clickedAt: touch.clickedAt.text, startedAt: touch.startedAt.text,
                 click: piece.clicks[touch.key].map(API.ClickView.init))
         }

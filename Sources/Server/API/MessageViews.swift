@@ -46,7 +46,7 @@ extension RoutingState {
             case .opened: "opened"
             case .reopened: "reopened"
             }
-        view.source = message.touch.flatMap { link($0.link)?.settings.name.string }
+        view.source = message.touch.flatMap(linkName)
     }
 
     private func show(_ extras: MessageExtras, in view: inout API.Item) {

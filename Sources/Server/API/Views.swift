@@ -13,25 +13,22 @@ extension RoutingState {
         API.Named(id: "\(id)", name: pool(id)?.settings.name.string ?? "pool \(id)")
     }
 
-    /// An agent as others see it in a project.
-    func summary(_ id: AgentID, in project: ProjectID?, at time: LogTime) -> API.AgentSummary {
-        let presence =
-            project.map { self.presence(of: id, in: $0, at: time) }
-            ?? self.presence(of: id, at: time)
-        return API.AgentSummary(
+    /// An agent as colleagues see it.
+    func summary(_ id: AgentID, presence: Presence) -> API.AgentSummary {
+        API.AgentSummary(
             id: "\(id)", name: agent(id)?.name.string ?? "agent \(id)", presence: presence.word)
     }
 
     /// What If-Match takes for a setting, without its quotes; nil: nothing before level 2.
     func etag(of setting: Setting) -> String? { version(of: setting).map { "\($0)" } }
 
-    /// An agent as administrators see it.
-    func detail(_ agent: Agent, at time: LogTime) -> API.AgentDetail {
+    /// An agent's account as a manager or an administrator sees it.
+    func detail(_ agent: Agent, for viewer: AgentID, at time: LogTime) -> API.AgentDetail {
         API.AgentDetail(
             id: "\(agent.id)", login: agent.login.string, name: agent.name.string,
             isAdmin: agent.isAdmin, isActive: agent.isActive, away: agent.isAway,
-            presence: presence(of: agent.id, at: time).word,
-            openSessions: openCount(of: agent.id), openLimit: Int(agent.openLimit),
+            presence: presence(of: agent.id, seenBy: viewer, at: time).word,
+            openSessions: openCount(of: agent.id, seenBy: viewer), openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
             onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)))
@@ -58,7 +55,9 @@ extension RoutingState {
             id: "\(project.id)", name: project.settings.name.string,
             botUsername: project.settings.botUsername.string, mode: project.settings.mode.word,
             permissions: permissions(of: viewer, in: project.id).words,
-            members: project.members.map { summary($0.agent, in: project.id, at: time) },
+            members: project.members.map {
+                summary($0.agent, presence: presence(of: $0.agent, in: project.id, at: time))
+            },
             tags: deskBook(of: project.id).tags.map(\.string))
     }
 
@@ -97,8 +96,14 @@ extension RoutingState {
             case .foreignToken: "foreignToken"
             }
         return API.Source(
-            link: "\(touch.link)", name: link(touch.link)?.settings.name.string ?? "",
+            link: "\(touch.link)", name: linkName(of: touch) ?? "",
             status: status)
+    }
+
+    /// The name of the link that a customer came by. Customers can bring any link's token, and the
+    /// name of another project's link is not this project's to see.
+    func linkName(of touch: Touch) -> String? {
+        touch.via == .foreignToken ? nil : link(touch.link)?.settings.name.string
     }
 
     /// A decision with every candidate's reasons in words.

@@ -41,7 +41,7 @@ extension Node {
             guard node.managesAnything(call.caller) else { throw .forbidden }
             let time = node.logTime
             try call.respondPage(node.state.agents, id: { $0.id.rawValue }) {
-                node.state.detail($0, at: time)
+                node.state.detail($0, for: call.caller.agent, at: time)
             }
         }
         api(.post, "/api/v1/agents", &routes) { node, call throws(Problem) in
@@ -63,19 +63,6 @@ extension Node {
 
     func page<Element>(_ items: [Element]) -> API.Page<Element> {
         API.Page(index: "\(appliedIndex)", items: items, next: nil)
-    }
-
-    func mayManage(_ caller: Caller, _ project: ProjectID) -> Bool {
-        caller.isAdmin || state.permissions(of: caller.agent, in: project).contains(.manage)
-    }
-    func managesAnything(_ caller: Caller) -> Bool {
-        caller.isAdmin || state.projects.contains { mayManage(caller, $0.id) }
-    }
-    func managedProject(_ call: APICall) throws(Problem) -> Project {
-        let id = try call.id(0, as: ProjectID.self)
-        guard let project = state.project(id) else { throw .notFound }
-        guard mayManage(call.caller, id) else { throw .forbidden }
-        return project
     }
 
     // MARK: Projects
@@ -167,7 +154,9 @@ extension Node {
 
     private func respondAgent(_ id: AgentID, _ call: APICall) {
         guard let agent = state.agent(id) else { return call.respond(Problem.notFound) }
-        call.respond(state.detail(agent, at: logTime), setting: Setting(.agent, of: id))
+        call.respond(
+            state.detail(agent, for: call.caller.agent, at: logTime),
+            setting: Setting(.agent, of: id))
     }
 
     private func createAgent(_ call: APICall) throws(Problem) {
@@ -184,18 +173,19 @@ extension Node {
                 guard let agent = self.state.agent(AgentID(id)) else {
                     return call.respond(Problem.notFound)
                 }
-                call.respond(self.state.detail(agent, at: self.logTime), status: 201)
+                call.respond(
+                    self.state.detail(agent, for: call.caller.agent, at: self.logTime), status: 201)
             }
         }
     }
 
     private func updateAgent(_ call: APICall) throws(Problem) {
         let id = try call.id(0, as: AgentID.self)
+        guard call.caller.isAdmin || id == call.caller.agent else { throw .forbidden }
         guard state.agent(id) != nil else { throw .notFound }
         let body = try call.body(API.AgentBody.self)
         // Agents may change their own password and name; the rest is an administrator's.
-        let isOwn = id == call.caller.agent && body.touchesOnlyOwnFields
-        guard call.caller.isAdmin || isOwn else { throw .forbidden }
+        guard call.caller.isAdmin || body.touchesOnlyOwnFields else { throw .forbidden }
         var change = AgentChange()
         if body.name != nil { change.name = try API.checked(body.name, "name", 1...100) }
         change.isAdmin = body.isAdmin

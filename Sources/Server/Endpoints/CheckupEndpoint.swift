@@ -28,8 +28,9 @@ extension Node {
             [configuration.publicListener.baseURL] + peers.urls
             + state.nodeURLs.map { $0.url.string }
         let time = logTime
-        let evidence = CheckupEvidence(
+        var evidence = CheckupEvidence(
             bot: answers.bot, webhook: answers.webhook, addresses: addresses.map { Text($0) })
+        evidence.reader = call.caller.agent
         guard let checkup = state.checkup(of: project, evidence, at: time) else {
             return call.respond(Problem.notFound)
         }

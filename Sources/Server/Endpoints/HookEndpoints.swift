@@ -44,9 +44,7 @@ extension Node {
     }
 
     private func managedHook(_ call: APICall) throws(Problem) -> Hook {
-        guard let hook = state.hook(try call.id(0, as: HookID.self)) else { throw .notFound }
-        guard mayManage(call.caller, hook.project) else { throw .forbidden }
-        return hook
+        try managed(state.hook(try call.id(0, as: HookID.self)), in: \.project, call)
     }
 
     private func hookView(_ hook: Hook) -> API.HookView {

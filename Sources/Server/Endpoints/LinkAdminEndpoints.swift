@@ -31,9 +31,7 @@ extension Node {
 
     /// The link in the path, if the caller manages its project.
     func managedLink(_ call: APICall) throws(Problem) -> Link {
-        guard let link = state.link(try call.id(0, as: LinkID.self)) else { throw .notFound }
-        guard mayManage(call.caller, link.settings.project) else { throw .forbidden }
-        return link
+        try managed(state.link(try call.id(0, as: LinkID.self)), in: \.settings.project, call)
     }
 
     private func createLink(_ call: APICall) throws(Problem) {
@@ -53,7 +51,7 @@ extension Node {
             terms == LinkTerms()
             ? .createLink(by: call.caller.agent, settings)
             : .makeLink(by: call.caller.agent, settings, terms)
-        call.submit(command) { [self] id in
+        call.submit(command, refused: { Node.linkProblem($0, call.caller) }) { [self] id in
             guard let link = state.link(LinkID(id)) else { return call.respond(Problem.notFound) }
             call.respond(linkView(link), status: 201)
         }
@@ -82,7 +80,9 @@ extension Node {
             ? .updateLink(link.id, by: call.caller.agent, settings)
             : .editLink(
                 link.id, by: call.caller.agent, version: body.version, settings, terms)
-        call.submit(command, refused: Node.linkProblem) { [self] _ in respondLink(link.id, call) }
+        call.submit(command, refused: { Node.linkProblem($0, call.caller) }) { [self] _ in
+            respondLink(link.id, call)
+        }
     }
 
     private func respondLink(_ id: LinkID, _ call: APICall) {
@@ -91,7 +91,9 @@ extension Node {
     }
 
     /// A refusal that means something else for a link than for a session.
-    private static func linkProblem(_ refusal: Refusal) -> Problem? {
+    private static func linkProblem(_ refusal: Refusal, _ caller: Caller) -> Problem? {
+        // A rule names a project that does not exist: the same answer as for somebody else's.
+        if refusal == .notFound, !caller.isAdmin { return .forbidden }
         guard case .versionConflict(_, let version) = refusal else { return nil }
         var problem = Problem(
             409, "version_conflict", "The link changed meanwhile",

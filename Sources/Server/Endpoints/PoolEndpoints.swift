@@ -29,9 +29,7 @@ extension Node {
     }
 
     private func managedPool(_ call: APICall) throws(Problem) -> Pool {
-        guard let pool = state.pool(try call.id(0, as: PoolID.self)) else { throw .notFound }
-        guard mayManage(call.caller, pool.project) else { throw .forbidden }
-        return pool
+        try managed(state.pool(try call.id(0, as: PoolID.self)), in: \.project, call)
     }
 
     private func createPool(_ call: APICall) throws(Problem) {

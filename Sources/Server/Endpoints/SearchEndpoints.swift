@@ -5,12 +5,15 @@ import Wire
 /// Finding sessions by what was said in them and by what they are. Who asks finds what the lists
 /// would show them, and nothing else.
 extension Node {
-    /// Bounds of the work of one request; what is left follows with the next page.
+    /// Bounds of the work of one request; what is left follows with the next page. Only what the
+    /// caller may see counts towards a page: a short page or a cursor would reveal the rest.
     enum SearchLimits {
-        /// Texts looked at in one reading of search.db,
+        /// Visible texts that the loop looks at in one step,
         static let hits = 500
-        /// and how often it is read.
-        static let readings = 8
+        /// and in one request.
+        static let hitsPerPage = 4_000
+        /// Texts that the query thread reads in one step, where most are hidden.
+        static let rows = 32_000
         /// Sessions looked at, where no text is looked for.
         static let sessions = 2_000
         /// Longest text to look for, in bytes.
@@ -53,26 +56,25 @@ extension Node {
         find(search, before: before)
     }
 
+    /// The sessions that a search looks through.
+    private func searched(_ filter: SearchFilter, by agent: AgentID) -> VisibleSessions {
+        state.sessions(
+            seenBy: agent, in: filter.project.map { [$0] } ?? state.projects(seenBy: agent))
+    }
+
     // MARK: Without a text
 
     private func findSessions(
         _ filter: SearchFilter, before: SessionID, limit: Int, _ call: APICall
     ) {
         let agent = call.caller.agent
-        let projects = state.projects.map(\.id).filter {
-            (filter.project == nil || filter.project == $0)
-                && !state.permissions(of: agent, in: $0).isEmpty
-        }
-        var ids = projects.flatMap {
-            state.sessions(in: $0, before: before, limit: SearchLimits.sessions)
-        }
+        let ids = searched(filter, by: agent).newest(before: before, limit: SearchLimits.sessions)
         let isAll = ids.count < SearchLimits.sessions
-        ids = Array(ids.sorted(by: >).prefix(SearchLimits.sessions))
         var found: [API.Found] = []
         var last: SessionID?
         for id in ids where found.count < limit {
             last = id
-            guard state.canSee(agent, id), let session = state.session(id),
+            guard let session = state.session(id),
                 filter.matches(session, state), filter.matchesTime(session)
             else { continue }
             found.append(
@@ -94,57 +96,74 @@ extension Node {
         let limit: Int
         let call: APICall
         var found: [SearchHit] = []
-        var readings = 0
+        /// How many visible texts were looked at, and the last of them.
+        var examined = 0
+        var last: Int64?
+        /// How many texts the next step reads.
+        var rows = SearchLimits.hits
         var index: UInt64 = 0
+    }
+
+    /// One reading of search.db.
+    private struct SearchStep: Sendable {
+        /// The texts in sessions that the caller sees.
+        var hits: [SearchHit]
+        /// Where the next step begins; nil at the end. It may name a hidden text: never a cursor.
+        var position: Int64?
+        var index: UInt64
     }
 
     /// Reads search.db on, until the page is full, nothing is left, or enough was looked at.
     private func find(_ search: TextSearch, before: Int64) {
         let store = stores.search
-        let (text, span) = (search.text, search.filter.span)
-        let started = workers.queries.submit(on: loop) {
-            () -> Result<(hits: [SearchHit]?, index: UInt64), StorageError> in
+        let (text, span, rows) = (search.text, search.filter.span, search.rows)
+        let visible = searched(search.filter, by: search.call.caller.agent)
+        let started = workers.queries.submit(on: loop) { () -> Result<SearchStep?, StorageError> in
             do throws(StorageError) {
                 let index = try store.index()
-                let hits = try store.find(
-                    text, before: before, at: span, limit: SearchLimits.hits)
-                return .success((hits, index))
+                guard let all = try store.find(text, before: before, at: span, limit: rows) else {
+                    return .success(nil)
+                }
+                let hits = Array(
+                    all.filter { visible.contains($0.session) }.prefix(SearchLimits.hits))
+                let end = all.count == rows ? all.last : nil
+                let position = hits.count == SearchLimits.hits ? hits.last : end
+                return .success(SearchStep(hits: hits, position: position?.id, index: index))
             } catch {
                 return .failure(error)
             }
         } completion: { [self] result in
+            guard !isRetired else { return search.call.respond(Problem.ending) }
             switch result {
             case .failure(let error):
                 log.warning("search fails", ["reason": .text(error.description)])
                 stores.indexer.applied(appliedIndex.rawValue)
                 search.call.respond(Problem.searchFails)
-            case .success((nil, _)):
+            case .success(nil):
                 search.call.respond(
                     Problem.invalid("The parameter text has no word to look for."))
-            case .success((let hits?, let index)):
-                take(hits, index, search)
+            case .success(let step?): take(step, search)
             }
         }
         if !started { search.call.respond(Problem.overloaded) }
     }
 
-    private func take(_ hits: [SearchHit], _ index: UInt64, _ search: TextSearch) {
+    /// There is a next page only if a visible text follows this one.
+    private func take(_ step: SearchStep, _ search: TextSearch) {
         var search = search
-        search.readings += 1
-        search.index = index
-        var last: Int64?
-        for hit in hits where search.found.count < search.limit {
-            last = hit.id
+        search.index = step.index
+        for hit in step.hits {
+            guard search.found.count < search.limit, search.examined < SearchLimits.hitsPerPage
+            else { return respond(search, next: search.last) }
+            search.examined += 1
+            search.last = hit.id
             if isFound(hit, search) { search.found.append(hit) }
         }
-        let isOver = hits.count < SearchLimits.hits && last == hits.last?.id
-        if isOver || search.found.count == search.limit
-            || search.readings == SearchLimits.readings
-        {
-            return respond(search, next: isOver ? nil : last)
+        guard let position = step.position else { return respond(search, next: nil) }
+        if step.hits.count < SearchLimits.hits {
+            search.rows = min(search.rows * 4, SearchLimits.rows)
         }
-        guard let last else { return respond(search, next: nil) }
-        find(search, before: last)
+        find(search, before: position)
     }
 
     private func isFound(_ hit: SearchHit, _ search: TextSearch) -> Bool {

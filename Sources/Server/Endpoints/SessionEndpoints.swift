@@ -6,8 +6,6 @@ import Wire
 extension Node {
     /// Most items on a page of a list.
     static let maxPageItems = 200
-    /// Sessions that are looked through for a page, where the caller sees few of them.
-    static let maxPassedSessions = 1000
 
     func addSessionRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/me", &routes) { node, call throws(Problem) in try node.me(call) }
@@ -41,7 +39,7 @@ extension Node {
             try node.transfer(call)
         }
         api(.post, "/api/v1/projects/*/customers/*/block", &routes) { node, call throws(Problem) in
-            let project = try call.id(0, as: ProjectID.self)
+            let project = try node.visibleProject(call).id
             let user = try call.id(1, as: TelegramID.self)
             let body = try call.body(API.Block.self)
             let version = try body.version.map { version throws(Problem) in
@@ -117,7 +115,9 @@ extension Node {
     /// have been faster, and this node knows it already: then the log says who it was.
     private func contestedSession(_ call: APICall) throws(Problem) -> SessionID {
         let id = try call.id(0, as: SessionID.self)
-        guard state.visible(id, to: call.caller.agent) != nil else { throw .notFound }
+        if state.canContest(call.caller.agent, id, at: logTime) { return id }
+        // A repetition under an idempotency key gets its first answer.
+        guard try call.earlierOutcome != nil else { throw .notFound }
         return id
     }
 
@@ -170,9 +170,7 @@ extension Node {
     private func listSessions(_ call: APICall) throws(Problem) {
         let limit = try call.number("limit", default: 50, in: 1...Node.maxPageItems)
         let agent = call.caller.agent
-        var projects = state.projects.map(\.id).filter {
-            !state.permissions(of: agent, in: $0).isEmpty
-        }
+        var projects = state.projects(seenBy: agent)
         if let text = call.parameter("project") {
             guard let number = Int64(text), projects.contains(ProjectID(number)) else {
                 throw .notFound
@@ -181,60 +179,34 @@ extension Node {
         }
         let list = call.parameter("list") ?? "mine"
         if list == "mine" || list == "waiting" {
-            let page = seen(by: agent, limit, after: try call.placeCursor, \.session) { last in
-                places(list, projects, limit, after: last, of: agent)
+            projects = projects.filter {
+                state.seesAllSessions(agent, of: $0)
+                    || state.permissions(of: agent, in: $0).contains(.reply)
             }
-            let next = page.next.map { "\($0.since.milliseconds)-\($0.session)" }
-            return respondPage(page.sessions, next: next, call)
+            let page = places(list, projects, limit, after: try call.placeCursor, of: agent)
+            let last = page.count == limit ? page.last : nil
+            let next = last.map { "\($0.since.milliseconds)-\($0.session)" }
+            return respondPage(page.map(\.session), next: next, call)
         }
         guard ["completed", "all", "alerted"].contains(list) else {
             throw .invalid(
                 "The parameter list must be mine, waiting, completed, all or alerted, not \(list).")
         }
-        if list == "alerted" {
-            projects = projects.filter { state.permissions(of: agent, in: $0).contains(.manage) }
-        }
         let start = try call.idCursor.map { SessionID($0) }
-        let page = seen(by: agent, limit, after: start, { $0 }) { last in
-            newest(list, projects, limit, before: last)
-        }
-        respondPage(page.sessions, next: page.next.map { "\($0)" }, call)
+        let page = newest(list, projects, limit, before: start, of: agent)
+        respondPage(page, next: page.count == limit ? page.last.map { "\($0)" } : nil, call)
     }
 
-    /// A page of what an agent sees of a list. Where that is little, more of the list is read, but
-    /// not all of it: then the page is short, or empty, and there is a next one all the same.
-    private func seen<Place>(
-        by agent: AgentID, _ limit: Int, after start: Place?, _ session: (Place) -> SessionID,
-        reading read: (Place?) -> [Place]
-    ) -> (sessions: [SessionID], next: Place?) {
-        var sessions: [SessionID] = []
-        var last = start
-        var passed = 0
-        while passed < Node.maxPassedSessions {
-            let places = read(last)
-            for place in places {
-                last = place
-                guard state.canSee(agent, session(place)) else { continue }
-                sessions.append(session(place))
-                if sessions.count == limit { return (sessions, last) }
-            }
-            guard places.count == limit else { return (sessions, nil) }
-            passed += limit
-        }
-        return (sessions, last)
-    }
-
-    /// Sessions of a list, newest first.
+    /// The sessions of a list that an agent sees, newest first.
     private func newest(
-        _ list: String, _ projects: [ProjectID], _ limit: Int, before: SessionID?
+        _ list: String, _ projects: [ProjectID], _ limit: Int, before: SessionID?, of agent: AgentID
     ) -> [SessionID] {
-        let found = projects.flatMap { project -> [SessionID] in
-            switch list {
-            case "completed": return state.completed(in: project, before: before, limit: limit)
-            case "alerted": return state.alerted(in: project, before: before, limit: limit)
-            default: return state.sessions(in: project, before: before, limit: limit)
-            }
+        guard list == "alerted" else {
+            return state.sessions(seenBy: agent, in: projects, completedOnly: list == "completed")
+                .newest(before: before, limit: limit)
         }
+        let found = projects.filter { state.permissions(of: agent, in: $0).contains(.manage) }
+            .flatMap { state.alerted(in: $0, before: before, limit: limit) }
         return Array(found.sorted(by: >).prefix(limit))
     }
 
@@ -327,7 +299,11 @@ extension Node {
         let body = try call.body(API.Transfer.self)
         var target: AgentID?
         if body.to != "any" {
-            guard let number = Int64(body.to), state.agent(AgentID(number)) != nil else {
+            // Only managers see the list of accounts. For others an unknown id is refused like
+            // any agent who is not a member.
+            guard let number = Int64(body.to), number > 0,
+                state.agent(AgentID(number)) != nil || !managesAnything(call.caller)
+            else {
                 throw .invalid("The field to must be an agent's id or \"any\".")
             }
             target = AgentID(number)

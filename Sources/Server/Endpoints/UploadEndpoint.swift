@@ -111,6 +111,7 @@ extension Node {
     /// answered as the first one was, whatever became of the session: it takes the permission.
     private func checkSender(of id: SessionID, _ call: APICall) throws(Problem) {
         let agent = call.caller.agent
+        guard state.canContest(agent, id, at: logTime) else { throw .notFound }
         guard call.exchange.request.header(APICall.keyHeader) != nil else {
             guard let refusal = state.refusalToReply(in: id, by: agent, at: logTime) else { return }
             throw call.problem(refusal, of: .reply(id, by: agent, text: ""))

@@ -15,7 +15,9 @@ extension Node {
         let project = try managedProject(call)
         let body = try call.body(API.WhatIfBody.self)
         let run = WhatIfRun(
-            project: project.id, span: try body.span(now: logTime),
+            project: project.id,
+            sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]),
+            span: try body.span(now: logTime),
             changes: try body.changes(for: project),
             isEnding: { [end = workers.end] in end.isGiven })
         // The histories that are compared must be those of everything applied so far.

@@ -46,6 +46,8 @@ struct WhatIfRun: Sendable {
     }
 
     let project: ProjectID
+    /// The project's sessions now.
+    var sessions = VisibleSessions()
     let span: Range<LogTime>
     let changes: RuleChanges
     /// Whether the node ends; asked again and again, for a run may take minutes.
@@ -70,7 +72,8 @@ struct WhatIfRun: Sendable {
             _ = try play(tape, found.base, journal) { whatIf.rehearse($0) }
             guard try journal.has(found.base) else { throw Failure.dropped }
             var result = Result(
-                report: whatIf.finish(), coverage: coverage, entries: found.entries)
+                report: whatIf.finish(isOfProject: sessions.contains), coverage: coverage,
+                entries: found.entries)
             try compare(&result, through: last, reader)
             return result
         } catch let failure as Failure {
