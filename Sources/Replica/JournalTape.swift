@@ -7,6 +7,8 @@ import Wire
 public struct JournalTape: Sendable {
     private var state = ReplicatedState()
     private var time: LogTime
+    /// The highest level to which an entry since the base has raised the cluster.
+    private var raisedLevel = FeatureLevel.first
     /// The routing state of the base; whole once `finishLoading` is done.
     public var base: RoutingState { state.routing }
 
@@ -54,13 +56,17 @@ public struct JournalTape: Sendable {
         let command = try Command.decode(&reader)
         try reader.expectEnd()
         time = max(time, header.time)
-        guard isNew(header, at: LogIndex(UInt64(clamping: index))) else { return nil }
+        let owner = max(base.level, raisedLevel) >= .third ? command.actor : nil
+        guard isNew(header, by: owner, at: LogIndex(UInt64(clamping: index))) else { return nil }
+        if case .raiseLevel(let level) = command { raisedLevel = max(raisedLevel, level) }
         return JournalEntry(index: index, time: time, command: command)
     }
 
     /// Whether a request was not done before, by the tables that told it when it was applied. Which
     /// answer it got does not matter here.
-    private mutating func isNew(_ header: EntryPayload, at index: LogIndex) -> Bool {
+    private mutating func isNew(
+        _ header: EntryPayload, by owner: AgentID?, at index: LogIndex
+    ) -> Bool {
         guard header.flags & EntryPayload.keepsAnswer != 0 else { return true }
         var rows: [RowChange] = []
         let verdict = state.answers.admit(
@@ -69,7 +75,8 @@ public struct JournalTape: Sendable {
         guard verdict == .new else { return false }
         let isKnown = header.key.map { state.keyedAnswers.verdict($0) != .new } ?? false
         if let key = header.key, !isKnown {
-            state.keyedAnswers.record(key, .duplicate, at: index, time: time, rows: &rows)
+            state.keyedAnswers.record(
+                key, .duplicate, at: index, time: time, owner: owner, rows: &rows)
         }
         state.answers.record(
             client: header.client, sequence: header.sequence, .duplicate, rows: &rows)

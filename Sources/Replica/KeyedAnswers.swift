@@ -7,6 +7,9 @@ import Wire
 ///
 /// Beside the `AnswerTable`, which knows the processes of the nodes and serves their repetitions:
 /// this one knows clients, whose repetitions come to other nodes as other requests.
+///
+/// A full table evicts the oldest answer of the account that has the most, so a busy account does
+/// not shorten the protection of the others. Before level 3 all answers count as one account's.
 struct KeyedAnswers: Sendable, Equatable {
     /// Bounds that are part of the replicated format: the same on every node.
     struct Limits: Sendable, Equatable {
@@ -32,11 +35,15 @@ struct KeyedAnswers: Sendable, Equatable {
         var request: UInt64
         var outcome: Outcome
     }
+    /// The names of one account's answers by the entries that made them, oldest first. Never empty.
+    private struct Share {
+        var owner: AgentID?
+        var order: ArraySlice<(index: LogIndex, name: Name)> = []
+    }
 
     private var kept: [Name: Kept] = [:]
-    /// The names by the entries that answered them, oldest first from `head` on.
-    private var order: [(index: LogIndex, name: Name)] = []
-    private var head = 0
+    /// Ascending by owner.
+    private var shares: [Share] = []
     let limits: Limits
 
     init(limits: Limits = Limits()) { self.limits = limits }
@@ -57,34 +64,52 @@ struct KeyedAnswers: Sendable, Equatable {
     /// Keeps the answer of a request that was `new`, and forgets the oldest beyond the limits.
     mutating func record(
         _ key: RequestKey, _ outcome: Outcome, at index: LogIndex, time: LogTime,
-        rows: inout [RowChange]
+        owner: AgentID? = nil, rows: inout [RowChange]
     ) {
         let name = Name(high: key.high, low: key.low)
         kept[name] = Kept(index: index, time: time, request: key.request, outcome: outcome)
-        order.append((index, name))
+        append(name, at: index, to: owner)
         var writer = ByteWriter(capacity: 32)
         writer.varint(index.rawValue)
         writer.zigzag(time.milliseconds)
         writer.u64(key.request)
         outcome.encode(into: &writer)
+        if let owner { writer.zigzag(owner.rawValue) }
         rows.append(row(name, writer.bytes))
         forget(at: time, &rows)
     }
 
-    private mutating func forget(at time: LogTime, _ rows: inout [RowChange]) {
-        while head < order.count {
-            let name = order[head].name
-            let isOld = kept[name].map {
-                time > $0.time.adding(milliseconds: limits.milliseconds)
-            }
-            guard kept.count > limits.answers || isOld == true else { break }
-            kept[name] = nil
-            rows.append(row(name, nil))
-            head += 1
+    private mutating func append(_ name: Name, at index: LogIndex, to owner: AgentID?) {
+        let number = owner?.rawValue ?? .min
+        let place = shares.firstIndex { ($0.owner?.rawValue ?? .min) >= number } ?? shares.count
+        if place == shares.count || shares[place].owner != owner {
+            shares.insert(Share(owner: owner), at: place)
         }
-        if head > 1_024, head > order.count / 2 {
-            order.removeSubrange(..<head)
-            head = 0
+        shares[place].order.append((index, name))
+    }
+
+    private mutating func forget(at time: LogTime, _ rows: inout [RowChange]) {
+        for place in shares.indices {
+            while let oldest = shares[place].order.first,
+                time > kept[oldest.name]!.time.adding(milliseconds: limits.milliseconds)
+            {
+                forgetOldest(of: place, &rows)
+            }
+        }
+        while kept.count > limits.answers {
+            let largest = shares.indices.max { shares[$0].order.count < shares[$1].order.count }
+            forgetOldest(of: largest!, &rows)
+        }
+        shares.removeAll { $0.order.isEmpty }
+    }
+
+    private mutating func forgetOldest(of place: Int, _ rows: inout [RowChange]) {
+        let name = shares[place].order.removeFirst().name
+        kept[name] = nil
+        rows.append(row(name, nil))
+        // A slice keeps the storage of what was removed from its front.
+        if shares[place].order.startIndex > shares[place].order.count {
+            shares[place].order = Array(shares[place].order)[...]
         }
     }
 
@@ -101,17 +126,21 @@ struct KeyedAnswers: Sendable, Equatable {
         let time = LogTime(milliseconds: try reader.zigzag())
         let request = try reader.u64()
         let outcome = try Outcome(from: &reader)
+        let owner = reader.isAtEnd ? nil : AgentID(try reader.zigzag())
         try reader.expectEnd()
         let name = Name(high: UInt64(bitPattern: major), low: UInt64(bitPattern: minor))
         kept[name] = Kept(index: index, time: time, request: request, outcome: outcome)
-        order.append((index, name))
+        append(name, at: index, to: owner)
     }
 
     /// Puts what was loaded into the order of the entries; call once after the last `load`.
-    mutating func finishLoading() { order.sort { $0.index < $1.index } }
+    mutating func finishLoading() {
+        for place in shares.indices { shares[place].order.sort { $0.index < $1.index } }
+    }
 
     func checkInvariants() {
-        precondition(kept.count <= limits.answers && order.count - head == kept.count)
+        precondition(kept.count <= limits.answers)
+        precondition(shares.reduce(0) { $0 + $1.order.count } == kept.count)
     }
 }
 

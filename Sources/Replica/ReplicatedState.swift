@@ -74,7 +74,10 @@ public struct ReplicatedState: Sendable, Equatable {
         }
         let outcome = routing.apply(
             command, at: Int64(index.rawValue), time: time, into: &applied)
-        if let key { keyedAnswers.record(key, outcome, at: index, time: time, rows: &rows) }
+        if let key {
+            let owner = routing.level >= .third ? command.actor : nil
+            keyedAnswers.record(key, outcome, at: index, time: time, owner: owner, rows: &rows)
+        }
         return outcome
     }
 

@@ -90,6 +90,41 @@ import Wire
             into: &applied)
     }
 
+    @Test(arguments: [FeatureLevel.second, .third])
+    func `a busy account evicts the keys of others only at level 2`(level: FeatureLevel) throws {
+        var state = ReplicatedState()
+        state.keyedAnswers = KeyedAnswers(limits: .init(answers: 4, milliseconds: 1_000))
+        _ = try apply(&state, 1, .raiseLevel(to: level), key: nil, client: 1)
+        let keys = (0..<10).map { RequestKey(high: $0, low: 1, request: 1) }
+        for (number, key) in keys.enumerated() {
+            let command = Command.setAway(AgentID(number == 0 ? 7 : 8), true)
+            _ = try apply(&state, UInt64(number + 2), command, key: key, client: UInt64(number + 2))
+        }
+        let kept = keys.filter(state.hasAnswered).map(\.high)
+        #expect(kept == (level == .second ? [6, 7, 8, 9] : [0, 7, 8, 9]))
+        state.checkInvariants()
+    }
+
+    @Test mutating func `owners survive a restart`() throws {
+        var rows: [RowChange] = []
+        func record(_ number: UInt64, by owner: Int64, in table: inout KeyedAnswers) {
+            table.record(
+                RequestKey(high: number, low: 1, request: 7), .duplicate, at: LogIndex(number),
+                time: LogTime(milliseconds: 0), owner: AgentID(owner), rows: &rows)
+        }
+        for number in 1...3 as ClosedRange<UInt64> {
+            record(number, by: number == 1 ? 7 : 8, in: &table)
+        }
+        var loaded = KeyedAnswers(limits: table.limits)
+        for row in rows.reversed() {
+            try loaded.load(major: row.major, minor: row.minor, value: try #require(row.value))
+        }
+        loaded.finishLoading()
+        rows = []
+        record(4, by: 9, in: &loaded)
+        #expect(rows.map(\.major) == [4, 2])
+    }
+
     @Test func `a repetition through another node is done once and answered alike`() throws {
         var state = ReplicatedState()
         let key = RequestKey(high: 1, low: 2, request: 3)
