@@ -27,9 +27,11 @@ extension RoutingState {
                 if able.contains(where: { $0.pools & bit != 0 }) { continue }
                 findings.append(.poolOutOfScope(pool.id, links: linkCount(of: pool.id)))
             }
+            let agents = Set(able.map(\.agent))
+            let tags = able.reduce(0) { $0 | $1.tags }
             for link in linkList
             where link.settings.project == room.project.id && link.settings.isEnabled {
-                findings += wishes(of: link, able, in: room)
+                findings += wishes(of: link, agents: agents, tags: tags, in: room)
             }
         }
         for place in room.roster where place.rules == .notInScope {
@@ -40,22 +42,20 @@ extension RoutingState {
 
     /// What a link wants of its agents that nobody has.
     private func wishes(
-        of link: Link, _ able: [ProjectRoom.Place], in room: ProjectRoom
+        of link: Link, agents: Set<AgentID>, tags: UInt64, in room: ProjectRoom
     ) -> [Checkup.RosterFinding] {
         var findings: [Checkup.RosterFinding] = []
         let language = link.settings.language
         if !language.isEmpty, room.hasLanguages {
             let spoken = room.mask(speaking: language)
-            if !able.contains(where: { $0.tags & spoken != 0 }) {
+            if tags & spoken == 0 {
                 findings.append(.unspoken(link.id, language: language))
             }
         }
         let prefer = link.settings.prefer
         if !prefer.isEmpty {
             let wanted = room.mask(of: prefer.tags)
-            let isThere = able.contains {
-                $0.tags & wanted != 0 || prefer.agents.contains($0.agent)
-            }
+            let isThere = tags & wanted != 0 || prefer.agents.contains(where: agents.contains)
             if !isThere { findings.append(.preferredNobody(link.id)) }
         }
         return findings
@@ -73,7 +73,7 @@ extension RoutingState {
     }
 
     private func linkCount(of pool: PoolID) -> Int {
-        linkList.filter { $0.settings.pool == pool && $0.settings.isEnabled }.count
+        linkList.count { $0.settings.pool == pool && $0.settings.isEnabled }
     }
 }
 

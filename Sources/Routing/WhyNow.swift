@@ -64,23 +64,33 @@ extension RoutingState {
     public func releases(
         of id: SessionID, at time: LogTime
     ) -> (found: [Release], isComplete: Bool) {
+        let (ideas, areAll) = possibleReleases(of: id, at: time)
+        return (ideas.filter { wouldRelease($0, id, at: time) }, areAll)
+    }
+
+    /// The changes that `releases` tries, for callers that try them one at a time.
+    public func possibleReleases(
+        of id: SessionID, at time: LogTime
+    ) -> (tried: [Release], areAll: Bool) {
         guard let session = sessions[id], session.state == .unassigned,
             let slot = roomSlots[session.project]
         else { return ([], true) }
         let now = question(id, at: time)!
         guard now.chosen == nil else { return ([], true) }
-        let (ideas, areAll) = ideas(for: session, now, in: slot, at: time)
-        let found = ideas.filter { idea in
-            var other = self
-            var asked = session
-            var moment = time
-            other.assume(idea, &asked, &moment, in: slot)
-            let question = Question(session: asked, cause: .question, waitsSince: asked.place)
-            let answer = other.decide(
-                question, in: slot, at: Moment(index: self.now.index, time: moment))
-            return answer.chosen != nil
-        }
-        return (found, areAll)
+        return ideas(for: session, now, in: slot, at: time)
+    }
+
+    /// Whether one of `possibleReleases` would release the session; false if it no longer waits.
+    public func wouldRelease(_ idea: Release, _ id: SessionID, at time: LogTime) -> Bool {
+        guard var asked = sessions[id], asked.state == .unassigned,
+            let slot = roomSlots[asked.project]
+        else { return false }
+        var other = self
+        var moment = time
+        other.assume(idea, &asked, &moment, in: slot)
+        let question = Question(session: asked, cause: .question, waitsSince: asked.place)
+        let answer = other.decide(question, in: slot, at: Moment(index: now.index, time: moment))
+        return answer.chosen != nil
     }
 
     /// What might help, each once: what the project would need, then time, then what each member
