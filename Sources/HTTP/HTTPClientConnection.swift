@@ -48,8 +48,14 @@ public struct HTTPClientConnection: Sendable {
 
     /// Appends a request as it goes over the wire. The caller gives `Host`; `canSend` must hold.
     public mutating func send(_ request: HTTPRequest, into out: inout [UInt8]) {
+        sendHead(of: request, into: &out)
+        out.append(contentsOf: request.body)
+    }
+
+    /// Like `send`, but the caller writes the request's body itself.
+    public mutating func sendHead(of request: HTTPRequest, into out: inout [UInt8]) {
         precondition(canSend, "one request at a time on an open connection")
-        request.serialize(into: &out)
+        request.serializeHead(into: &out)
         head = nil
         state = .awaiting(
             isHead: request.method == .head, keepAlive: request.keepAlive, interim: 0)
@@ -156,6 +162,8 @@ public struct HTTPClientConnection: Sendable {
             guard count <= limits.maxBodyBytes else {
                 throw HTTPError(502, "the body is too large")
             }
+            // Growing by doubling would copy a large file in single long steps.
+            buffer.reserve(count)
             reader = .length(count)
         case .chunked:
             reader = .chunked(ChunkedBody(maxBodyBytes: limits.maxBodyBytes))

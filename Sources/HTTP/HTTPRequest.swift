@@ -99,6 +99,12 @@ public struct HTTPRequest: Sendable, Equatable {
     /// Bytes that a target can't hold are written as `%XX`, so that no target can end its line; a
     /// method that is no token traps.
     public func serialize(into out: inout [UInt8]) {
+        serializeHead(into: &out)
+        out.append(contentsOf: body)
+    }
+
+    /// Appends everything that precedes the body.
+    func serializeHead(into out: inout [UInt8]) {
         let name = method.bytes
         precondition(!name.isEmpty && name.allSatisfy(Characters.isToken), "a method is a token")
         out.append(contentsOf: name)
@@ -122,7 +128,6 @@ public struct HTTPRequest: Sendable, Equatable {
                 keepAlive: keepAlive, minorVersion: minorVersion, into: &out)
         }
         MessageWriter.appendLineEnd(into: &out)
-        out.append(contentsOf: body)
     }
 }
 

@@ -158,6 +158,20 @@ public final class Connection {
         didWrite()
     }
 
+    /// Runs `work` as paced work of the loop once the kernel has taken all that was written; never
+    /// if the connection ends first. Uses `onDrained`, so only one may wait at a time.
+    public func whenDrained(_ work: @escaping () -> Void) {
+        // Writes are flushed at the end of the turn.
+        loop.later { [self] in
+            guard isOpen else { return }
+            guard pendingWriteBytes > 0 else { return loop.paced(work) }
+            onDrained = { [self] in
+                onDrained = nil
+                loop.paced(work)
+            }
+        }
+    }
+
     private func didWrite() {
         if pendingWriteBytes > maxPendingWriteBytes {
             flush()

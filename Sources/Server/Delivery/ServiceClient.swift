@@ -159,8 +159,10 @@ private final class ServiceConnection {
     private let limits: ServiceClient.Limits
     private var machine: HTTPClientConnection
     private var completion: ServiceClient.Completion?
-    /// More than the head of any request and what TLS adds to its body.
-    private static let overheadBytes = 1 << 20
+    /// The part of the request's body that has not been written yet.
+    private var unsent: ArraySlice<UInt8> = []
+    /// A larger body is written in parts, so that copying and encrypting it never stalls the loop.
+    private static let partBytes = 256 << 10
 
     init(_ connection: Connection, _ limits: ServiceClient.Limits) {
         self.connection = connection
@@ -194,10 +196,15 @@ private final class ServiceConnection {
         self.completion = completion
         connection.idleTimeout = nil
         connection.setDeadline(after: limits.answer)
-        // A request is written at once, whatever its size: who sends large ones bounds them.
-        connection.maxPendingWriteBytes = max(
-            connection.maxPendingWriteBytes, request.body.count + Self.overheadBytes)
-        connection.write { machine.send(request, into: &$0) }
+        connection.write { machine.sendHead(of: request, into: &$0) }
+        unsent = request.body[...]
+        sendPart()
+    }
+
+    private func sendPart() {
+        connection.write { $0 += unsent.prefix(Self.partBytes) }
+        unsent = unsent.count > Self.partBytes ? unsent.dropFirst(Self.partBytes) : []
+        if !unsent.isEmpty { connection.whenDrained { self.sendPart() } }
     }
 
     private func advance() {
@@ -207,7 +214,8 @@ private final class ServiceConnection {
             connection.idleTimeout = limits.idle
             let completion = self.completion
             self.completion = nil
-            if machine.shouldClose { connection.close(afterFlush: false) }
+            // After an early response the rest of the body would precede the next request.
+            if machine.shouldClose || !unsent.isEmpty { connection.close(afterFlush: false) }
             completion?(.success(response))
         } catch {
             connection.close(afterFlush: false)

@@ -228,24 +228,11 @@ private final class HTTPSession {
     /// A request waits for the client to read earlier responses, and for the loop to have time.
     private func dispatch(_ exchange: Exchange) {
         if connection.pendingWriteBytes > HTTPFront.partBytes {
-            whenDrained { [front] in front.onRequest?(exchange) }
+            connection.whenDrained { [front] in front.onRequest?(exchange) }
         } else if front.loop.hasTimeLeft {
             front.onRequest?(exchange)
         } else {
             front.loop.paced { [front] in front.onRequest?(exchange) }
-        }
-    }
-
-    /// Runs `work` once the kernel has taken all that was written; never if the connection ends.
-    private func whenDrained(_ work: @escaping () -> Void) {
-        // Writes are flushed at the end of the turn.
-        front.loop.later { [self] in
-            guard connection.isOpen else { return }
-            guard connection.pendingWriteBytes > 0 else { return front.loop.paced(work) }
-            connection.onDrained = { [self] in
-                connection.onDrained = nil
-                front.loop.paced(work)
-            }
         }
     }
 
@@ -329,9 +316,9 @@ private final class HTTPSession {
             machine.appendBody(bytes.prefix(HTTPFront.partBytes), isLast: isLast, into: &$0)
         }
         if !rest.isEmpty {
-            whenDrained { [self] in send(rest, then: next) }
+            connection.whenDrained { [self] in send(rest, then: next) }
         } else if let next {
-            whenDrained(next)
+            connection.whenDrained(next)
         } else {
             finishResponse()
         }
