@@ -49,27 +49,21 @@ extension API {
             more = Int(line.more)
         }
 
-        /// Lines as a table, one row for each changed field.
-        static func csv(_ lines: [AuditView]) -> [UInt8] {
-            let columns = [
-                "index", "at", "actorId", "actor", "tokenId", "token", "act", "subjectId",
-                "subject", "projectId", "project", "field", "before", "after", "secret",
+        /// The header of the CSV export.
+        static let columns = [
+            "index", "at", "actorId", "actor", "tokenId", "token", "act", "subjectId", "subject",
+            "projectId", "project", "field", "before", "after", "secret",
+        ]
+
+        /// The line in the CSV export: one row for each changed field.
+        var rows: [[String]] {
+            let start: [String] = [
+                index, at, actor?.id ?? "", actor?.name ?? "", token?.id ?? "", token?.name ?? "",
+                act, subject.id, subject.name, project?.id ?? "", project?.name ?? "",
             ]
-            var text = columns.joined(separator: ",") + "\r\n"
-            for line in lines {
-                let start = [
-                    line.index, line.at, line.actor?.id ?? "", line.actor?.name ?? "",
-                    line.token?.id ?? "", line.token?.name ?? "", line.act, line.subject.id,
-                    line.subject.name, line.project?.id ?? "", line.project?.name ?? "",
-                ]
-                for change in line.changes {
-                    let end = [
-                        change.field, change.before ?? "", change.after ?? "", "\(change.secret)",
-                    ]
-                    text += (start + end).map(CSV.cell).joined(separator: ",") + "\r\n"
-                }
+            return changes.map { change in
+                start + [change.field, change.before ?? "", change.after ?? "", "\(change.secret)"]
             }
-            return Array(text.utf8)
         }
     }
 }

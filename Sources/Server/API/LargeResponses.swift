@@ -1,9 +1,11 @@
 import HTTP
-import Transport
 import Wire
 
 /// Responses that are too large to build in one iteration of the loop, or to hold for every reader.
 extension APICall {
+    /// The memory that an element of a list is assumed to hold until it is sent.
+    private static let bytesPerThing = 4 << 10
+
     /// Whether a large response must be refused. The result of a change is always delivered.
     private var lacksMemory: Bool {
         [.get, .head].contains(exchange.request.method) && exchange.isFrontFull
@@ -44,11 +46,12 @@ extension APICall {
     }
 
     /// Responds with `envelope`, whose empty list `field` is filled with the views of `things`.
-    /// The views are built as the client reads.
+    /// The views are built as the client reads. `bytes` is the size of things that can be large.
     func respond<Thing>(
         _ envelope: some Encodable, filling field: String = "items", with things: [Thing],
-        view: @escaping (Thing) -> some Encodable
+        holding bytes: Int = 0, view: @escaping (Thing) -> some Encodable
     ) {
+        exchange.hold(bytes: max(bytes, things.count * APICall.bytesPerThing))
         respond(JSONList(envelope, field: field), things[...], view)
     }
 
@@ -64,65 +67,17 @@ extension APICall {
         _ list: JSONList, _ things: ArraySlice<Thing>, _ view: @escaping (Thing) -> some Encodable
     ) {
         var (list, rest) = (list, things)
-        while list.byteCount < HTTPFront.partBytes, let thing = rest.popFirst() {
-            list.append(view(thing))
-        }
-        let part = list.takePart(isLast: rest.isEmpty)
-        respond(
-            part: part, contentType: "application/json",
-            then: rest.isEmpty ? nil : { respond(list, rest, view) })
-    }
-}
-
-/// Encodes a JSON object with one long list, a part at a time.
-struct JSONList {
-    private var bytes: [UInt8]
-    private let ending: [UInt8]
-    private var isEmpty = true
-
-    /// `envelope` is the object with an empty list in `field`.
-    init(_ envelope: some Encodable, field: String = "items") {
-        let whole = JSON.encode(envelope)
-        // No string can contain this sequence, because quotes in strings are escaped.
-        let marker = Array("\"\(field)\":[]".utf8)
-        guard let start = whole.indices.first(where: { whole[$0...].starts(with: marker) }) else {
-            preconditionFailure("the envelope has an empty list named \(field)")
-        }
-        let bracket = start + marker.count - 1
-        bytes = Array(whole[..<bracket])
-        ending = Array(whole[bracket...])
-    }
-
-    /// The size of the next part so far.
-    var byteCount: Int { bytes.count }
-
-    /// Adds an element to the list.
-    mutating func append(_ element: some Encodable) {
-        if !isEmpty { bytes.append(UInt8(ascii: ",")) }
-        isEmpty = false
-        bytes += JSON.encode(element)
-    }
-
-    /// Returns what was encoded since the last call; the last part closes the object.
-    mutating func takePart(isLast: Bool) -> [UInt8] {
-        defer { bytes = [] }
-        return isLast ? bytes + ending : bytes
-    }
-}
-
-extension APICall {
-    /// Runs `work` on the query thread and `completion` on the loop. Responds with any problem.
-    func offLoop<Value: Sendable>(
-        _ work: @escaping @Sendable () -> Value,
-        completion: @escaping (Value) throws(Problem) -> Void
-    ) {
-        let started = node.workers.queries.submit(on: node.loop, work) { value in
-            node.loop.paced {
-                // The state of a retired node is empty: it would report that nothing exists.
-                guard !node.isRetired else { return respond(Problem.ending) }
-                do throws(Problem) { try completion(value) } catch { respond(error) }
+        inSlices {
+            guard list.byteCount < HTTPFront.partBytes, let thing = rest.popFirst() else {
+                return false
             }
+            list.append(view(thing))
+            return true
+        } completion: {
+            let part = list.takePart(isLast: rest.isEmpty)
+            respond(
+                part: part, contentType: "application/json",
+                then: rest.isEmpty ? nil : { respond(list, rest, view) })
         }
-        if !started { respond(Problem.overloaded) }
     }
 }

@@ -31,14 +31,14 @@ extension APICall {
 
     /// Answers with a page of things that stand in the order of their ids.
     func respondPage<Thing>(
-        _ things: [Thing], id: (Thing) -> Int64, view: (Thing) -> some Encodable
+        _ things: [Thing], id: (Thing) -> Int64, view: @escaping (Thing) -> some Encodable
     ) throws(Problem) {
         let limit = try number("limit", default: APICall.maxThings, in: 1...APICall.maxThings)
         let after = try idCursor ?? 0
         let rest = things.drop { id($0) <= after }
         let shown = rest.prefix(limit)
         let next = rest.count > limit ? shown.last.map { "\(id($0))" } : nil
-        respond(items: shown.map(view), next: next) { $0 }
+        respond(items: Array(shown), next: next, view: view)
     }
 }
 

@@ -127,10 +127,19 @@ enum JSON {
         return encoder.writer.bytes
     }
 
+    /// The most values in a body that is decoded on the loop, where the cost of Foundation's
+    /// decoder grows with their number. The largest such request, a link, has about 1,300.
+    static let maxValues = 4096
+
     /// A value of a body; the problem names the field.
     static func decode<Value: Decodable>(
-        _ type: Value.Type, from body: [UInt8]
+        _ type: Value.Type, from body: [UInt8], maxValues: Int = JSON.maxValues
     ) throws(Problem) -> Value {
+        guard body.count <= maxValues || countValues(in: body) <= maxValues else {
+            throw .invalid(
+                "The body has more than \(maxValues) JSON values.",
+                hint: "Shorten its lists and leave out unknown fields.")
+        }
         do {
             return try JSONDecoder().decode(type, from: Data(body))
         } catch let error as DecodingError {
@@ -138,6 +147,24 @@ enum JSON {
         } catch {
             throw Problem.invalid("The body is not JSON.")
         }
+    }
+
+    /// About the number of values, from the commas and opening brackets outside strings.
+    private static func countValues(in body: [UInt8]) -> Int {
+        // Foundation also reads UTF-16 and UTF-32, where a byte does not show where a string begins.
+        let isUTF8 = !body.prefix(4).contains(0)
+        var (count, place, isInString) = (1, 0, false)
+        while place < body.count {
+            switch body[place] {
+            case UInt8(ascii: "\\") where isInString: place += 1
+            case UInt8(ascii: "\"") where isUTF8: isInString.toggle()
+            case UInt8(ascii: ","), UInt8(ascii: "["), UInt8(ascii: "{"):
+                if !isInString { count += 1 }
+            default: break
+            }
+            place += 1
+        }
+        return count
     }
 
     private static func describe(_ error: DecodingError) -> String {

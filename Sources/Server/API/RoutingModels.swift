@@ -110,3 +110,11 @@ extension API {
         return language
     }
 }
+
+extension [API.MemberBody] {
+    /// The checked members; those without `tags` keep the tags that they have in the project.
+    func members(before project: Project) throws(Problem) -> [Member] {
+        try API.checkCount(self, "members", most: API.maxMembers)
+        return try map { member throws(Problem) in try member.member(before: project) }
+    }
+}

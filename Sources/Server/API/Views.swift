@@ -34,18 +34,17 @@ extension RoutingState {
             etag: etag(of: Setting(.agent, of: agent.id)))
     }
 
-    /// Who is signed in, and the projects that they see.
+    /// Who is signed in. The caller fills in the projects, which may be many and large.
     func me(_ id: AgentID, node: String, nodes: [String], index: String, at time: LogTime)
         -> API.Me?
     {
         guard let agent = agent(id) else { return nil }
-        let own = projects.filter { !permissions(of: id, in: $0.id).isEmpty }
         return API.Me(
             agent: API.Me.Own(
                 id: "\(id)", login: agent.login.string, name: agent.name.string,
                 isAdmin: agent.isAdmin, away: agent.isAway,
                 presence: presence(of: id, at: time).word),
-            projects: own.map { view($0, for: id, at: time) }, nodes: nodes, node: node,
+            projects: [], nodes: nodes, node: node,
             index: index)
     }
 

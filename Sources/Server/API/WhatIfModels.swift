@@ -64,11 +64,8 @@ extension API {
             if changes.openLimit != nil { asked.openLimit = settings.openLimit }
             if changes.newPerMinute != nil { asked.newPerMinute = settings.newPerMinute }
             asked.assignOffline = changes.assignOffline.map(\.policy)
-            if let members = changes.members {
-                asked.members = try members.map { member throws(Problem) in
-                    try member.member(before: project)
-                }
-            }
+            asked.members = try changes.members?.members(before: project)
+            try checkCount(changes.agents, "agents", most: maxMembers)
             for limits in changes.agents ?? [] {
                 guard let id = Int64(limits.agent), project.member(AgentID(id)) != nil else {
                     throw .invalid("The field agents must name members of the project.")

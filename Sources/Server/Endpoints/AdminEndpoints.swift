@@ -61,10 +61,6 @@ extension Node {
         }
     }
 
-    func page<Element>(_ items: [Element]) -> API.Page<Element> {
-        API.Page(index: "\(appliedIndex)", items: items, next: nil)
-    }
-
     // MARK: Projects
 
     func projectView(_ project: Project) -> API.ProjectView {
@@ -126,10 +122,16 @@ extension Node {
 
     private func setMembers(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        var members: [Member] = []
-        for member in try call.body([API.MemberBody].self) {
-            members.append(try member.member(before: project))
+        call.decodeOffLoop([API.MemberBody].self) { body throws(Problem) in
+            try body.members(before: project)
+        } completion: { [self] members throws(Problem) in
+            try setMembers(members, of: project, call)
         }
+    }
+
+    private func setMembers(
+        _ members: [Member], of project: Project, _ call: APICall
+    ) throws(Problem) {
         let command = Command.setMembers(
             project.id, by: call.caller.agent, members,
             handOver: try successor(call.parameter("handOver")))

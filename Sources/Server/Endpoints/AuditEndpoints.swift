@@ -9,8 +9,6 @@ extension Node {
     enum AuditLimits {
         /// Lines on a page.
         static let page = 500
-        /// Lines of a table: as many as a log keeps.
-        static let table = 20_000
     }
 
     func addAuditRoutes(_ routes: inout Router) {
@@ -23,9 +21,7 @@ extension Node {
         guard managesAnything(call.caller) else { throw .forbidden }
         let isCSV = try call.wantsCSV
         let limit =
-            isCSV
-            ? AuditLimits.table
-            : try call.number("limit", default: 100, in: 1...AuditLimits.page)
+            isCSV ? .max - 1 : try call.number("limit", default: 100, in: 1...AuditLimits.page)
         let before = try call.idCursor
         let actor = try number("actor", of: call).map(AgentID.init(_:))
         let project = try number("project", of: call).map(ProjectID.init(_:))
@@ -41,7 +37,11 @@ extension Node {
             return managed.contains(of)
         }
         let next = found.count > limit ? found[limit - 1] : nil
-        readOn(call, AuditReading(found.prefix(limit)), next: next, isCSV: isCSV)
+        let page = API.Page<String>(
+            index: "\(appliedIndex)", items: [], next: next.map { "\($0)" })
+        try call.reserve(bytes: found.count * MemoryLayout<Int64>.size)
+        stream(
+            found.prefix(limit), as: isCSV ? .csv(needsHeader: true) : .json(JSONList(page)), call)
     }
 
     private func number(_ name: Text, of call: APICall) throws(Problem) -> Int64? {
@@ -52,53 +52,65 @@ extension Node {
         return number
     }
 
-    private func readOn(_ call: APICall, _ reading: AuditReading, next: Int64?, isCSV: Bool) {
+    /// Sends lines a part at a time. The query thread reads and encodes them; the loop adds names.
+    private func stream(_ wanted: ArraySlice<Int64>, as format: AuditFormat, _ call: APICall) {
         read(call) { reader throws(StorageError) in
-            try reading.step(reader)
-        } completion: { [self] goesOn in
-            reading.show(in: state)
-            if goesOn { return readOn(call, reading, next: next, isCSV: isCSV) }
-            let lines = reading.shown
-            if isCSV {
-                return respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                    API.AuditView.csv(lines)
-                }
+            try reader.auditLines(wanted)
+        } completion: { [self] lines, rest in
+            let views = lines.map { API.AuditView($0.index, $0.line, in: state) }
+            call.offLoop { () -> ([UInt8], AuditFormat) in
+                var format = format
+                let part = format.encode(views, isLast: rest.isEmpty)
+                return (part, format)
+            } completion: { part, format in
+                call.respond(
+                    part: part, contentType: format.contentType,
+                    then: rest.isEmpty ? nil : { self.stream(rest, as: format, call) })
             }
-            call.respond(
-                API.Page(index: "\(appliedIndex)", items: lines, next: next.map { "\($0)" }))
         }
     }
 }
 
-/// Reads lines of the audit log in steps on the query thread.
-private final class AuditReading: @unchecked Sendable {
-    // One thread has it at a time: the loop hands it to the query thread and takes it back.
+/// The encoder of an audit response, with its position between two parts.
+private enum AuditFormat: Sendable {
+    case csv(needsHeader: Bool)
+    case json(JSONList)
 
-    /// Lines read in one step.
-    static let linesPerStep = 500
-    private var wanted: ArraySlice<Int64>
-    private var lines: [(index: Int64, line: AuditLine)] = []
-    /// What was read so far.
-    private(set) var shown: [API.AuditView] = []
-
-    init(_ wanted: ArraySlice<Int64>) { self.wanted = wanted }
-
-    /// Shows what the last step read; on the loop, whose state has the names.
-    func show(in state: RoutingState) {
-        shown += lines.map { API.AuditView($0.index, $0.line, in: state) }
-        lines = []
+    var contentType: String {
+        switch self {
+        case .csv: "text/csv; charset=utf-8"
+        case .json: "application/json"
+        }
     }
 
-    /// Reads on; false when everything was read.
-    func step(_ reader: StateReader) throws(StorageError) -> Bool {
-        for index in wanted.prefix(Self.linesPerStep) {
-            // One that was dropped meanwhile, or is of a newer release, is passed over.
-            guard let value = try reader.row(.audit, major: index),
-                let line = try? AuditLine(value: value)
-            else { continue }
-            lines.append((index, line))
+    mutating func encode(_ lines: [API.AuditView], isLast: Bool) -> [UInt8] {
+        switch self {
+        case .csv(let needsHeader):
+            self = .csv(needsHeader: false)
+            return CSV.bytes((needsHeader ? [API.AuditView.columns] : []) + lines.flatMap(\.rows))
+        case .json(var list):
+            for line in lines { list.append(line) }
+            let part = list.takePart(isLast: isLast)
+            self = .json(list)
+            return part
         }
-        wanted = wanted.dropFirst(Self.linesPerStep)
-        return !wanted.isEmpty
+    }
+}
+
+extension StateReader {
+    /// Reads the first of these lines, enough for one part of a response.
+    fileprivate func auditLines(
+        _ wanted: ArraySlice<Int64>
+    ) throws(StorageError) -> (lines: [(index: Int64, line: AuditLine)], rest: ArraySlice<Int64>) {
+        var lines: [(index: Int64, line: AuditLine)] = []
+        var rest = wanted
+        var size = AnswerSize(most: HTTPFront.partBytes)
+        while !size.isFull, let index = rest.popFirst() {
+            // A line that was evicted meanwhile, or is from a newer release, is skipped.
+            let value = try row(.audit, major: index) ?? []
+            size.add(value)
+            if let line = try? AuditLine(value: value) { lines.append((index, line)) }
+        }
+        return (lines, rest)
     }
 }

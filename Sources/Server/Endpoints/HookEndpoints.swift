@@ -150,7 +150,9 @@ extension Node {
     private func listDeliveries(_ call: APICall) throws(Problem) {
         let hook = try managedHook(call)
         let waiting = state.deliveries(to: hook.id, after: 0, limit: Hook.Limits.pending)
-        try call.respondPage(waiting, id: \.sequence) { HookPost($0, to: hook, in: state) }
+        try call.respondPage(waiting, id: \.sequence) { [self] in
+            HookPost($0, to: hook, in: state)
+        }
     }
 
     private func passOver(_ call: APICall) throws(Problem) {

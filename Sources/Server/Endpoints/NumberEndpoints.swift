@@ -38,9 +38,9 @@ extension Node {
             if goesOn { return readOn(call, scan, isCSV: isCSV) }
             let numbers = API.Numbers(index: "\(appliedIndex)", scan, in: state)
             if isCSV {
-                return call.respond(bytes: numbers.csv, contentType: "text/csv; charset=utf-8")
+                return respondLarge(call, contentType: "text/csv; charset=utf-8") { numbers.csv }
             }
-            call.respond(numbers)
+            respondLarge(call) { JSON.encode(numbers) }
         }
     }
 }

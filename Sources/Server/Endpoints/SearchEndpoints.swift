@@ -177,6 +177,7 @@ extension Node {
         let call = search.call
         read(call) { [hits = search.found] reader throws(StorageError) in
             var read: [(hit: SearchHit, item: HistoryItem)] = []
+            var bytes = 0
             for hit in hits {
                 let row = try reader.row(
                     .history, major: hit.session.rawValue, minor: hit.ordinal)
@@ -184,22 +185,22 @@ extension Node {
                     try reader.isCurrent(item, hit)
                 else { continue }
                 read.append((hit, item))
+                bytes += row.count
             }
-            return read
-        } completion: { [self] rows in
+            return (read, bytes)
+        } completion: { [self] (rows: [(hit: SearchHit, item: HistoryItem)], bytes: Int) in
             // Who sees what may have changed while the rows were read.
-            let items = rows.compactMap { row -> API.Found? in
-                guard isFound(row.hit, search), let session = state.session(row.hit.session) else {
-                    return nil
-                }
-                return API.Found(
-                    session: state.view(session, for: call.caller.agent, at: logTime),
-                    item: state.view(row.item, ordinal: row.hit.ordinal))
+            let found = rows.filter { isFound($0.hit, search) }.compactMap { row in
+                state.session(row.hit.session).map { (session: $0, row: row) }
             }
-            call.respond(
-                API.FoundPage(
-                    index: "\(appliedIndex)", items: items, next: next.map { "\($0)" },
-                    searchIndex: "\(search.index)"))
+            let page = API.FoundPage(
+                index: "\(appliedIndex)", items: [], next: next.map { "\($0)" },
+                searchIndex: "\(search.index)")
+            call.respond(page, with: found, holding: bytes) { [self] found in
+                API.Found(
+                    session: state.view(found.session, for: call.caller.agent, at: logTime),
+                    item: state.view(found.row.item, ordinal: found.row.hit.ordinal))
+            }
         }
     }
 }

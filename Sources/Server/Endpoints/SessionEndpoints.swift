@@ -6,6 +6,8 @@ import Wire
 extension Node {
     /// Most items on a page of a list.
     static let maxPageItems = 200
+    /// A page of a history ends early once its rows have this size.
+    private static let maxHistoryBytes = 32 << 20
 
     func addSessionRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/me", &routes) { node, call throws(Problem) in try node.me(call) }
@@ -82,7 +84,11 @@ extension Node {
                 index: "\(appliedIndex)",
                 at: logTime)
         else { return call.respond(Problem.notSignedIn) }
-        call.respond(me)
+        let agent = call.caller.agent
+        let projects = state.projects(seenBy: agent).compactMap(state.project)
+        call.respond(me, filling: "projects", with: projects) { [self] in
+            state.view($0, for: agent, at: logTime)
+        }
     }
 
     /// The session in the path, if the caller may see it.
@@ -133,26 +139,46 @@ extension Node {
     /// Answers with a session, its newest decision, and what keeps it waiting.
     private func respondWhole(_ id: SessionID, _ call: APICall) {
         guard let ordinal = state.session(id)?.decisionOrdinal else {
-            return respondWhole(id, decision: nil, call)
+            return respondWhole(id, decision: nil, ordinal: nil, call)
         }
         read(call) { reader throws(StorageError) in
             try reader.row(.history, major: id.rawValue, minor: ordinal)
         } completion: { [self] row in
+            var decision: API.Decision?
+            if let row, let item = try? HistoryItem(value: row), let found = item.decision {
+                decision = state.view(found, index: item.index, at: item.at)
+            }
+            respondWhole(id, decision: decision, ordinal: ordinal, call)
+        }
+    }
+
+    /// Each change that might release a waiting session costs a decision among all members, so
+    /// they are tried in slices.
+    private func respondWhole(
+        _ id: SessionID, decision: API.Decision?, ordinal: Int64?, _ call: APICall
+    ) {
+        let possible = state.possibleReleases(of: id, at: logTime)
+        var untried = possible.tried[...]
+        var found: [Release] = []
+        call.inSlices { [self] in
+            guard let idea = untried.popFirst() else { return false }
+            if state.wouldRelease(idea, id, at: logTime) { found.append(idea) }
+            return true
+        } completion: { [self] in
             // Decided anew meanwhile: that decision is wanted.
             guard state.session(id)?.decisionOrdinal == ordinal else {
                 return respondWhole(id, call)
             }
-            var found: API.Decision?
-            if let row, let item = try? HistoryItem(value: row), let decision = item.decision {
-                found = state.view(decision, index: item.index, at: item.at)
-            }
-            respondWhole(id, decision: found, call)
+            respondWhole(id, decision: decision, releases: (found, possible.areAll), call)
         }
     }
 
     /// The session is shown as it is now, which is what the answer's index says: reading state.db
     /// takes a while, and what changed meanwhile has been told to the consoles.
-    private func respondWhole(_ id: SessionID, decision: API.Decision?, _ call: APICall) {
+    private func respondWhole(
+        _ id: SessionID, decision: API.Decision?, releases: (found: [Release], areAll: Bool),
+        _ call: APICall
+    ) {
         guard let session = state.session(id), state.canSee(call.caller.agent, id) else {
             return call.respond(Problem.notFound)
         }
@@ -160,9 +186,8 @@ extension Node {
         view.decision = decision
         if session.state == .unassigned {
             view.blockers = state.blockers(id, at: logTime).map { state.view($0, chosen: nil) }
-            let (releases, areAll) = state.releases(of: id, at: logTime)
-            view.releases = releases.map(state.view)
-            view.triedAll = areAll
+            view.releases = releases.found.map(state.view)
+            view.triedAll = releases.areAll
         }
         call.respond(view, version: view.version)
     }
@@ -230,10 +255,9 @@ extension Node {
     }
 
     private func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
-        let items = ids.compactMap { id in
-            state.session(id).map { state.view($0, for: call.caller.agent, at: logTime) }
+        call.respond(items: ids.compactMap(state.session), next: next) { [self] in
+            state.view($0, for: call.caller.agent, at: logTime)
         }
-        call.respond(API.Page(index: "\(appliedIndex)", items: items, next: next))
     }
 
     private func history(_ call: APICall) throws(Problem) {
@@ -249,28 +273,28 @@ extension Node {
             let rows = try reader.rows(
                 .history, major: id.rawValue, minorIn: 0...last, descending: true, limit: limit)
             var read: [(item: HistoryItem, ordinal: Int64, note: PrivateNote?)] = []
-            for row in rows {
+            var size = AnswerSize(most: Node.maxHistoryBytes)
+            for row in rows where !size.isFull {
+                size.add(row.value)
                 guard let item = try? HistoryItem(value: row.value) else { continue }
                 read.append((item, row.minor, try reader.note(of: item, for: reading)))
             }
             var numbers = MessageNumbers(read.map { ($0.item, $0.ordinal) })
             try numbers.lookFurther(in: id, reader)
-            return (rows: read, numbers: numbers)
+            return (rows: read, numbers: numbers, size: size)
         } completion: { [self] read in
-            let rows = read.rows
-            let items = rows.reversed().map { row in
+            let next = read.rows.count == limit || read.size.isFull ? read.rows.last?.ordinal : nil
+            let previous = state.session(id).flatMap(state.sessionBefore)
+            let page = API.HistoryPage(
+                index: "\(seen)", items: [], next: next.flatMap { $0 > 0 ? "\($0)" : nil },
+                previous: previous.map { "\($0.id)" })
+            call.respond(page, with: read.rows.reversed(), holding: read.size.bytes) {
+                [self] row -> API.Item in
                 var view = state.view(row.item, ordinal: row.ordinal)
                 if let note = row.note { view.text = note.text.string }
                 read.numbers.name(&view, of: row.item)
                 return view
             }
-            let next = rows.count == limit ? rows.last?.ordinal : nil
-            let previous = state.session(id).flatMap(state.sessionBefore)
-            call.respond(
-                API.HistoryPage(
-                    index: "\(seen)", items: items,
-                    next: next.flatMap { $0 > 0 ? "\($0)" : nil },
-                    previous: previous.map { "\($0.id)" }))
         }
     }
 

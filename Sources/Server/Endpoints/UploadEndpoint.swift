@@ -1,3 +1,4 @@
+import Crypto
 import HTTP
 import Routing
 import Telegram
@@ -8,7 +9,17 @@ import Wire
 extension Node {
     func addUploadRoutes(_ routes: inout Router) {
         api(.post, Node.uploadPattern, &routes, takes: .anything) { node, call throws(Problem) in
-            try node.sendFile(call)
+            let bytes = call.exchange.request.body
+            guard bytes.count > APICall.hashedBodyBytes,
+                call.exchange.request.header(APICall.keyHeader) != nil
+            else { return try node.sendFile(call) }
+            call.offLoop {
+                SHA256.hash(bytes)
+            } completion: { hash throws(Problem) in
+                var hashed = call
+                hashed.bodyHash = hash
+                try node.sendFile(hashed)
+            }
         }
     }
 

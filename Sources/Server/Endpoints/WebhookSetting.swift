@@ -6,6 +6,7 @@ import Wire
 
 /// `/api/v1/projects/{id}/webhook`: where Telegram delivers a project's updates.
 extension Node {
+    private static let maxWebhookURLBytes = 1024
     private struct Body: Decodable { var url: String? }
     private struct Done: Encodable {
         var url: String
@@ -16,6 +17,9 @@ extension Node {
     func setWebhook(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
         var base = try call.body(Body.self).url ?? configuration.publicListener.baseURL
+        guard base.utf8.count <= Node.maxWebhookURLBytes else {
+            throw .invalid("The field url must have at most \(Node.maxWebhookURLBytes) bytes.")
+        }
         // Browsers copy an address with a slash at its end.
         while base.hasSuffix("/") { base.removeLast() }
         guard ServiceURL(base) != nil else {

@@ -13,13 +13,19 @@ extension Node {
 
     private func askWhatIf(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        let body = try call.body(API.WhatIfBody.self)
-        let run = WhatIfRun(
-            project: project.id,
-            sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]),
-            span: try body.span(now: logTime),
-            changes: try body.changes(for: project),
-            isEnding: { [end = workers.end] in end.isGiven })
+        let now = logTime
+        call.decodeOffLoop(API.WhatIfBody.self) { body throws(Problem) in
+            (try body.span(now: now), try body.changes(for: project))
+        } completion: { [self] span, changes in
+            let run = WhatIfRun(
+                project: project.id,
+                sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]), span: span,
+                changes: changes, isEnding: { [end = workers.end] in end.isGiven })
+            flushAndPlay(run, call)
+        }
+    }
+
+    private func flushAndPlay(_ run: WhatIfRun, _ call: APICall) {
         // The histories that are compared must be those of everything applied so far.
         let ticket = LoopBound(call, loop: loop)
         stores.state.flush(through: appliedIndex) { [loop, weak self] isWritten in

@@ -1,0 +1,53 @@
+import Transport
+
+/// Work for a request that would stall the loop if it ran there in one piece.
+extension APICall {
+    /// Runs `work` on the query thread and `completion` on the loop. Responds with any problem.
+    func offLoop<Value: Sendable>(
+        _ work: @escaping @Sendable () -> Value,
+        completion: @escaping (Value) throws(Problem) -> Void
+    ) {
+        let started = node.workers.queries.submit(on: node.loop, work) { value in
+            node.loop.paced {
+                // The state of a retired node is empty: it would report that nothing exists.
+                guard !node.isRetired else { return respond(Problem.ending) }
+                do throws(Problem) { try completion(value) } catch { respond(error) }
+            }
+        }
+        if !started { respond(Problem.overloaded) }
+    }
+
+    /// Decodes and checks a body that may hold more values than `JSON.maxValues`, on the query
+    /// thread. Responds with any problem.
+    func decodeOffLoop<Body: Decodable & Sendable, Value: Sendable>(
+        _ type: Body.Type, _ check: @escaping @Sendable (Body) throws(Problem) -> Value,
+        completion: @escaping (Value) throws(Problem) -> Void
+    ) {
+        let bytes = exchange.request.body
+        offLoop { () -> Result<Value, Problem> in
+            do throws(Problem) {
+                return .success(try check(JSON.decode(type, from: bytes, maxValues: .max)))
+            } catch {
+                return .failure(error)
+            }
+        } completion: { result throws(Problem) in
+            try completion(result.get())
+        }
+    }
+
+    /// Calls `step` on the loop until it returns false, then `completion`. Other work runs between
+    /// slices, so the state may change from one step to the next.
+    func inSlices(_ step: @escaping () -> Bool, completion: @escaping () -> Void) {
+        let end = EventLoop.clock() + APICall.sliceNanoseconds
+        while step() {
+            guard EventLoop.clock() >= end else { continue }
+            return node.loop.paced {
+                guard !node.isRetired else { return respond(Problem.ending) }
+                inSlices(step, completion: completion)
+            }
+        }
+        completion()
+    }
+
+    private static let sliceNanoseconds: Int64 = 5_000_000
+}
