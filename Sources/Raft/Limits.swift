@@ -2,8 +2,11 @@ extension Raft {
     /// Every bound and time of the protocol, by name.
     public struct Limits: Hashable, Sendable {
         /// A follower that hears nothing for between one and two of these stands; a leader that
-        /// hears no quorum for one steps down; a lease lasts one.
+        /// hears no quorum for one steps down; a lease lasts one. This is the shortest value:
+        /// latency and failed elections add to it.
         public var electionTimeout: Duration = .milliseconds(150)
+        /// How often consecutive failed elections double the timeout at most.
+        public var electionBackoffs = 4
         /// How often a leader without other news speaks.
         public var heartbeatInterval: Duration = .milliseconds(30)
         /// After a leader's link closed, the follower of rank r stands after r of these.
@@ -38,7 +41,8 @@ extension Raft {
         public var tailBytes = 32 << 20
         /// Reads waiting for confirmation.
         public var pendingReads = 16_384
-        /// A leader whose oldest write is not durable after this long steps down.
+        /// A leader whose oldest write is not durable after this long steps down; up to four times
+        /// as long if its disk and another voter's are always slow.
         public var writeStall: Duration = .seconds(2)
         /// An answer to `readEntries` that is missing for this long is asked for again.
         public var readPatience: Duration = .seconds(2)

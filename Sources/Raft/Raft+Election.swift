@@ -3,12 +3,7 @@ extension Raft {
     var isLeaseAlive: Bool {
         if role == .leader { return true }
         guard leader != nil, let heard = leaderHeard else { return false }
-        return now < heard.advanced(by: limits.electionTimeout)
-    }
-
-    mutating func resetElectionDeadline() {
-        let spread = generator.duration(below: limits.electionTimeout)
-        electionDeadline = now.advanced(by: limits.electionTimeout + spread)
+        return now < heard.advanced(by: electionTimeout)
     }
 
     /// A message of the present term came from its leader; false if that can't be.
@@ -33,11 +28,11 @@ extension Raft {
         if rank == 0, !isStalled {
             askForPreVotes()
         } else {
-            electionDeadline = now.advanced(by: limits.candidacyStagger * rank)
+            electionDeadline = now.advanced(by: candidacyStagger * rank)
         }
         // The other one may have noticed first and been refused for the lease.
         if let refused = refusedPreVote,
-            now < refused.at.advanced(by: limits.leaseRetry + limits.candidacyStagger)
+            now < refused.at.advanced(by: limits.leaseRetry + candidacyStagger)
         {
             refusedPreVote = nil
             received(refused.message)
@@ -86,13 +81,14 @@ extension Raft {
         }
         if role == .preCandidate {
             let isOurs = position == log.last && id < candidate
-            let isFresh = now < preCandidateSince.advanced(by: limits.candidacyStagger * 2)
+            let isFresh = now < preCandidateSince.advanced(by: candidacyStagger * 2)
             if isOurs, isFresh {
                 send(answer(.refused), to: candidate)
                 return
             }
             follow(term: term, leader: nil)
         }
+        waitForCandidate()
         send(answer(.granted), to: candidate)
     }
 
@@ -139,7 +135,8 @@ extension Raft {
         acknowledged = .zero
         votes = []
         isTransferCandidacy = isTransfer
-        resetElectionDeadline()
+        countTerm()
+        resetElectionDeadline(awaitingVotes: true)
         for peer in configuration.voters where peer != id {
             send(.vote(log: log.last, isTransfer: isTransfer), to: peer)
         }
@@ -160,7 +157,7 @@ extension Raft {
             isHardStateDirty = true
         }
         if role == .preCandidate { follow(term: term, leader: nil) }
-        resetElectionDeadline()
+        resetElectionDeadline(awaitingVotes: true)
         send(.voteReply(.granted), to: candidate)
     }
 

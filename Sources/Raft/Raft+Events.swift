@@ -7,8 +7,9 @@ extension Raft {
         if role == .leader {
             leaderTimeAdvanced(after: pause)
         } else if now >= electionDeadline {
-            if isStalled || !isVoter {
-                resetElectionDeadline()
+            // Nothing is sent until term and vote are durable, so no response can be late yet.
+            if isStalled || !isVoter || !isHardStateDurable {
+                resetElectionDeadline(awaitingVotes: isAwaitingVotes)
             } else {
                 askForPreVotes()
             }
@@ -123,7 +124,11 @@ extension Raft {
     /// under way are ignored.
     public mutating func persisted(id write: UInt64) {
         guard fenced == nil, write > durableWrite, write < nextWrite else { return }
+        let isVoteWritten = isAwaitingVotes && (durableWrite + 1...write).contains(hardStateWrite)
         durableWrite = write
+        if let oldest = writes.first { lastWriteDuration = now.since(oldest.since) }
+        // The election only starts now, when the vote or the request for votes is sent.
+        if isVoteWritten { resetElectionDeadline(awaitingVotes: true) }
         var done = 0
         while done < writes.count, writes[done].id <= write {
             log.madeDurable(through: writes[done].end)
@@ -153,7 +158,7 @@ extension Raft {
         guard fenced == nil else { return }
         if role == .leader {
             guard let at = progressIndex(of: peer) else { return }
-            progress[at].linkTriedAt = now.advanced(by: limits.electionTimeout)
+            progress[at].linkTriedAt = now.advanced(by: electionTimeout)
             // A snapshot has a connection of its own.
             if !progress[at].isSnapshot { progress[at].probe(from: progress[at].match.next) }
             if transfer?.target == peer { transfer = nil }
@@ -196,6 +201,7 @@ extension Raft {
             term = newTerm
             votedFor = nil
             isHardStateDirty = true
+            countTerm()
             // Committed entries are in every later leader's log.
             verified = commit
             acknowledged = .zero

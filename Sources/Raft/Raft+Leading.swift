@@ -64,9 +64,9 @@ extension Raft {
         }
         heartbeatDeadline = now.advanced(by: limits.heartbeatInterval)
         // After a pause of our own the answers may be waiting to be read: look next time.
-        let wasPaused = pause >= limits.electionTimeout / 2
+        let wasPaused = pause >= electionTimeout / 2
         if !wasPaused, let heard = quorumHeard,
-            now >= heard.advanced(by: limits.electionTimeout)
+            now >= heard.advanced(by: electionTimeout)
         {
             follow(term: term, leader: nil)
             return
@@ -89,7 +89,7 @@ extension Raft {
         for at in progress.indices {
             if let due = progress[at].linkTriedAt {
                 guard now >= due else { continue }
-                progress[at].linkTriedAt = now.advanced(by: limits.electionTimeout)
+                progress[at].linkTriedAt = now.advanced(by: electionTimeout)
             }
             let peer = progress[at]
             send(
@@ -243,7 +243,7 @@ extension Raft {
             return .unreachable
         }
         transfer = Transfer(
-            target: target, deadline: now.advanced(by: limits.electionTimeout))
+            target: target, deadline: now.advanced(by: transferTimeout))
         return nil
     }
 
@@ -253,7 +253,7 @@ extension Raft {
         else { return }
         self.transfer?.isAsked = true
         // An entry proposed while the successor writes its vote would cost it the election.
-        self.transfer?.deadline = now.advanced(by: limits.electionTimeout)
+        self.transfer?.deadline = now.advanced(by: transferTimeout)
         send(.timeoutNow, to: transfer.target)
     }
 }

@@ -53,6 +53,7 @@ extension Raft {
 
     /// The commit index rose.
     mutating func noteCommit() {
+        endBackoff()
         while configurations.count > 1, configurations[1].index <= commit {
             configurations.removeFirst()
         }
@@ -152,7 +153,7 @@ extension Raft {
     func isAlive(_ member: NodeID) -> Bool {
         guard let at = progressIndex(of: member) else { return member == id }
         return progress[at].isLinked
-            && now < progress[at].lastHeard.advanced(by: limits.electionTimeout)
+            && now < progress[at].lastHeard.advanced(by: electionTimeout)
     }
 }
 

@@ -51,6 +51,18 @@ public struct Raft: Sendable {
     /// The present candidacy was asked for by the leader.
     var isTransferCandidacy = false
 
+    // Timeouts; see `Raft+Timeouts`.
+    /// The election timeout in force: `limits.electionTimeout`, adapted.
+    public internal(set) var electionTimeout: Duration
+    /// How long the last completed write took to become durable.
+    public internal(set) var lastWriteDuration = Duration.zero
+    var peerLatency = Latency()
+    var termsWithoutCommit = 0
+    /// Whether `electionDeadline` ends a wait for votes.
+    var isAwaitingVotes = false
+    /// The last term in which a granted pre-vote delayed this member's own campaign.
+    var waitedInTerm: Term?
+
     // Following.
     /// Our log is known to equal the leader's up to here, in this term.
     var verified: LogIndex
@@ -128,6 +140,7 @@ public struct Raft: Sendable {
         }
         self.id = id
         self.limits = limits
+        electionTimeout = limits.electionTimeout
         configurations = Self.stack(
             configuration, at: configurationIndex, stored, applied: applied)
         self.now = now
@@ -194,9 +207,4 @@ public struct Raft: Sendable {
     }
     /// The other voters and learners.
     var peers: [NodeID] { configuration.members.filter { $0 != id } }
-    /// The oldest write has been under way for too long (a disk that hangs).
-    var isStalled: Bool {
-        guard let oldest = writes.first else { return false }
-        return now.since(oldest.since) >= limits.writeStall
-    }
 }
