@@ -73,5 +73,7 @@ public enum Answer: Hashable, Sendable {
         case memberTooOld = 19
         /// The disks of so many nodes are full that no majority could write.
         case noRoom = 20
+        /// No majority of the voters' wall clocks is known to agree.
+        case clocksDisagree = 21
     }
 }

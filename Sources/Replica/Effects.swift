@@ -155,5 +155,9 @@ extension Replica {
         public var newestLevels: [(id: NodeID, newest: FeatureLevel)]
         /// It leads and the disks of so many voters are full that no majority could write.
         public var lacksRoom: Bool
+        /// The election timeout in force.
+        public var electionTimeout: Duration
+        /// The slowest link and disk among the voters, as measured here.
+        public var latency: Raft.Latency
     }
 }

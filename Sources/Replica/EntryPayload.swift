@@ -85,6 +85,14 @@ struct EntryPayload: Sendable {
     }
 }
 
+/// Whether an entry sets log time back.
+package func resetsTime(_ entry: Entry) -> Bool {
+    var reader = ByteReader(entry.payload)
+    guard entry.kind == .command, (try? EntryPayload(from: &reader)) != nil, reader.remaining == 1
+    else { return false }
+    return (try? Command.decode(&reader)) == .resetTime
+}
+
 /// The log time of an entry, if it is a command.
 package func logTime(of entry: Entry) -> LogTime? {
     entry.kind == .command ? EntryPayload.time(of: entry.payload) : nil
@@ -95,7 +103,8 @@ extension Command {
     /// answer need not be kept.
     var isIdempotent: Bool {
         switch self {
-        case .advance, .update, .clicks, .beginEpoch, .raiseLevel, .finishDeliveries: true
+        case .advance, .update, .clicks, .beginEpoch, .raiseLevel, .resetTime, .finishDeliveries:
+            true
         case .through(_, let command), .ifUnchanged(_, let command): command.isIdempotent
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles: true
         case .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,

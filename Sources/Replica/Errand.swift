@@ -9,6 +9,8 @@ enum Errand: Hashable, Sendable {
     case transfer(to: NodeID?)
     /// Raise the feature level.
     case raise(to: FeatureLevel)
+    /// Set log time to the time of a majority's wall clocks.
+    case syncClock
 
     /// Appends the errand as it travels to the leader. Tags are never reused.
     func encode(into writer: inout ByteWriter) {
@@ -26,6 +28,9 @@ enum Errand: Hashable, Sendable {
         case .raise(let level):
             writer.u8(4)
             writer.varint(UInt64(level.rawValue))
+        case .syncClock:
+            writer.u8(5)
+            writer.varint(0)
         }
     }
 
@@ -42,6 +47,7 @@ enum Errand: Hashable, Sendable {
         case 2: self = .membership(.remove(id))
         case 3: self = .transfer(to: id == NodeID(0) ? nil : id)
         case 4: self = .raise(to: FeatureLevel(UInt32(clamping: number)))
+        case 5: self = .syncClock
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

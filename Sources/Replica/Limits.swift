@@ -36,6 +36,12 @@ extension Replica {
         public var newestLevel = FeatureLevel.newest
         /// A leader with little room on its disk that could not hand over tries again after this.
         public var roomRetry: Duration = .seconds(1)
+        /// The pause between two probes of a peer.
+        public var probeInterval: Duration = .milliseconds(500)
+        /// The same while no leader is known: an election needs current latencies.
+        public var electionProbeInterval: Duration = .milliseconds(100)
+        /// The largest gap between the log and its own clock that a single voter closes by itself.
+        public var clockJump: Duration = .seconds(7 * 86_400)
         /// The defaults.
         public init() {}
     }

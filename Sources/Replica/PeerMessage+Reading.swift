@@ -1,4 +1,5 @@
 import Raft
+import Routing
 import Wire
 
 /// Reads a frame part by part; trusts nothing.
@@ -71,6 +72,11 @@ struct FrameReader {
                 throw WireError(.badValue("room"), offset: reader.offset - 1)
             }
             return .room(room)
+        case .probe: return .probe(token: try reader.u64())
+        case .probeReply:
+            return .probeReply(
+                token: try reader.u64(), wall: LogTime(milliseconds: try reader.zigzag()),
+                writeMicroseconds: try reader.u32())
         }
     }
 

@@ -1,4 +1,5 @@
 import Raft
+import Routing
 import Wire
 
 /// One thing that a node tells another; a frame carries any number of them.
@@ -28,6 +29,10 @@ enum PeerMessage: Hashable, Sendable {
     /// The sender's disk has little room. Stands behind each report while that is so; a report
     /// without it tells that there is enough.
     case room(Room)
+    /// Asks for a `probeReply` with this token. Only sent to a peer whose handshake allows it.
+    case probe(token: UInt64)
+    /// The sender's wall clock, and how long its last log write took.
+    case probeReply(token: UInt64, wall: LogTime, writeMicroseconds: UInt32)
 
     /// Requests on their way to the leader.
     struct Forward: Hashable, Sendable {
@@ -70,6 +75,8 @@ enum PeerMessage: Hashable, Sendable {
         case ask = 8
         case askRefused = 9
         case room = 10
+        case probe = 11
+        case probeReply = 12
     }
 }
 
@@ -110,11 +117,7 @@ struct FrameWriter: Sendable {
         case .forwardRefused(let client, let refused):
             tag(.forwardRefused)
             writer.u64(client)
-            writer.varint(UInt64(refused.count))
-            for one in refused {
-                writer.varint(one.sequence)
-                writer.u8(one.why.rawValue)
-            }
+            put(refused)
         case .readIndex(let client, let id):
             tag(.readIndex)
             writer.u64(client)
@@ -145,6 +148,14 @@ struct FrameWriter: Sendable {
         case .room(let room):
             tag(.room)
             writer.u8(room.rawValue)
+        case .probe(let token):
+            tag(.probe)
+            writer.u64(token)
+        case .probeReply(let token, let wall, let writeMicroseconds):
+            tag(.probeReply)
+            writer.u64(token)
+            writer.zigzag(wall.milliseconds)
+            writer.u32(writeMicroseconds)
         }
     }
 
@@ -159,6 +170,14 @@ struct FrameWriter: Sendable {
             writer.u8(one.flags)
             writer.varint(UInt64(one.command.count))
             writer.raw(one.command)
+        }
+    }
+
+    private mutating func put(_ refused: [PeerMessage.Refused]) {
+        writer.varint(UInt64(refused.count))
+        for one in refused {
+            writer.varint(one.sequence)
+            writer.u8(one.why.rawValue)
         }
     }
 

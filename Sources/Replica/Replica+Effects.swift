@@ -17,6 +17,7 @@ extension Replica {
         yieldForRoom()
         proposeOwnCommands()
         dispatch()
+        sendProbes()
         var consensus = raft.takeEffects()
         if let change = consensus.change { effects.change = change }
         for read in consensus.reads { readAnswered(read.id, read.index) }
@@ -55,10 +56,11 @@ extension Replica {
     /// When time must be told next, of which `first` is what consensus says.
     private mutating func nextDeadline(_ first: Instant?) -> Instant? {
         var next = Self.earlier(first, pending.nextDeadline)
-        next = Self.earlier(next, reads.nextDeadline(retryAfter: limits.readRetry))
+        if reads.count > 0 { next = Self.earlier(next, reads.nextDeadline(retryAfter: readRetry)) }
         next = Self.earlier(next, forwardNotBefore)
         next = Self.earlier(next, resendDeadline)
         next = Self.earlier(next, advanceDeadline)
+        next = Self.earlier(next, probes.nextDeadline)
         return Self.earlier(next, errands.nextDeadline)
     }
 
@@ -87,6 +89,7 @@ extension Replica {
         office = present
         if isNewLeader { startOver() }
         if isNewLeader, present.role == .leader { tookOffice() }
+        if present.leader == nil { probes.hurry(to: now.advanced(by: probeInterval)) }
     }
 
     // MARK: Applying
@@ -136,6 +139,10 @@ extension Replica {
         guard command.isKnown(at: limits.newestLevel) else {
             failure = .newerLevel(index: entry.index, command.level)
             return false
+        }
+        if case .resetTime = command, command.isTaken(at: state.routing.level) {
+            appliedTime = payload.time
+            if raft.role != .leader { restartClock() }
         }
         appliedTime = max(appliedTime, payload.time)
         applied.events.removeAll(keepingCapacity: true)

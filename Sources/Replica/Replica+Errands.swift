@@ -44,13 +44,15 @@ extension Replica {
             if let hold = errands.all[at].notBefore, now < hold { continue }
             let errand = errands.all[at].errand
             errands.all[at].asks += 1
-            errands.all[at].notBefore = now.advanced(by: limits.errandResend)
+            errands.all[at].notBefore = now.advanced(by: limits.errandResend + commitLatency)
             if errands.all[at].office == nil { errands.all[at].office = office }
             if leader == self.id {
                 if case .refused(let why) = begin(errand) { errandRefused(id, why) }
             } else if case .raise = errand, newestLevels[leader] == .first {
                 // Its release does not even know the question.
                 errandRefused(id, .memberTooOld)
+            } else if case .syncClock = errand, !probes.contains(leader) {
+                errandRefused(id, newestLevels[leader] == nil ? nil : .memberTooOld)
             } else {
                 outgoing.append((leader, .ask(client: incarnation, id: id, errand)))
             }
@@ -102,6 +104,8 @@ extension Replica {
         case .raise(let target):
             let level = state.routing.level
             return level >= target ? UInt64(level.rawValue) : nil
+        case .syncClock:
+            return pending.asks > 0 && isInSync ? UInt64(clamping: appliedTime.milliseconds) : nil
         }
     }
 
@@ -144,6 +148,7 @@ extension Replica {
             guard let why = raft.transferRequested(to: target) else { return .underWay }
             return .refused(Answer.Why(why))
         case .raise(let target): return beginRaise(to: target)
+        case .syncClock: return beginClockSync()
         }
     }
 

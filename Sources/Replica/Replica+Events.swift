@@ -10,6 +10,7 @@ extension Replica {
         self.now = now
         self.wall = wall
         guard failure == nil else { return }
+        if agreement.hasStepped(to: wall, at: now) { compareClocks() }
         raft.timeAdvanced(to: now)
         while let sequence = pending.firstExpired(at: now) {
             guard let expired = pending.remove(sequence) else { break }
@@ -20,7 +21,7 @@ extension Replica {
         }
         expireErrands()
         if !reads.asked.isEmpty {
-            reads.retry(askedBefore: now.advanced(by: .zero - limits.readRetry))
+            reads.retry(askedBefore: now.advanced(by: .zero - readRetry))
         }
         if let hold = forwardNotBefore, hold <= now { forwardNotBefore = nil }
         if let resend = resendDeadline, resend <= now {
@@ -69,6 +70,10 @@ extension Replica {
             watch.heard(report, from: peer)
             peerRooms[peer] = .ok
         case .room(let room): peerRooms[peer] = room
+        case .probe(let token): answerProbe(token, from: peer)
+        case .probeReply(let token, let wall, let microseconds):
+            let write = Duration.microseconds(microseconds)
+            if probes.answered(token, by: peer, wall: wall, write: write, now: now) { measured() }
         case .majority(let report):
             guard let mine = watch.digest(at: report.index) else { break }
             if mine == report.digest {
@@ -79,22 +84,13 @@ extension Replica {
         }
     }
 
-    /// The log's clock follows what the leader stamps.
-    private mutating func readTime(of append: Message.Append, term: Term) {
-        defer { entryAge.heard(append, of: term, now: now) }
-        guard let newest = append.entries.last(where: { $0.kind == .command }),
-            let time = EntryPayload.time(of: newest.payload)
-        else { return }
-        if entryAge.isNew(newest, in: append, of: term, now: now) {
-            clock.observed(time, now: now)
-        } else {
-            clock.observedLate(time, now: now, wall: wall)
-        }
-    }
-
-    /// The link to a peer opened, which applies feature levels up to `newest`.
-    public mutating func linkOpened(to peer: NodeID, newest: FeatureLevel = .first) {
+    /// The link to a peer opened, which applies feature levels up to `newest`. Release 0.1.0 does
+    /// not answer probes.
+    public mutating func linkOpened(
+        to peer: NodeID, newest: FeatureLevel = .first, answersProbes: Bool = false
+    ) {
         guard failure == nil else { return }
+        if answersProbes { probes.add(peer) }
         newestLevels[peer] = newest
         raft.linkOpened(to: peer)
         if raft.leader == peer { startOver() }
@@ -105,6 +101,8 @@ extension Replica {
         guard failure == nil else { return }
         newestLevels[peer] = nil
         peerRooms[peer] = nil
+        probes.remove(peer)
+        measured()
         raft.linkClosed(to: peer)
     }
 
@@ -169,6 +167,7 @@ extension Replica {
         _ command: Command, request: RequestID, deadline: Instant, key: RequestKey? = nil
     ) {
         if case .raiseLevel = command { preconditionFailure("asked for by `raiseRequested`") }
+        if case .resetTime = command { preconditionFailure("asked for by `clockSyncRequested`") }
         guard command.isTaken(at: state.routing.level) else {
             answers.append((request, .refused(.needsLevel)))
             return
@@ -228,7 +227,7 @@ extension Replica {
             guard pending.count > 0, forwardFrom > pending.base, raft.role != .leader,
                 raft.leader != nil
             else { return nil }
-            return lastProgress.advanced(by: limits.forwardResend)
+            return lastProgress.advanced(by: limits.forwardResend + commitLatency)
         }
     }
 

@@ -34,7 +34,7 @@ extension Replica {
     }
 
     /// As leader: everything before this office is applied here.
-    private var hasAppliedOwnEpoch: Bool {
+    var hasAppliedOwnEpoch: Bool {
         raft.role == .leader && state.routing.epoch == raft.term.rawValue
     }
 

@@ -158,6 +158,7 @@ extension Replica {
             let command = try Command.decode(&reader)
             try reader.expectEnd()
             if case .raiseLevel = command { return "the level is raised by the leader itself" }
+            if case .resetTime = command { return "only the leader resets log time" }
             return command.isKnown(at: limits.newestLevel)
                 ? nil : "feature level \(command.level)"
         } catch {
@@ -227,7 +228,7 @@ extension Replica {
         flags: UInt8 = 0, client: UInt64 = 0, sequence: UInt64 = 0, settledBelow: UInt64 = 0,
         command: ArraySlice<UInt8>
     ) -> [UInt8] {
-        stampedTime = max(stampedTime, clock.advance(to: now, wall: wall))
+        stampedTime = max(stampedTime, clock.advance(to: now, towards: agreement.slewTarget))
         return EntryPayload(
             time: stampedTime, flags: flags, client: client, sequence: sequence,
             settledBelow: settledBelow
@@ -245,12 +246,7 @@ extension Replica {
     mutating func tookOffice() {
         // What was told to an earlier leader counts no more.
         peerRooms = [:]
-        var last = appliedTime
-        if let newest = raft.lastCommandPayload, let time = EntryPayload.time(of: newest) {
-            last = max(last, time)
-        }
-        clock.tookOffice(last: last, now: now, wall: wall)
-        stampedTime = last
+        continueLogTime()
         advanceIndex = .zero
         epochProposed = nil
         raisedIndex = .zero
@@ -267,7 +263,8 @@ extension Replica {
             raisedIndex = index
         }
         guard raft.hasCommittedInTerm, advanceIndex <= mark.index,
-            let due = state.routing.nextDeadline, due <= clock.advance(to: now, wall: wall)
+            let due = state.routing.nextDeadline,
+            due <= clock.advance(to: now, towards: agreement.slewTarget)
         else { return }
         // Entries under way that are stamped late enough will do it, but what `advance` alone does.
         if mark.index < raft.lastIndex, stampedTime >= due, !state.routing.isTellingDue { return }

@@ -26,6 +26,8 @@ public struct Replica: Sendable {
 
     // Log time.
     var clock: LogClock
+    var agreement = ClockAgreement()
+    var probes = PeerProbes()
     /// Which entries tell the log's time.
     var entryAge = EntryAge()
     /// The time of the last applied entry.
@@ -127,17 +129,17 @@ public struct Replica: Sendable {
             heard: watch.newestHeard, applied: mark.index, durable: raft.durableIndex,
             last: raft.lastIndex, digest: mark.digest, members: raft.members,
             pendingRequests: pending.count + reads.count + errands.all.count,
-            logTime: clock.time(at: now, wall: wall), isSuspended: isSuspended,
+            logTime: logTime, isSuspended: isSuspended,
             configuration: raft.configuration,
             isConfigurationCommitted: raft.configurationIndex <= raft.commit,
             isRemoved: isRemoved, level: state.routing.level,
             newestLevels: raft.configuration.members.compactMap { member in
                 newestLevel(of: member).map { (member, $0) }
-            }, lacksRoom: lacksRoom)
+            }, lacksRoom: lacksRoom, electionTimeout: raft.electionTimeout, latency: raft.latency)
     }
 
     /// The log's time now, as far as this node can tell.
-    public var logTime: LogTime { clock.time(at: now, wall: wall) }
+    public var logTime: LogTime { clock.time(at: now, towards: agreement.slewTarget) }
 
     /// Our digest after an entry, if it is remembered; for the simulation.
     package func digest(at index: LogIndex) -> UInt64? { watch.digest(at: index) }
@@ -159,6 +161,7 @@ public struct Replica: Sendable {
         frameNumbers.follow(configuration, committed: raft.committedConfiguration, but: id)
         watch.follow(configuration, but: id)
         followedConfiguration = configuration
+        compareClocks()
     }
 
     /// Traps if the state contradicts itself; for tests and simulations, after every step. It

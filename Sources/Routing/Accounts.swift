@@ -218,7 +218,7 @@ extension RoutingState {
         }
     }
 
-    private mutating func keep(_ signIn: SignIn) {
+    mutating func keep(_ signIn: SignIn) {
         signIns[Text(signIn.tokenHash)] = signIn
         expiries.set(.signIn(signIn.agent, signIn.id), signIn.expires)
         draft.applied.write(.signIn, signIn.agent.rawValue, signIn.id, as: signIn.encoded())

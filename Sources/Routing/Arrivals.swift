@@ -100,7 +100,9 @@ extension RoutingState {
             return false
         }
         let span = rooms[slot].project.settings.reopenMilliseconds
-        return now.time < session.completedAt!.adding(milliseconds: span)
+        // A session is completed in the future only after `resetTime`; when it really was is lost.
+        return session.completedAt! <= now.time
+            && now.time < session.completedAt!.adding(milliseconds: span)
     }
 
     /// A customer's session, which begins with a message.

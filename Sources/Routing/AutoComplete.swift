@@ -51,7 +51,9 @@ extension RoutingState {
         let chat = Chat(project: session.project, user: session.user)
         return outgoing.messages(of: chat).contains { message in
             message.session == session.id && message.state.isStuck && message.act.target == nil
-                && message.agent != .automatic && message.at == session.last?.at
+                && message.agent != .automatic
+                // A message is dated in the future only after `resetTime`.
+                && (message.at == session.last?.at || message.at > now.time)
         }
     }
 }

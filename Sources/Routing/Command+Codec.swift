@@ -74,6 +74,7 @@ enum CommandTag: UInt8, CaseIterable {
     case answer = 150
     case barSeen = 190
     case renewHiddenLeases = 191
+    case resetTime = 210
 }
 
 extension ByteWriter {
@@ -90,6 +91,7 @@ extension Command {
     public func encode(into writer: inout ByteWriter) {
         switch self {
         case .advance: writer.put(.advance)
+        case .resetTime: writer.put(.resetTime)
         case .bootstrap(let login, let name, let hash): writer.put(.bootstrap, login, name, hash)
         case .createAgent(let by, let login, let name, let hash, let isAdmin):
             writer.put(.createAgent, by, login, name, hash, isAdmin)
@@ -172,6 +174,7 @@ extension Command: Coded {
         let tag: CommandTag = try r.takeCase()
         switch tag {
         case .advance: self = .advance
+        case .resetTime: self = .resetTime
         case .bootstrap:
             self = .bootstrap(login: try r.take(), name: try r.take(), passwordHash: try r.take())
         case .createAgent:

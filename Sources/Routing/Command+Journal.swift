@@ -9,7 +9,7 @@ extension Command {
         switch self {
         case .advance, .renewLeases, .closeConnections, .setAway, .claim, .giveBack, .takeOver,
             .bar, .resolveHours, .complete, .reopen, .beginEpoch, .startSending, .resend,
-            .raiseLevel, .forceOffline, .removePool, .setMembers, .eraseCustomer:
+            .raiseLevel, .resetTime, .forceOffline, .removePool, .setMembers, .eraseCustomer:
             self
         case .bootstrap(let login, _, _):
             .bootstrap(login: login.masked, name: "", passwordHash: "")

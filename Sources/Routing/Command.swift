@@ -83,6 +83,8 @@ public enum Command: Hashable, Sendable {
 
     /// The cluster does from here on what this level says; never goes down.
     case raiseLevel(to: FeatureLevel)
+    /// Level 3: log time goes back to this entry's time. Only the leader proposes it.
+    case resetTime
 
     // From the second level on.
 

@@ -116,7 +116,7 @@ struct Flood: Hashable, Sendable {
             return
         }
         defer { (self.album, parts) = (album, album.isEmpty ? 0 : 1) }
-        if let since, time < since.adding(milliseconds: Self.windowMilliseconds) {
+        if let since, since <= time, time < since.adding(milliseconds: Self.windowMilliseconds) {
             count = min(count + 1, limit + 1)
         } else {
             self = Flood(since: time, count: 1)

@@ -248,7 +248,7 @@ extension RoutingState {
         return .done(id: id.rawValue)
     }
 
-    private mutating func writeErasure(_ place: Int) {
+    mutating func writeErasure(_ place: Int) {
         let erasure = erasures.list[place]
         draft.applied.write(.erasure, erasure.id.rawValue, as: erasure.encoded())
     }

@@ -45,6 +45,7 @@ extension Command {
         switch self {
         // Raising is how a cluster gets there; at the first level already.
         case .raiseLevel(let to): max(to, .second)
+        case .resetTime: .third
         case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar, .resolveHours,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second

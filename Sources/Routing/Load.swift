@@ -29,6 +29,13 @@ struct Load: Equatable, Sendable {
         if recent.count > Self.recentLimit { recent.removeFirst() }
     }
 
+    /// Drops the assignments that are dated after `time`; false if there are none.
+    mutating func forget(after time: LogTime) -> Bool {
+        guard let last = recent.last, last.at > time else { return false }
+        recent.removeAll { $0.at > time }
+        return true
+    }
+
     /// Until when the agent may be given no more under a limit (0: none) over all projects or in
     /// one; nil: not limited at this moment.
     func limitedUntil(_ limit: UInt32, in project: ProjectID?, at time: LogTime) -> LogTime? {

@@ -100,6 +100,11 @@ struct Outbox: Equatable, Sendable {
         }.min()
     }
 
+    /// The messages that wait for a retry after `time`.
+    func delayed(beyond time: LogTime) -> [OutboxMessage] {
+        ready.ascending().filter { $0.time > time }.map { messages[$0.id]! }
+    }
+
     /// Adds a message, or replaces it in another state.
     mutating func put(_ message: OutboxMessage) {
         var line = lines[message.address] ?? Line()

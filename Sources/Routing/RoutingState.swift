@@ -81,7 +81,7 @@ public struct RoutingState: Sendable {
 
     /// Applies one committed command: fires what is due, drains, does the command, drains again.
     ///
-    /// Log time never goes back from entry to entry; indexes ascend.
+    /// Indexes ascend, and log time goes back only with `resetTime`.
     public mutating func apply(
         _ command: Command, at index: Int64, time: LogTime, into applied: inout Applied
     ) -> Outcome {
@@ -160,6 +160,7 @@ public struct RoutingState: Sendable {
             finishSending(id, epoch: epoch, result)
         case .resend(let id, let by): resend(id, by: by)
         case .raiseLevel(let target): raise(to: target)
+        case .resetTime: resetTime()
         case .forceOffline(let id, let by): forceOffline(id, by: by)
         case .createToken(let by, let name, let agent, let hash, let scopes, let ends):
             createToken(by: by, name, for: agent, Text(hash), scopes, ends: ends)

@@ -79,6 +79,9 @@ struct StoppingClock: Equatable, Sendable {
         return true
     }
 
+    /// If it was started after `time`, it runs from `time` instead.
+    mutating func cap(at time: LogTime) { since = since.map { min($0, time) } }
+
     /// It stood from a moment until another after all, and goes on; false: it does not run.
     mutating func omit(from start: LogTime, until end: LogTime) -> Bool {
         guard run(false, at: start) else { return false }

@@ -39,13 +39,17 @@ public final class JournalKeeper: Sendable {
         public var kept: @Sendable (Entry) throws -> (time: LogTime, payload: [UInt8])?
         /// The log time of what was applied through a mark; nil: nothing was.
         public var time: @Sendable (AppliedMark) -> LogTime?
+        /// Whether an entry sets log time back: the journal starts again after it.
+        public var resetsTime: @Sendable (Entry) -> Bool
         /// A form of these parts.
         public init(
             kept: @escaping @Sendable (Entry) throws -> (time: LogTime, payload: [UInt8])?,
-            time: @escaping @Sendable (AppliedMark) -> LogTime?
+            time: @escaping @Sendable (AppliedMark) -> LogTime?,
+            resetsTime: @escaping @Sendable (Entry) -> Bool = { _ in false }
         ) {
             self.kept = kept
             self.time = time
+            self.resetsTime = resetsTime
         }
     }
     private let follower: Follower
@@ -127,6 +131,10 @@ struct JournalWork: Following {
             maxBytes: limits.batchBytes)
         // The log was cut before it was read.
         guard let last = entries.last else { return try begin(follows: false) }
+        if entries.contains(where: form.resetsTime) {
+            store.forget()
+            return try begin(follows: false)
+        }
         var batch: [JournalRecord] = []
         for entry in entries {
             do {

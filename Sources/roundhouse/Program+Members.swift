@@ -45,6 +45,14 @@ extension Program {
         }
     }
 
+    static func clock(_ words: ArraySlice<String>) throws -> Int32 {
+        let arguments = try Arguments(words, options: ["config", "operations"], flags: [])
+        guard arguments.words == ["sync"] else {
+            throw Arguments.Problem(description: "usage: roundhouse clock sync --config FILE")
+        }
+        return try command(arguments).run(.syncClock)
+    }
+
     static func resetPassword(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(
             words, options: ["config", "operations", "new-password-file"], flags: [])

@@ -12,12 +12,16 @@ struct Desk {
     var now = Instant(nanoseconds: 0)
     var cut: Set<NodeID> = []
     var slowDisks: Set<NodeID> = []
+    /// What each node has written, for restarts.
+    var logs: [NodeID: [Persist]] = [:]
     var answers: [RequestID: Answer] = [:]
     var notices: [NodeID: [Replica.Notice]] = [:]
     var failures: [NodeID: Replica.Failure] = [:]
     var applied: [NodeID: Replica.Mark] = [:]
     var configurations: [NodeID: Configuration] = [:]
     var removed: [NodeID] = []
+    /// How far each node's wall clock is ahead, in milliseconds.
+    var skews: [NodeID: Int64] = [:]
     let limits: Replica.Limits
 
     init(_ count: UInt64 = 3, limits: Replica.Limits = .init()) {
@@ -45,7 +49,10 @@ struct Desk {
             let effects = nodes[id]!.takeEffects()
             nodes[id]!.checkInvariants()
             if let failure = effects.failure { failures[id] = failure }
-            if let persist = effects.persist { disks[id, default: []].append(persist) }
+            if let persist = effects.persist {
+                disks[id, default: []].append(persist)
+                logs[id, default: []].append(persist)
+            }
             queue += effects.send.map { (id, $0.to, $0.frame) }
             for (request, answer) in effects.answers { answers[request] = answer }
             notices[id, default: []] += effects.notices
@@ -75,7 +82,9 @@ struct Desk {
         let end = now.advanced(by: duration)
         while now < end {
             now = now.advanced(by: .milliseconds(5))
-            for id in ids { nodes[id]!.timeAdvanced(to: now, wall: wall) }
+            for id in ids {
+                nodes[id]!.timeAdvanced(to: now, wall: wall.adding(milliseconds: skews[id] ?? 0))
+            }
             settle()
         }
     }

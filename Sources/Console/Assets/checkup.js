@@ -20,7 +20,9 @@ export function openCheckup(id) {
         said.textContent = 'Looking, and asking Telegram…';
         try {
             const { data } = await get(`/projects/${id}/checkup`);
-            list.replaceChildren(...[...data.checks, data.deliveries].map(row));
+            // Clocks concern the whole cluster, so they are listed only when one is wrong.
+            const clocks = data.clocks && data.clocks.verdict !== 'ok' ? [data.clocks] : [];
+            list.replaceChildren(...[...clocks, ...data.checks, data.deliveries].map(row));
             said.textContent = `${summary(data)} ${full(data.at)}`;
         } catch (problem) {
             said.textContent = '';

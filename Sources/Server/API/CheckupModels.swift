@@ -11,6 +11,8 @@ extension API {
         var checks: [CheckView]
         /// What could not be delivered.
         var deliveries: CheckView
+        /// Whether the nodes' clocks and log time agree.
+        var clocks: CheckView
     }
     /// One check.
     struct CheckView: Encodable {

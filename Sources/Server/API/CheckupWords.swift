@@ -1,3 +1,4 @@
+import Replica
 import Routing
 import Telegram
 import Wire
@@ -9,10 +10,18 @@ struct CheckupWords {
     let time: LogTime
 
     /// The whole checkup.
-    func view(_ checkup: Checkup, index: String) -> API.CheckupView {
-        API.CheckupView(
-            index: index, project: "\(project)", at: time.text, verdict: checkup.verdict.word,
-            checks: checkup.ten.map(view), deliveries: view(checkup.deliveries))
+    func view(_ checkup: Checkup, clocks report: ClockReport, index: String) -> API.CheckupView {
+        let findings = ClockFinding.all(in: report)
+        let verdict = findings.map(\.verdict).max() ?? .ok
+        let evidence = findings.map { API.Evidence(verdict: $0.verdict.word, text: $0.text) }
+        let fine = API.Evidence(verdict: verdict.word, text: "No clock skew was detected.")
+        return API.CheckupView(
+            index: index, project: "\(project)", at: time.text,
+            verdict: max(checkup.verdict, verdict).word, checks: checkup.ten.map(view),
+            deliveries: view(checkup.deliveries),
+            clocks: API.CheckView(
+                id: "clocks", title: "Clocks", verdict: verdict.word,
+                evidence: evidence.isEmpty ? [fine] : evidence, fix: findings.first?.fix))
     }
 
     private func view(_ result: Checkup.Result) -> API.CheckView {

@@ -5,7 +5,8 @@ extension AdminCommand {
     func checkup(_ project: String) throws {
         let found = try client.get("/api/v1/projects/\(projectID(project))/checkup")
         if output.isJSON { return output.show(found) }
-        let checks = (found["checks"]?.elements ?? []) + [found["deliveries"] ?? .null]
+        let checks =
+            (found["checks"]?.elements ?? []) + ["deliveries", "clocks"].map { found[$0] ?? .null }
         var table = TextTable(heads: ["VERDICT", "CHECK", "FOUND"])
         for check in checks where check.members != nil {
             let first = [TextTable.cell(check["verdict"]), TextTable.cell(check["title"])]

@@ -168,5 +168,7 @@ extension NodeLimits {
         try set(\.journalMiB, "journalMiB", 8...65_536)
         try set(\.erasureMinutes, "erasureMinutes", 0...10_080)
         try set(\.clickSweepSeconds, "clickSweepSeconds", 1...86_400)
+        try set(\.electionTimeoutMilliseconds, "electionTimeoutMilliseconds", 50...3_000)
+        try set(\.clockJumpHours, "clockJumpHours", 1...87_600)
     }
 }

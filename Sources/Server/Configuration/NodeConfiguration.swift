@@ -1,5 +1,6 @@
 import Crypto
 import Raft
+import Replica
 import Routing
 import Storage
 import Transport
@@ -147,8 +148,21 @@ public struct NodeLimits: Sendable, Hashable {
     public var erasureMinutes = 60
     /// `clickSweepSeconds`: how often the leader looks for clicks that are too old.
     public var clickSweepSeconds = 3600
+    /// `electionTimeoutMilliseconds`: the shortest election timeout.
+    public var electionTimeoutMilliseconds = 150
+    /// `clockJumpHours`: the longest downtime that a single node skips without an operator.
+    public var clockJumpHours = 168
     /// The defaults.
     public init() {}
+
+    /// The timeouts of consensus and the guard of log time.
+    var replica: Replica.Limits {
+        var limits = Replica.Limits()
+        limits.raft.electionTimeout = .milliseconds(electionTimeoutMilliseconds)
+        limits.raft.heartbeatInterval = limits.raft.electionTimeout / 5
+        limits.clockJump = .seconds(clockJumpHours * 3600)
+        return limits
+    }
 
     /// What the routing journal keeps.
     var journal: JournalKeeper.Limits {

@@ -35,6 +35,6 @@ extension Node {
             return call.respond(Problem.notFound)
         }
         let words = CheckupWords(state: state, project: project, time: time)
-        call.respond(words.view(checkup, index: "\(appliedIndex)"))
+        call.respond(words.view(checkup, clocks: replica.clockReport, index: "\(appliedIndex)"))
     }
 }

@@ -104,7 +104,7 @@ extension Node {
     }
 
     private func keepClick(_ exchange: Exchange, on link: PreparedLink) {
-        let now = LogTime(milliseconds: WallClock.now())
+        let now = clusterTime
         let request = exchange.request
         func kept(_ name: String) -> Text {
             let bytes = request.headers.withField(named: name) { value in

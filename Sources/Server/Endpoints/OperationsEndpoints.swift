@@ -10,7 +10,7 @@ extension Node {
     static let caughtUpWithin: UInt64 = 1000
 
     /// The paths of the operations listener that take POST.
-    private static let operatorPaths = ["/members", "/transfer", "/level", "/password"]
+    private static let operatorPaths = ["/members", "/transfer", "/level", "/password", "/clock"]
 
     /// Requests of the operations listener.
     func routeOperations(_ exchange: Exchange) {
@@ -103,7 +103,7 @@ extension Node {
 
     private var gauges: [(name: String, value: Int64)] {
         let status = replica.status
-        return certificateGauges + storageGauges + outgoingGauges + [
+        return certificateGauges + storageGauges + outgoingGauges + timingGauges + [
             ("roundhouse_feature_level", Int64(status.level.rawValue)),
             ("roundhouse_feature_level_newest", Int64(configuration.newestLevel.rawValue)),
             ("roundhouse_raft_term", Int64(clamping: status.term.rawValue)),
@@ -173,7 +173,7 @@ extension Node {
         ]
     }
 
-    private func milliseconds(_ duration: Duration) -> Int64 {
+    func milliseconds(_ duration: Duration) -> Int64 {
         duration.components.seconds * 1000 + duration.components.attoseconds / 1_000_000_000_000_000
     }
 
@@ -183,6 +183,11 @@ extension Node {
             var id: UInt64
             var match: UInt64
             var lag: UInt64
+        }
+        /// How far a node's wall clock is ahead of the cluster's time.
+        struct Clock: Codable {
+            var node: UInt64
+            var skewMilliseconds: Int64
         }
         /// Who takes part, by the newest entry in this node's log that says so.
         struct Membership: Codable {
@@ -232,11 +237,17 @@ extension Node {
         /// were erased. Nil from a release that erases nobody.
         var erasedThrough: Int64?
         var lastErasure: Int64?
+        /// The following are nil from release 0.1.0.
+        var electionTimeoutMilliseconds: Int64?
+        var clocks: [Clock]?
+        var logTimeSkewMilliseconds: Int64?
+        var clockNotes: [String]?
     }
 
     var statusView: StatusView {
         let status = replica.status
         let reason = whyNotReady
+        let report = replica.clockReport
         return StatusView(
             cluster: configuration.cluster.string, node: configuration.node.rawValue,
             version: Roundhouse.version, role: "\(status.role)", leader: status.leader?.rawValue,
@@ -261,7 +272,12 @@ extension Node {
             publicURL: configuration.publicListener.baseURL, level: status.level.rawValue,
             newestLevel: configuration.newestLevel.rawValue,
             erasedThrough: state.erasedThrough(at: configuration.node.rawValue),
-            lastErasure: state.lastErasure)
+            lastErasure: state.lastErasure,
+            electionTimeoutMilliseconds: milliseconds(status.electionTimeout),
+            clocks: report.clocks.map {
+                StatusView.Clock(node: $0.node.rawValue, skewMilliseconds: $0.skewMilliseconds)
+            }, logTimeSkewMilliseconds: report.logSkewMilliseconds,
+            clockNotes: ClockFinding.all(in: report).map { "\($0.text) \($0.fix)" })
     }
 
     private func membership(_ status: Replica.Status) -> [StatusView.Membership] {

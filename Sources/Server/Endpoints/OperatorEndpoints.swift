@@ -50,6 +50,11 @@ extension Node {
         var level: UInt32
         var index: UInt64
     }
+    /// The response to `POST /clock`.
+    struct ClockAnswer: Codable {
+        var logTime: String
+        var index: UInt64
+    }
     /// What a finished request says: which member it was about, or which one leads now.
     struct OperatorAnswer: Codable {
         var node: UInt64
@@ -78,6 +83,7 @@ extension Node {
             case "/members": try changeMembers(exchange)
             case "/transfer": try transfer(exchange)
             case "/level": try raiseLevel(exchange)
+            case "/clock": syncClock(exchange)
             case "/password": try resetPassword(exchange)
             default: throw Problem.notFound
             }
@@ -153,6 +159,17 @@ extension Node {
         }
     }
 
+    private func syncClock(_ exchange: Exchange) {
+        log.info("an operator requested a clock sync", ["logTime": .text(logTime.text)])
+        ask(within: Node.operatorPatience) { replica, request, deadline in
+            replica.clockSyncRequested(request: request, deadline: deadline)
+        } completion: { [self] answer in
+            finish(exchange, answer) { index, time in
+                JSON.encode(ClockAnswer(logTime: LogTime(milliseconds: time).text, index: index))
+            }
+        }
+    }
+
     /// Gives an account another password, for when no administrator can sign in any more. The
     /// audit log has it as an operator's.
     private func resetPassword(_ exchange: Exchange) throws(Problem) {
@@ -218,6 +235,10 @@ extension Problem {
         409, "unreachable", "Nobody to take over",
         detail: "The member that should lead, or every other voter, was not heard lately.",
         hint: "Check that it runs.")
+    private static let clocksDisagree = Problem(
+        409, "clocks_disagree", "The clocks do not agree",
+        detail: "Log time can be set only when the clocks of a majority of the voters agree.",
+        hint: "`roundhouse status` shows the wrong clocks. Correct them and start missing nodes.")
     private static let lastVoter = Problem(
         409, "last_voter", "The only voter can't go",
         detail: "Without it the cluster could decide nothing.",
@@ -275,7 +296,9 @@ extension Problem {
                 hint: "`roundhouse level` shows which; restart it with the newer release, or "
                     + "remove it.")
         case .badAddress: self = .invalid("The address is empty or too long.")
-        case .tooLarge, .malformed, .diverged, .needsLevel:
+        case .clocksDisagree: self = .clocksDisagree
+        case .needsLevel: self = .needsLevel
+        case .tooLarge, .malformed, .diverged:
             self.init(
                 503, "not_possible", "Not possible now",
                 detail: "The leader can't take the request: \(why).",

@@ -207,7 +207,7 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
 
     /// Looks through all clicks for those that are too old, some rows at a time.
     private func sweep(after: (major: Int64, minor: Int64)?) {
-        let now = node.logTime
+        guard let now = node.replica.retentionTime else { return look(after: Limits.look) }
         let since = node.state.projects.compactMap { $0.settings.clicksKeptSince(at: now) }.max()
         guard let since else { return swept() }
         read { reader throws(StorageError) in

@@ -62,6 +62,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     private(set) var repair: Repair!
     private(set) var disk: DiskWatch!
     private(set) lazy var backlog = BacklogWatch(node: self)
+    private lazy var clockWatch = ClockWatch(node: self)
     private(set) var hours: HoursResolver!
     private(set) var frontDoor: FrontDoorWatch!
     private(set) var forgetting: Forgetting!
@@ -143,7 +144,9 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
             let levels = peers.levels(of: peer)
-            input { $0.linkOpened(to: peer, newest: levels.newest) }
+            input {
+                $0.linkOpened(to: peer, newest: levels.newest, answersProbes: levels.answersProbes)
+            }
         }
         peers.onDown = { [unowned self] peer in input { $0.linkClosed(to: peer) } }
         peers.onFrame = { [unowned self] peer, frame in
@@ -186,6 +189,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         frontDoor.start()
         forgetting.start()
         erasureWatch.start()
+        clockWatch.start()
         fileSender.start()
         hasNewInput = true
     }
@@ -203,6 +207,8 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     /// Log time now, as far as this node can tell: for what pages show and for when a link expires,
     /// never for decisions.
     var logTime: LogTime { replica.logTime }
+    /// This node's wall clock, corrected if the cluster knows it to be wrong.
+    var clusterTime: LogTime { LogTime(milliseconds: WallClock.now() + core.wallCorrection) }
     /// Requests that wait for the cluster.
     var waitingRequests: Int { waiting.count }
     /// Those of them that have no known caller.
@@ -307,7 +313,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     }
 
     /// The loop's time stands still within a turn, so once a turn is enough.
-    private func advanceTime() {
+    func advanceTime() {
         guard loop.now != timeOfReplica else { return }
         timeOfReplica = loop.now
         replica.timeAdvanced(

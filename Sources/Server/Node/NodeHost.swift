@@ -167,7 +167,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         let known =
             Replica.Mark.Meta(applied.meta)?.members?.configuration
             ?? loaded.found.stored.configuration?.configuration
-        var limits = Replica.Limits()
+        var limits = configuration.limits.replica
         limits.newestLevel = configuration.newestLevel
         let replica = try Replica(
             id: configuration.node, incarnation: incarnation,

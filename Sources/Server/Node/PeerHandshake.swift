@@ -29,11 +29,14 @@ struct PeerHandshake {
         var newest = FeatureLevel.first
         /// The one in force there, as far as it has applied the log.
         var inForce = FeatureLevel.first
+        /// Whether its release answers probes, at any level; 0.1.0 does not.
+        var answersProbes = true
 
         fileprivate var encoded: [UInt8] {
             var writer = ByteWriter()
             writer.u32(newest.rawValue)
             writer.u32(inForce.rawValue)
+            writer.bool(answersProbes)
             return writer.bytes
         }
     }
@@ -136,8 +139,10 @@ extension PeerHandshake.Levels {
     /// Reads what stands behind the random bytes; the first level for what does not.
     fileprivate init(_ bytes: ArraySlice<UInt8>) {
         var reader = ByteReader(Array(bytes))
+        answersProbes = false
         guard let newest = try? reader.u32(), let inForce = try? reader.u32() else { return }
         self.newest = FeatureLevel(newest)
         self.inForce = FeatureLevel(inForce)
+        answersProbes = (try? reader.bool()) ?? false
     }
 }

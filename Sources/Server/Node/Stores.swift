@@ -119,7 +119,7 @@ final class Stores: Sendable {
             store: journal, log: found.log, reader: try found.state.reader(),
             form: .init(
                 kept: { entry in try JournalTape.kept(of: entry) },
-                time: { mark in Replica.Mark.Meta(mark.meta)?.time }),
+                time: { mark in Replica.Mark.Meta(mark.meta)?.time }, resetsTime: resetsTime),
             limits: settings.journal, onFailure: { error in relay.journalFailed(error) })
     }
 

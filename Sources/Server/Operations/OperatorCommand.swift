@@ -17,6 +17,8 @@ public struct OperatorCommand {
         case transfer(to: UInt64?)
         /// The cluster's feature level is raised; nil: to the highest that the asked node applies.
         case raiseLevel(to: UInt32?)
+        /// Log time is set to the time of a majority's wall clocks.
+        case syncClock
         /// An account has another password, of which only the hash is sent.
         case resetPassword(login: String, hash: String)
     }
@@ -156,6 +158,7 @@ public struct OperatorCommand {
         case .remove(let node): ("/members", JSON.encode(Node.MembersRequest(remove: node)))
         case .transfer(let node): ("/transfer", JSON.encode(Node.TransferRequest(to: node)))
         case .raiseLevel(let level): ("/level", JSON.encode(Node.LevelRequest(to: level)))
+        case .syncClock: ("/clock", [])
         case .resetPassword(let login, let hash):
             (
                 "/password",
@@ -172,6 +175,12 @@ public struct OperatorCommand {
             print("the cluster is at feature level \(done.level)")
             return 0
         }
+        if answer.status == 200, case .syncClock = request,
+            let done = try? decoder.decode(Node.ClockAnswer.self, from: Data(answer.body))
+        {
+            print("log time is now \(done.logTime)")
+            return 0
+        }
         if answer.status == 200, case .resetPassword = request,
             let done = try? decoder.decode(Node.PasswordAnswer.self, from: Data(answer.body))
         {
@@ -186,7 +195,8 @@ public struct OperatorCommand {
             case .add: print("node \(done.node) is a member; it votes once it is near the tip")
             case .remove: print("node \(done.node) is removed; its number is never used again")
             case .transfer: print("node \(done.node) leads")
-            case .raiseLevel, .resetPassword: preconditionFailure("its answer has no node")
+            case .raiseLevel, .syncClock, .resetPassword:
+                preconditionFailure("its answer has no node")
             }
             return 0
         }

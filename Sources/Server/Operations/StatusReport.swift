@@ -121,6 +121,9 @@ public enum StatusReport {
             }
             print(cells.joined(separator: "  "))
         }
+        // Every node reports every clock.
+        let clockNotes = Set(views.flatMap { $0?.clockNotes ?? [] })
+        for note in clockNotes.sorted() { print(note) }
         for view in views.compactMap(\.self) {
             for note in view.storageNotes ?? [] { print("node \(view.node): \(note)") }
             if let last = view.lastErasure, last > view.erasedThrough ?? 0 {

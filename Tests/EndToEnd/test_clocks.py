@@ -1,0 +1,185 @@
+"""One wrong wall clock moves nothing, and an operator can correct log time."""
+
+import datetime
+import subprocess
+import time
+import urllib.request
+
+import pytest
+from desk import Desk, new_user
+from driver.api import request
+from driver.processes import binary
+from driver.waiting import wait_until
+from storm.shim import Shim, build
+from test_click_retention import BROWSER, clicks_on_disk
+
+DAY = 86_400
+
+
+@pytest.fixture
+def new_clocked_desk(new_cluster, tmp_path):
+    """Makes a desk that keeps clicks for a day, and gives it with the clock of each node."""
+    desks = []
+
+    def make(nodes, ahead=0, **changes):
+        cluster = new_cluster(
+            nodes=nodes, start=False, changes={"limits": {"clickSweepSeconds": 1}, **changes})
+        library = build("shim.c", tmp_path)
+        clocks = {node.number: Shim(library, tmp_path / f"{node.number}") for node in cluster.nodes}
+        for node in cluster.nodes:
+            clocks[node.number].set_clock(ahead)
+            node.environment = clocks[node.number].environment
+        cluster.start()
+        desks.append(Desk(cluster, None, ["Ana"], links=["ad"], project={"clickRetentionDays": 1}))
+        return desks[-1], clocks
+
+    yield make
+    for desk in desks:
+        desk.close()
+
+
+def seconds_ahead(text):
+    return datetime.datetime.fromisoformat(text).timestamp() - time.time()
+
+
+def log_time_error(node):
+    return seconds_ahead(node.status()["logTime"])
+
+
+def click(desk, node, code=None):
+    return request(node.url, "GET", f"/{code or desk.links['ad']}", BROWSER).status
+
+
+def link_until_tomorrow(desk):
+    tomorrow = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=1)
+    desk.admin.post("/api/v1/links", {
+        "code": "until-tomorrow", "name": "Sale", "project": desk.id,
+        "expires": tomorrow.strftime("%Y-%m-%dT%H:%M:%SZ")})
+    return "until-tomorrow"
+
+
+def restart(node, clock, ahead):
+    node.stop()
+    clock.set_clock(ahead)
+    node.start()
+    node.wait_ready()
+
+
+def roundhouse(node, *words):
+    return subprocess.run(
+        [binary("roundhouse"), *words, "--config", node.path], capture_output=True, text=True)
+
+
+def metric(node, name):
+    with urllib.request.urlopen(f"http://{node.operations}/metrics") as response:
+        lines = response.read().decode().splitlines()
+    return next(int(line.split()[1]) for line in lines if line.startswith(f"{name} "))
+
+
+def checkup(desk, node):
+    return desk.admin.at(node.url).get(f"/api/v1/projects/{desk.id}/checkup")["clocks"]
+
+
+def allow_sweeps():
+    """Shows that nothing happens: retention runs every second here."""
+    time.sleep(3)
+
+
+@pytest.mark.parametrize("days, direction", [(40, "ahead of"), (-40, "behind")])
+def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, direction):
+    desk, clocks = new_clocked_desk(3)
+    cluster = desk.cluster
+    code = link_until_tomorrow(desk)
+    leader = cluster.leader()
+    wrong, right = [node for node in cluster.nodes if node is not leader]
+    assert click(desk, leader) == 302
+    wait_until("the click is stored", lambda: clicks_on_disk(wrong) == 1)
+    restart(wrong, clocks[wrong.number], days * DAY)
+    assert roundhouse(leader, "transfer", "--to", str(wrong.number)).returncode == 0
+    leader.stop()
+
+    assert click(desk, wrong, code) == 302
+    wait_until("both clicks are stored", lambda: clicks_on_disk(right) == 2)
+    allow_sweeps()
+    assert clicks_on_disk(right) == 2
+    assert abs(log_time_error(cluster.wait_leader())) < 30
+
+    finding = f"The clock of node {wrong.number} is 40 days {direction} the cluster's time."
+    assert finding in wrong.log.read_text() and finding in right.log.read_text()
+    assert finding in roundhouse(right, "status").stdout
+    assert round(metric(wrong, "roundhouse_clock_skew_ms") / 1000 / DAY) == days
+    assert round(metric(right, "roundhouse_cluster_clock_skew_max_ms") / 1000 / DAY) == 40
+    found = checkup(desk, right)
+    assert (found["verdict"], found["evidence"][0]["text"]) == ("warning", finding)
+    refused = roundhouse(right, "clock", "sync")
+    assert refused.returncode == 75 and "do not agree" in refused.stderr
+
+    clocks[wrong.number].set_clock(0)
+    wait_until("the checkup is ok", lambda: checkup(desk, right)["verdict"] == "ok")
+
+
+def test_a_single_node_makes_a_long_jump_only_for_its_operator(new_clocked_desk):
+    desk, clocks = new_clocked_desk(1)
+    [node] = desk.cluster.nodes
+    code = link_until_tomorrow(desk)
+    assert click(desk, node) == 302
+    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
+    restart(node, clocks[1], 40 * DAY)
+    allow_sweeps()
+    assert abs(log_time_error(node)) < 30 and clicks_on_disk(node) == 1
+    assert click(desk, node, code) == 302
+    assert "Log time is 40 days behind the node's clock." in node.log.read_text()
+    found = checkup(desk, node)
+    assert found["verdict"] == "problem" and "roundhouse clock sync" in found["fix"]
+
+    assert roundhouse(node, "clock", "sync").returncode == 0
+    assert abs(log_time_error(node) - 40 * DAY) < 30
+    assert click(desk, node, code) == 410
+
+
+def test_retention_does_not_follow_a_short_jump_of_a_single_node(new_clocked_desk):
+    desk, clocks = new_clocked_desk(1)
+    [node] = desk.cluster.nodes
+    assert click(desk, node) == 302
+    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
+    restart(node, clocks[1], 2 * DAY)
+    allow_sweeps()
+    assert abs(log_time_error(node) - 2 * DAY) < 30 and clicks_on_disk(node) == 1
+    assert roundhouse(node, "clock", "sync").returncode == 0
+    wait_until("the click is deleted", lambda: clicks_on_disk(node) == 0)
+
+
+def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
+    desk, clocks = new_clocked_desk(3, ahead=40 * DAY, newestLevel=2)
+    cluster = desk.cluster
+    code = link_until_tomorrow(desk)
+    earlier = new_user()
+    desk.write(earlier, "Written while log time was ahead")
+    for clock in clocks.values():
+        clock.set_clock(0)
+    wait_until("skew is seen", lambda: metric(cluster[1], "roundhouse_log_time_skew_ms") > DAY)
+    assert click(desk, cluster[1], code) == 410
+    refused = roundhouse(cluster[1], "clock", "sync")
+    assert refused.returncode == 75 and "roundhouse level raise" in refused.stderr
+
+    for node in cluster.nodes:
+        node.path.write_text(node.path.read_text().replace('"newestLevel": 2', '"newestLevel": 3'))
+        restart(node, clocks[node.number], 0)
+    wait_until("level 3", lambda: roundhouse(cluster[1], "level", "raise").returncode == 0)
+    follower = next(node for node in cluster.nodes if node is not cluster.leader())
+    done = roundhouse(follower, "clock", "sync")
+    assert done.returncode == 0, done.stderr
+    cluster.wait_level()
+    for node in cluster.nodes:
+        assert abs(log_time_error(node)) < 30 and click(desk, node, code) == 302
+
+    cluster.kill()
+    cluster.start()
+    desk.open_console("Ana")
+    later = new_user()
+    desk.write(later, "Written afterwards")
+    assert abs(seconds_ahead(desk.session_of(later)["openedAt"])) < 30
+    for user in (earlier, later):
+        assert desk.session_of(user)["state"] == "assigned"
+    assert len({status["digest"] for status in cluster.wait_level()}) == 1
+    assert checkup(desk, cluster[1])["verdict"] == "ok"
