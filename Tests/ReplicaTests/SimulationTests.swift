@@ -109,6 +109,17 @@ import Testing
         #expect(raised > 0, "the storm tests what it says")
     }
 
+    @Test(arguments: 0..<2)
+    func `A majority with slow disks or long links recovers within ten seconds`(batch: UInt64) {
+        for seed in batch * 20..<batch * 20 + 20 {
+            do {
+                _ = try Run.run(seed: seed, faults: .slowHardware(seed: seed))
+            } catch {
+                Issue.record("seed \(seed) of slow hardware: \(error)")
+            }
+        }
+    }
+
     @Test func `Nodes that were away while logs were cut are brought back by snapshots`() throws {
         var faults = Faults()
         faults.stormMilliseconds = 2_000

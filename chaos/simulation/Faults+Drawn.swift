@@ -17,6 +17,7 @@ extension Faults {
         brief.membersEvery /= 3
         brief.transferEvery /= 3
         brief.upgradeEvery /= 3
+        brief.clockSyncEvery /= 3
         return brief
     }
 
@@ -68,6 +69,34 @@ extension Faults {
         faults.snapshotTakes = 1...chance.pick([5, 200])
         faults.membersEvery = chance.pick([50, 200, 500])
         faults.transferEvery = chance.pick([0, 300])
+        return faults
+    }
+
+    /// Syncs of up to a second on any subset of nodes, round trips of up to 300 ms, or both. They
+    /// stay slow after the storm, when a majority alone must make progress.
+    public static func slowHardware(seed: UInt64) -> Faults {
+        var chance = Generator(seed: seed ^ 0x510)
+        var faults = Faults()
+        faults.nodes = chance.pick([3, 3, 3, 5])
+        faults.stormMilliseconds = chance.number(4_000...10_000)
+        let (hasSlowDisks, hasLongLinks) = chance.pick([(true, false), (false, true), (true, true)])
+        if hasSlowDisks {
+            faults.slowDisk = chance.pick([160, 400, 1_000])
+            faults.slowDiskNodes = chance.pick([31, Int(chance.number(1...31))])
+        }
+        if hasLongLinks {
+            let way: Int64 = chance.pick([40, 85, 150])
+            faults.delay = way - chance.pick([0, way / 4])...way
+        }
+        faults.isOrdered = true
+        faults.commandEvery = chance.pick([20, 100])
+        faults.crashEvery = chance.pick([0, 3_000])
+        faults.crashLeader = 800
+        faults.powerCut = 500
+        faults.pauseEvery = chance.pick([0, 3_000])
+        faults.cutEvery = chance.pick([0, 4_000])
+        faults.transferEvery = chance.pick([0, 4_000])
+        faults.freezesRest = true
         return faults
     }
 
@@ -137,6 +166,7 @@ extension Faults {
         var chance = Generator(seed: (seed & 0xFF_FFFF_FFFF) ^ 0x100_04E7)
         if chance.happens(permille: 300) { seldom = chance.pick([20, 100, 300]) }
         if chance.happens(permille: 150) { upgradeEvery = chance.pick([150, 400, 900]) }
+        if clockSkew > 0, chance.happens(permille: 500) { clockSyncEvery = 700 }
     }
 }
 

@@ -49,6 +49,10 @@ public struct Faults: Sendable, Hashable, Codable {
     public var write: ClosedRange<Int64> = 0...1
     /// Chance that a write takes a hundred times as long.
     public var slowWrite = 0
+    /// How long every write takes on a slow disk, in addition; disks stay slow after the storm.
+    public var slowDisk: Int64 = 0
+    /// The nodes with a slow disk: bit 0 is node 1.
+    public var slowDiskNodes = 0
     /// The longest that a turn gathers events before its effects are taken, in microseconds.
     public var turn: Int64 = 0
     /// Whether batches, windows and queues are so small that they are full all the time.
@@ -59,6 +63,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var pauseEvery: Int64 = 0
     /// How long a pause lasts.
     public var pauseLasts: ClosedRange<Int64> = 50...1_000
+    /// Mean time between requests of operators to set log time to the clocks; 0 is never.
+    public var clockSyncEvery: Int64 = 0
     /// How far wall clocks are apart, and go from the right time now and then.
     public var clockSkew: Int64 = 0
     /// How they go there.
@@ -100,6 +106,9 @@ public struct Faults: Sendable, Hashable, Codable {
 
     /// No faults.
     public init() {}
+
+    /// Whether disks or links are too slow for the shortest election timeout.
+    var isSlow: Bool { slowDisk > 0 || delay.lowerBound > 0 }
 
     /// Forms of a cut.
     public enum CutShape: String, Sendable, Hashable, Codable, CaseIterable {

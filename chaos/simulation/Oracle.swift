@@ -206,7 +206,9 @@ struct Oracle {
             changes += 1
         }
         if let time = logTime(of: entry) {
-            guard time >= newest else { throw Violation("log time goes back at \(entry.index)") }
+            guard time >= newest || resetsTime(entry) else {
+                throw Violation("log time goes back at \(entry.index)")
+            }
             newest = time
             commands += 1
         }

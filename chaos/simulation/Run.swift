@@ -51,6 +51,9 @@ public struct Run {
     /// How long a calm cluster, or a majority with the rest frozen, may take to agree and answer,
     /// in milliseconds.
     static let convergence: Int64 = 15_000
+    /// How long a majority with slow disks or long links may take to acknowledge a command after
+    /// the rest is frozen, in milliseconds.
+    static let slowRecovery: Int64 = 10_000
     /// How often a command that shows progress is given again.
     private static let askAgainMicroseconds: Int64 = 1_000_000
 
@@ -141,6 +144,10 @@ public struct Run {
         try checkWorkload()
     }
 
+    /// How long a request of a liveness check waits, in milliseconds; on slow hardware as long as a
+    /// real node's.
+    private var patience: Int64 { cluster.faults.isSlow ? 5_000 : 2_000 }
+
     /// What clients were told, by nodes that may be believed.
     private func checkWorkload() throws {
         guard cluster.oracle.corrupted.isEmpty, let violation = workload.violation else { return }
@@ -175,7 +182,7 @@ public struct Run {
     /// Liveness with a majority alone: the rest is frozen somehow, and still every node of the
     /// majority gets a command done and a read answered.
     private func progress() throws {
-        if cluster.changesMembers {
+        if cluster.changesMembers || cluster.faults.isSlow {
             // Only settled members tell what a majority is, and a removal that its operator has
             // given up may still be done for a while.
             try cluster.calm()
@@ -186,16 +193,21 @@ public struct Run {
         var isDone: Set<NodeID> = []
         var hasRead: Set<NodeID> = []
         var askAgain = cluster.now
+        let start = cluster.now
         let end = cluster.now + Self.convergence * 1000
         while cluster.now < end {
+            if cluster.faults.isSlow, isDone.isEmpty, cluster.now > start + Self.slowRecovery * 1000
+            {
+                break
+            }
             // Not so often that a slow cluster is busy with these alone.
             let isDue = cluster.now >= askAgain
             if isDue { askAgain = cluster.now + Self.askAgainMicroseconds }
             for id in majority where isDue {
-                _ = try cluster.submit(.advance, at: id) { answer in
+                _ = try cluster.submit(.advance, at: id, patience: patience) { answer in
                     if case .applied = answer { isDone.insert(id) }
                 }
-                _ = try cluster.read(at: id) { answer in
+                _ = try cluster.read(at: id, patience: patience) { answer in
                     if case .readable = answer { hasRead.insert(id) }
                 }
             }
@@ -213,7 +225,7 @@ public struct Run {
         while cluster.now < end {
             if !isDone, cluster.now >= askAgain {
                 askAgain = cluster.now + Self.askAgainMicroseconds
-                _ = try cluster.submit(.advance, at: cluster.ids[0]) { answer in
+                _ = try cluster.submit(.advance, at: cluster.ids[0], patience: patience) { answer in
                     if case .applied = answer { isDone = true }
                 }
             }

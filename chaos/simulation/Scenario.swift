@@ -20,7 +20,7 @@ public struct Scenario: Sendable, Codable, Hashable {
 
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
-        /// Any mix of faults.
+        /// Any mix of faults; every tenth seed is of the kind `slow`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -30,6 +30,8 @@ public struct Scenario: Sendable, Codable, Hashable {
         case upgrade
         /// Links that close and open while nodes stand still.
         case news
+        /// Slow disks and long links.
+        case slow
     }
 
     /// As many storms, drawn from the seed, as last at least so many milliseconds together.
@@ -41,12 +43,13 @@ public struct Scenario: Sendable, Codable, Hashable {
         repeat {
             let round = UInt64(scenario.rounds.count) << 40
             var faults =
-                switch kind {
+                switch kind == .swarm && seed % 10 == 7 ? .slow : kind {
                 case .swarm: Faults.swarm(seed: seed &+ round)
                 case .offices: Faults.brokenOffices(seed: seed &+ round)
                 case .members: Faults.restlessMembers(seed: seed &+ round)
                 case .upgrade: Faults.upgrade(seed: seed &+ round)
                 case .news: Faults.missedNews(seed: seed &+ round)
+                case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }
             scenario.rounds.append(faults)

@@ -170,6 +170,8 @@ extension Faults {
         ("leave", { $0.leaveEvery = 0 }),
         ("pause", { $0.pauseEvery = 0 }),
         ("slow write", { $0.slowWrite = 0 }),
+        ("slow disk", { $0.slowDisk = 0 }),
+        ("clock sync", { $0.clockSyncEvery = 0 }),
         ("turn", { $0.turn = 0 }),
         ("narrow", { $0.isNarrow = false }),
         ("clock", { $0.clockSkew = 0 }),

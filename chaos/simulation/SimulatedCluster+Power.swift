@@ -156,6 +156,16 @@ extension SimulatedCluster {
         note { "the wall clock of node \(member.id) is wrong by \(skew) ms, \(faults.clockCourse)" }
     }
 
+    /// An operator asks some node to set log time to the majority's clocks.
+    func syncClock() throws {
+        let id = fate.pick(ids)
+        try request(at: id, patience: 2_000) { [self] answer in
+            note { "setting log time, asked at node \(id): \(answer)" }
+        } _: { replica, request, deadline in
+            replica.clockSyncRequested(request: request, deadline: deadline)
+        }
+    }
+
     // MARK: Calm
 
     /// Ends all faults: cuts heal, nodes come back, clocks stay as they are.

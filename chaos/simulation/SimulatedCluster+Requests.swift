@@ -15,8 +15,10 @@ extension SimulatedCluster {
     }
 
     /// Asks a node for a linearizable read; false if it does not run.
-    func read(at id: NodeID, completion: @escaping (Answer) -> Void) throws -> Bool {
-        try request(at: id, patience: 1_000, completion: completion) {
+    func read(
+        at id: NodeID, patience: Int64 = 1_000, completion: @escaping (Answer) -> Void
+    ) throws -> Bool {
+        try request(at: id, patience: patience, completion: completion) {
             $0.readRequested($1, deadline: $2)
         }
     }

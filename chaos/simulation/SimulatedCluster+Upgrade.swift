@@ -6,7 +6,8 @@ import Routing
 extension SimulatedCluster {
     /// A link opens; its handshake tells what the other end's release knows.
     func open(_ replica: inout Replica, to peer: NodeID) {
-        replica.linkOpened(to: peer, newest: members[peer]!.newestLevel)
+        let newest = members[peer]!.newestLevel
+        replica.linkOpened(to: peer, newest: newest, answersProbes: newest >= .third)
     }
 
     /// A node goes on after a pause: what the handshakes of new links told waits in its kernel.

@@ -29,7 +29,7 @@ public final class SimulatedCluster {
 
     /// A fault that strikes at a moment.
     enum Fault: CaseIterable {
-        case crash, leave, cut, clog, pause, clock, compact, members, transfer, upgrade
+        case crash, leave, cut, clog, pause, clock, compact, members, transfer, upgrade, clockSync
     }
 
     /// How far a node has applied the log since it started.
@@ -203,6 +203,7 @@ public final class SimulatedCluster {
             case .members: faults.membersEvery
             case .transfer: faults.transferEvery
             case .upgrade: faults.upgradeEvery
+            case .clockSync: faults.clockSyncEvery
             }
         guard mean > 0 else { return }
         schedule(.fault(fault, storm: storms), after: fate.number(1...(2 * mean * 1000)))
@@ -223,6 +224,7 @@ public final class SimulatedCluster {
         case .members: try changeMembers()
         case .transfer: try handOver()
         case .upgrade: try upgradeSomebody()
+        case .clockSync: try syncClock()
         }
     }
 
@@ -354,6 +356,9 @@ public final class SimulatedCluster {
         var time = physics.number(
             faults.write.lowerBound * 1000 + 50...faults.write.upperBound * 1000 + 100)
         if isStorm && physics.happens(permille: faults.slowWrite) { time *= 100 }
+        if faults.slowDiskNodes >> (member.id.rawValue - 1) & 1 == 1 {
+            time += faults.slowDisk * 1000
+        }
         schedule(.written(member.id, incarnation: member.incarnation), after: time)
     }
 

@@ -8,6 +8,7 @@ import threading
 from driver.waiting import free_ports
 
 CHUNK = 1 << 16
+CHUNKS_IN_FLIGHT = 256
 # A lost segment costs TCP a retransmission: this long, and now and then the connection.
 RETRANSMISSION_SECONDS = (0.2, 0.6)
 RESET_SHARE = 0.02
@@ -32,8 +33,6 @@ class Way:
                 await asyncio.sleep(chance.uniform(*RETRANSMISSION_SECONDS))
                 if chance.random() < RESET_SHARE:
                     return False
-        if self.delays:
-            await asyncio.sleep(sum(self.delays))
         return True
 
 
@@ -130,9 +129,23 @@ class Proxies:
         return carry
 
     async def _pump(self, reader, writer, way):
+        # Chunks are delayed side by side, as on a long cable: latency does not limit throughput.
+        chunks = asyncio.Queue(CHUNKS_IN_FLIGHT)
+
+        async def receive():
+            chunk = True
+            while chunk:
+                try:
+                    chunk = await reader.read(CHUNK)
+                except OSError:
+                    chunk = b""
+                await chunks.put((self._loop.time() + sum(way.delays), chunk))
+
+        receiving = asyncio.create_task(receive())
         try:
             while True:
-                chunk = await reader.read(CHUNK)
+                due, chunk = await chunks.get()
+                await asyncio.sleep(due - self._loop.time())
                 if not await way.pass_on(self._chance) or not chunk:
                     break
                 writer.write(chunk)
@@ -140,6 +153,7 @@ class Proxies:
         except OSError:
             pass  # One side is gone; the other learns it now.
         finally:
+            receiving.cancel()
             writer.transport.abort()
 
     def close(self):
