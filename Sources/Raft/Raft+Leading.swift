@@ -253,7 +253,8 @@ extension Raft {
         else { return }
         self.transfer?.isAsked = true
         // An entry proposed while the successor writes its vote would cost it the election.
-        self.transfer?.deadline = now.advanced(by: transferTimeout)
+        let deadline = now.advanced(by: transferTimeout)
+        self.transfer?.deadline = deadline
         send(.timeoutNow, to: transfer.target)
     }
 }
