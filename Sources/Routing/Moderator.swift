@@ -18,7 +18,7 @@ public struct Moderator: Sendable {
     /// Of these rules.
     public init(_ moderation: Moderation) {
         version = moderation.version
-        let valid = moderation.rules.filter(Moderator.takes)
+        let valid = moderation.rules.filter { $0.text.utf8.count <= ModerationRule.maxBytes }
         rules = ModerationRule.Action.allCases.reversed().flatMap { action in
             valid.filter { $0.action == action }
         }

@@ -14,6 +14,7 @@ import Wire
         let agents = (0..<250).map { world.agent(Text("agent\($0)")) }
         let project = world.project(agents)
         let sessions = (1...70).map { world.write(project, user: $0) }
+        world.limit(agents[0], open: 0)
         world.show(agents[0])
         var assigned: [Int] = []
         for _ in expected {
