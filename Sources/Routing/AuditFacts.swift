@@ -111,10 +111,14 @@ extension RoutingState {
     private func add(_ project: Project, to facts: inout Facts) {
         facts.add("members", Text(project.members.map { "\($0.agent)" }.joined(" ")))
         for member in project.members {
-            let words =
-                member.permissions.auditWords + (member.isInScope ? ["inScope"] : [])
-                + member.tags.map(\.string)
-            facts.add(Text("member \(member.agent)"), Text(words.joined(" ")))
+            let words = member.permissions.auditWords + (member.isInScope ? ["inScope"] : [])
+            // Joined as bytes: a project can have tens of thousands of tags on its members.
+            var value = Text(words.joined(" "))
+            for tag in member.tags {
+                if !value.isEmpty { value.utf8.append(UInt8(ascii: " ")) }
+                value.utf8 += tag.utf8
+            }
+            facts.add(Text("member \(member.agent)"), value)
         }
         webhookPoint(of: project.id).map { facts.add("webhook", $0.url) }
         records.books[project.id].map { add($0, to: &facts) }

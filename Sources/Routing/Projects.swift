@@ -106,9 +106,21 @@ extension RoutingState {
 extension [Member] {
     /// Whether their tags are some, and not too many.
     fileprivate var areTagged: Bool {
-        let tags = Set(flatMap(\.tags))
-        return tags.count <= FieldLimits.tags && tags.allSatisfy(\.isTag)
-            && allSatisfy { Set($0.tags).count == $0.tags.count }
+        var bits: [Text: UInt64] = [:]
+        for member in self {
+            var own: UInt64 = 0
+            for tag in member.tags {
+                var bit = bits[tag] ?? 0
+                if bit == 0 {
+                    guard bits.count < FieldLimits.tags, tag.isTag else { return false }
+                    bit = 1 << bits.count
+                    bits[tag] = bit
+                }
+                guard own & bit == 0 else { return false }
+                own |= bit
+            }
+        }
+        return true
     }
 }
 
