@@ -311,6 +311,7 @@ final class LiveHub {
         let projects = told.projects.sorted()
         let batches = told.sessions.sorted { $0.key < $1.key }.map { batch($0.value, of: $0.key) }
         var written: ProjectMessages = [:]
+        var items: ItemMessages = [:]
         for number in consoles.keys.sorted() {
             guard let console = consoles[number] else { continue }
             let agent = console.caller.agent
@@ -326,7 +327,9 @@ final class LiveHub {
                 continue
             }
             for id in projects { tell(id, to: console, written: &written) }
-            for batch in batches where sees(batch.project) { tell(batch, of: told, to: console) }
+            for batch in batches where sees(batch.project) {
+                tell(batch, of: told, to: console, written: &items)
+            }
             if console.mustReadAnew { tellToReadAnew(console) }
         }
     }
@@ -350,32 +353,39 @@ final class LiveHub {
             })
     }
 
-    private func tell(_ batch: Batch, of changes: LiveChanges, to console: Console) {
+    /// History items, encoded once for all consoles: an item can have hundreds of kilobytes.
+    private typealias ItemMessages = [LiveChanges.ItemKey: [UInt8]]
+
+    private func tell(
+        _ batch: Batch, of changes: LiveChanges, to console: Console, written: inout ItemMessages
+    ) {
         for (id, left) in batch.sessions where !console.mustReadAnew {
             tell(id, to: console, left: left)
         }
-        for (key, row) in batch.items where !console.mustReadAnew {
-            tell(key.session, to: console) {
-                guard let item = try? HistoryItem(value: row) else { return nil }
-                var view = node.state.view(item, ordinal: key.ordinal)
-                if case .noted(by: console.caller.agent) = item.what {
-                    view.text = changes.note(at: item.index, by: console.caller.agent)
+        func tellItem(_ key: LiveChanges.ItemKey, _ item: () -> HistoryItem?) {
+            guard !console.mustReadAnew, !console.isBehind,
+                node.state.canSee(console.caller.agent, key.session), mayTell(console)
+            else { return }
+            if let message = written[key] { return send(message, to: console) }
+            guard let item = item() else { return }
+            var view = node.state.view(item, ordinal: key.ordinal)
+            var isShared = true
+            if case .noted(let author) = item.what {
+                isShared = false
+                if author == console.caller.agent {
+                    view.text = changes.note(at: item.index, by: author)
                 }
-                return view
+            }
+            let message = LiveMessage.item(view, of: key.session, index: node.appliedIndex)
+            if isShared { written[key] = message }
+            send(message, to: console)
+        }
+        for (key, row) in batch.items { tellItem(key) { try? HistoryItem(value: row) } }
+        for message in batch.moved {
+            tellItem(.init(session: message.session, ordinal: message.ordinal)) {
+                message.historyItem
             }
         }
-        for message in batch.moved where !console.mustReadAnew {
-            tell(message.session, to: console) {
-                node.state.view(message.historyItem, ordinal: message.ordinal)
-            }
-        }
-    }
-
-    /// Tells an item of a session's history to whoever may see it.
-    private func tell(_ id: SessionID, to console: Console, item: () -> API.Item?) {
-        guard node.state.canSee(console.caller.agent, id), mayTell(console), let view = item()
-        else { return }
-        send(LiveMessage.item(view, of: id, index: node.appliedIndex), to: console)
     }
 
     /// Whether a console is told one more change; past its pace it has to read anew.
