@@ -6,7 +6,7 @@ import resource
 import pytest
 from desk import Desk, new_update_id, new_user
 from driver import telegram
-from driver.api import request
+from driver.api import ApiError, request
 from driver.waiting import wait_until
 
 WATCHING = ("view", "reply", "transfer")
@@ -100,3 +100,15 @@ def test_a_burst_of_console_messages_loses_none(desk):
         socket.send_json({"type": "away", "away": False})
     socket.send_json({"type": "away", "away": True})
     wait_until("Ana is away", lambda: desk.browser("Ana").get("/api/v1/me")["agent"]["away"])
+
+
+def test_links_that_would_be_copied_into_every_part_of_a_reply_are_rejected(desk):
+    user = new_user()
+    desk.write(user, "Hello")
+    path = f"/api/v1/sessions/{desk.session_of(user)['id']}/reply"
+    link = {"type": "text_link", "offset": 0, "length": 60_000,
+            "url": "https://example.org/" + "a" * 2000}
+    ana = desk.browser("Ana")
+    with pytest.raises(ApiError, match="span several messages"):
+        ana.post(path, {"text": "x" * 60_000, "entities": [link] * 90})
+    ana.post(path, {"text": "x" * 60_000, "entities": [link]})

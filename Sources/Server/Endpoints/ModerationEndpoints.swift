@@ -49,6 +49,7 @@ extension Node {
         refused: @escaping (Refusal) -> Problem? = { _ in nil },
         undone: @escaping () -> Void = {}, done: @escaping (Int64) -> Void
     ) throws(Problem) {
+        try ReplySize.check(text, entities)
         let found = state.session(id).flatMap { session in
             self.verdict(on: text.withAddresses(of: entities), .outbound, in: session.project)
         }
