@@ -17,6 +17,27 @@ import Testing
         #expect(order == [1, 2, 3])
     }
 
+    @Test func `paced work keeps its order and lets turns end`() throws {
+        let loop = try EventLoop()
+        var done: [Int] = []
+        var doneAtTurnEnds: [Int] = []
+        loop.onTurnMeasured = { _ in doneAtTurnEnds.append(done.count) }
+        loop.later {
+            for job in 0..<20 {
+                loop.paced {
+                    let end = EventLoop.clock() + 4_000_000
+                    while EventLoop.clock() < end {}
+                    done.append(job)
+                    if job == 19 { loop.stop() }
+                }
+            }
+        }
+        run(loop)
+        #expect(done == Array(0..<20))
+        // Three such jobs use up the turn's budget, and three more that of the queue.
+        #expect(zip([0] + doneAtTurnEnds, doneAtTurnEnds).allSatisfy { $1 - $0 <= 6 })
+    }
+
     @Test func `a timer moved later acts once, at the later time`() throws {
         let loop = try EventLoop()
         var firedAt: [Int64] = []

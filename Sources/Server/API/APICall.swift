@@ -2,6 +2,7 @@ import Crypto
 import HTTP
 import Replica
 import Routing
+import Transport
 import Wire
 
 /// Who asks: an agent whose sign-in is good, or an integration that acts for one.
@@ -126,7 +127,9 @@ struct APICall {
         let given = node.state.level < .second ? asked : asked.given(by: caller.token)
         node.submit(given, key: key) { answer in
             switch answer {
-            case .applied(_, .done(let id)): done(id)
+            case .applied(_, .done(let id)):
+                // One iteration may apply many commands whose responses are large.
+                node.loop.paced { node.isRetired ? respond(Problem.unknownOutcome) : done(id) }
             case .applied(_, .duplicate): done(0)
             case .applied(_, .refused(let refusal)):
                 // A version in a body is another condition, which `refused` has words for.

@@ -151,7 +151,7 @@ enum JSON {
 
     /// About the number of values, from the commas and opening brackets outside strings.
     private static func countValues(in body: [UInt8]) -> Int {
-        // Foundation also reads UTF-16 and UTF-32, where a byte does not show where a string begins.
+        // Foundation also reads UTF-16 and UTF-32, whose quotes are not single bytes.
         let isUTF8 = !body.prefix(4).contains(0)
         var (count, place, isInString) = (1, 0, false)
         while place < body.count {
