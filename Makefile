@@ -14,7 +14,7 @@ PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build test lagging sim mutations failover chaos bench scale catchup crowd
-.PHONY: fuzz lint format clean venv
+.PHONY: limits fuzz lint format clean venv
 
 help:
 	@echo 'make run        three nodes with simulated customers; Ctrl-C ends everything'
@@ -27,6 +27,7 @@ help:
 	@echo 'make scale      restart a node with SESSIONS=1000000 sessions; docs/SCALE.md'
 	@echo 'make catchup    a node comes back that missed ENTRIES=1000000 entries; docs/SCALE.md'
 	@echo 'make crowd      routing over SESSIONS=1000000 sessions against an empty cluster; docs/SCALE.md'
+	@echo 'make limits     the longest loop stall that each operation can cause; docs/LIMITS.md'
 	@echo 'make sim        whole simulated clusters under faults: SEEDS=500 of SECONDS=30 each'
 	@echo 'make mutations  deliberate bugs, each of which the simulation must find'
 	@echo 'make fuzz       fuzz the parsers for FUZZ_SECONDS=60'
@@ -91,6 +92,9 @@ crowd: build
 	@$(PROBES) state-filler
 	@$(PROBES) webhook-load
 	@python3 Tests/Benchmarks/crowd.py --sessions $(SESSIONS)
+
+limits: build venv
+	@$(PYTHON) Tests/Benchmarks/limits.py
 
 fuzz:
 	@cluster/prepare build

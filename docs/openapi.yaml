@@ -2763,7 +2763,7 @@ components:
     Webhook:
       type: object
       properties:
-        url: {type: string, description: 'An http or https URL; without it this node''s own address.'}
+        url: {type: string, maxLength: 1024, description: 'An http or https URL; without it this node''s own address.'}
     WebhookSet:
       type: object
       required: [url, description]
@@ -3097,8 +3097,8 @@ components:
     TagsChange:
       type: object
       properties:
-        add: {type: array, items: {type: string}, description: Tags of the project's list.}
-        remove: {type: array, items: {type: string}}
+        add: {type: array, maxItems: 80, items: {type: string}, description: Tags of the project's list.}
+        remove: {type: array, maxItems: 80, items: {type: string}}
     CannedReply:
       type: object
       required: [name, text]
@@ -3216,6 +3216,7 @@ components:
       properties:
         zone: {type: string, description: 'A time zone such as Europe/Vienna; empty: always open.'}
         week:
+          maxItems: 100
           type: array
           items:
             type: object
@@ -3311,7 +3312,7 @@ components:
     MemberRule:
       type: object
       properties:
-        agents: {type: array, items: {$ref: '#/components/schemas/ID'}}
+        agents: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ID'}}
         tags: {$ref: '#/components/schemas/Tags'}
     PoolChange:
       type: object

@@ -1,0 +1,129 @@
+"""Cases that read much: the audit log, reports, exports, the checkup, what-if and erasure."""
+
+import datetime
+import functools
+import json
+import socket
+
+from driver.waiting import wait_until
+
+from .operation import Operation, case
+from .world import API, World, canned, in_parallel
+
+CLICKS = 2000
+
+
+@case("listAudit")
+def list_audit(world: World, op: Operation) -> None:
+    project = world.call("POST", "/projects", world.project_body())["id"]
+    in_parallel(
+        lambda number: world.call("PUT", f"/projects/{project}/desk", {
+            "cannedReplies": canned(64, f"{number}".ljust(400, "c"))}), range(750))
+    op.worst("500 of the largest lines", query={"limit": 500})
+    op.worst("a CSV of more than 45 MB", query={"format": "csv"})
+    op.over("501 lines", query={"limit": 501})
+
+    def without_reading() -> tuple[int, bytes]:
+        host, port = world.node.public.split(":")
+        head = (f"GET {API}/audit?format=csv HTTP/1.1\r\nHost: {host}\r\n"
+                f"Cookie: {world.admin.cookie}\r\n\r\n").encode()
+        clients = [socket.create_connection((host, int(port)), 120) for _ in range(30)]
+        try:
+            for client in clients:
+                client.sendall(head)
+            return max(int(client.recv(12)[9:]) for client in clients), b""
+        finally:
+            for client in clients:
+                client.close()
+
+    op.measure("30 clients that do not read the CSV", without_reading)
+
+
+@functools.cache
+def clicked_link(world: World) -> str:
+    """A link whose clicks all have different, long values."""
+    link = world.links[0]
+
+    def click(number: int) -> None:
+        value = f"{number}".ljust(500, "v")
+        world.send("GET", f"/{link['code']}?utm_source={value}", headers={
+            "Referer": f"https://{number}.example.org/{value}", "User-Agent": f"Mozilla/{value}"})
+
+    in_parallel(click, range(CLICKS))
+    wait_until("the clicks are stored", lambda: world.node.status()["spooledClicks"] == 0, 60)
+    return link["id"]
+
+
+@case("listClicks")
+def list_clicks(world: World, op: Operation) -> None:
+    op.worst("500 clicks", clicked_link(world), query={"limit": 500})
+    op.over("501 clicks", clicked_link(world), query={"limit": 501})
+
+
+@case("reportLink", "compareLinks")
+def link_reports(world: World, op: Operation) -> None:
+    link = clicked_link(world)
+    subject = link if op.name == "reportLink" else world.project
+    for form in ("json", "csv"):
+        op.worst(f"{CLICKS:,} clicks, 1,000 links, as {form}", subject,
+                 query={"by": "source", "uniqueHours": 8784, "format": form})
+    op.over("a window of 8,785 hours", subject, query={"uniqueHours": 8785})
+
+
+@case("countNumbers")
+def numbers(world: World, op: Operation) -> None:
+    world.prepare("sessions", "long_session")
+    for form in ("json", "csv"):
+        op.worst(f"1,000 members over all time, as {form}", world.project,
+                 query={"from": "1970-01-01T00:00:00Z", "format": form})
+
+
+@case("exportSessions")
+def export_sessions(world: World, op: Operation) -> None:
+    world.prepare("sessions", "long_session")
+    op.worst("decisions among 1,000 members", query={"limit": 1000})
+    op.over("1,001 sessions", query={"limit": 1001})
+
+
+@case("exportCustomer")
+def export_customer(world: World, op: Operation) -> None:
+    op.worst("200 of the largest messages", world.project, world.long_session["customer"]["id"])
+
+
+@case("checkup")
+def checkup(world: World, op: Operation) -> None:
+    world.prepare("sessions", "links")
+    op.worst("1,000 members, 1,000 links", world.project)
+
+
+@case("whatIf")
+def what_if(world: World, op: Operation) -> None:
+    project = world.project
+    start = datetime.datetime.now(datetime.UTC).isoformat(timespec="milliseconds")
+    for _ in range(20):
+        world.waiting_session()
+    body = {"from": start.replace("+00:00", "Z"), "changes": {"members": world.members}}
+    wait_until("the journal has the project", lambda: world.send(
+        "POST", f"{API}/projects/{project}/what-if", json.dumps({"from": body["from"]}).encode()
+    )[0] == 200, 120, 0.5)
+    op.worst("1,000 members with 48 tags each", project, body=body)
+    members = [{**each, "tags": []} for each in (*world.members, world.members[0])]
+    op.over("1,001 members", project, body={**body, "changes": {"members": members}})
+
+
+@case("eraseCustomer", is_last=True)
+def erase_customer(world: World, op: Operation) -> None:
+    def finished() -> None:
+        wait_until("the erasure is finished", lambda: all(
+            each["finishedAt"]
+            for each in world.get(f"/projects/{world.project}/erasures")["items"]), 120, 0.1)
+
+    op.worst("200 of the largest messages", world.project, world.long_session["customer"]["id"],
+             then=finished)
+
+
+@case("listErasures", "showErasure", is_last=True)
+def erasures(world: World, op: Operation) -> None:
+    user = world.waiting_session()["customer"]["id"]
+    erasure = world.call("DELETE", f"/projects/{world.project}/customers/{user}")["id"]
+    op.worst("an erasure", world.project, *([erasure] if op.name == "showErasure" else []))

@@ -1,0 +1,240 @@
+"""Cases for what agents do: sign in, read and change sessions, write, and send files."""
+
+import base64
+
+from driver.api import Api
+from driver.waiting import wait_until
+from driver.websocket import Closed, WebSocket
+
+from .operation import Operation, case
+from .world import (
+    API,
+    ESCAPED,
+    HEAD_BYTES,
+    LONG_TAGS,
+    PASSWORD,
+    World,
+    canned,
+    links_in_text,
+)
+
+FILE_BYTES = 20 << 20
+REPLY_BYTES = 65_536
+
+
+@case("signIn")
+def sign_in(world: World, op: Operation) -> None:
+    login, nobody = world.new_agent()["login"], Api(world.node.url)
+    op.worst("the longest password", body={"login": login, "password": PASSWORD}, caller=nobody)
+    op.over("a password of 1,025 bytes", status=401, caller=nobody,
+            body={"login": login, "password": PASSWORD + "p"})
+
+
+@case("signOut", "moveTicket")
+def own_sign_in(world: World, op: Operation) -> None:
+    op.worst("no input", caller=world.browser())
+
+
+@case("moveSignIn")
+def move_sign_in(world: World, op: Operation) -> None:
+    ticket, nobody = world.browser().post(f"{API}/me/move")["ticket"], Api(world.node.url)
+    op.worst("a ticket", body={"ticket": ticket, "from": world.node.url}, caller=nobody)
+    op.over("a ticket of 250 KB", status=401, caller=nobody,
+            body={"ticket": "A" * 250_000, "from": world.node.url})
+
+
+@case("live")
+def live(world: World, op: Operation) -> None:
+    def connect(message_bytes: int) -> tuple[int, bytes]:
+        socket = WebSocket(world.node.url, f"{API}/live?after=1", {"Cookie": world.admin.cookie})
+        try:
+            socket.send_json({"type": "page", "visible": False, "x": "x" * (message_bytes - 64)})
+            while socket.read(0.3):
+                pass
+        except Closed:
+            return 1009, b""
+        finally:
+            socket.close()
+        return 101, b""
+
+    world.prepare("projects")
+    op.ids = ()
+    op.measure("a message of 16 KiB", lambda: connect(HEAD_BYTES), [101])
+    op.measure("over: a longer message", lambda: connect(HEAD_BYTES + 64), [1009])
+
+
+@case("me", "setAway")
+def me(world: World, op: Operation) -> None:
+    world.prepare("projects")
+    op.worst("20 projects of 1,000 members", body={"away": False})
+
+
+@case("listSessions")
+def list_sessions(world: World, op: Operation) -> None:
+    world.prepare("sessions")
+    for which in ("mine", "waiting", "completed", "all", "alerted"):
+        op.worst(f"200 of the list {which}", query={"list": which, "limit": 200})
+    op.over("201 sessions", query={"limit": 201})
+
+
+@case("session")
+def session(world: World, op: Operation) -> None:
+    op.worst("waiting, explained for 1,000 members", world.waiting_session()["id"])
+
+
+@case("history")
+def history(world: World, op: Operation) -> None:
+    op.worst("200 of the largest messages", world.long_session["id"], query={"limit": 200})
+    op.over("201 items", world.long_session["id"], query={"limit": 201})
+
+
+@case("reply")
+def reply(world: World, op: Operation) -> None:
+    session = world.own_session()["id"]
+    op.worst("64 KiB with 100 links", session,
+             body={"text": "a" * REPLY_BYTES, "entities": links_in_text(100, 1800)})
+    op.worst("64 KiB of combining marks", session, body={"text": "a" + "\u0301" * 32_767})
+    op.over("64 KiB + 1", session, body={"text": "a" * (REPLY_BYTES + 1)})
+    op.over("101 entities", session, body={"text": "a" * 200, "entities": links_in_text(101, 30)})
+
+
+def sent_message(world: World) -> tuple[str, str]:
+    """The session and the ordinal of a reply that has reached Telegram."""
+    session = world.own_session()["id"]
+    world.call("POST", f"/sessions/{session}/reply", {"text": "Hello"})
+
+    def ordinal() -> str | None:
+        items = world.get(f"/sessions/{session}/history")["items"]
+        return next((item["ordinal"] for item in items if item.get("delivery") == "sent"
+                     and item.get("text") == "Hello"), None)
+
+    return session, wait_until("the reply is sent", ordinal, 60)
+
+
+@case("changeMessage")
+def change_message(world: World, op: Operation) -> None:
+    message = sent_message(world)
+    op.worst("4,096 characters with 100 links", *message,
+             body={"text": "a" * 4096, "entities": links_in_text(100, 2048)})
+    op.over("4,097 characters", *message, body={"text": "a" * 4097})
+
+
+@case("deleteMessage")
+def delete_message(world: World, op: Operation) -> None:
+    op.worst("a sent message", *sent_message(world))
+
+
+@case("resend")
+def resend(world: World, op: Operation) -> None:
+    user = next(world.numbers)
+    # The stand-in does not know this customer, so the reply fails.
+    world.deliver(world.update(user, "Hello"))
+    session = world.get(f"/sessions?list=all&project={world.project}&limit=1")["items"][0]
+    world.act("transfer", session, to=world.me, confirm=True)
+    outbox = world.call("POST", f"/sessions/{session['id']}/reply", {"text": "a" * 4096})["outbox"]
+    wait_until("the reply fails", lambda: any(
+        item.get("delivery") == "failed"
+        for item in world.get(f"/sessions/{session['id']}/history")["items"]), 60)
+    op.worst("a failed message", outbox)
+
+
+@case("tellTyping")
+def typing(world: World, op: Operation) -> None:
+    op.worst("no input", world.own_session()["id"])
+
+
+@case("file")
+def file(world: World, op: Operation) -> None:
+    content = base64.urlsafe_b64encode(bytes(FILE_BYTES)).decode().rstrip("=")
+    for size, fields in ((FILE_BYTES, {"bytes": content}), (FILE_BYTES + 1, {})):
+        session = world.waiting_session(kind="document", size=size, **fields)["id"]
+        items = world.get(f"/sessions/{session}/history")["items"]
+        ordinal = next(item["ordinal"] for item in items if "file" in item)
+        if fields:
+            op.worst("20 MiB", session, ordinal)
+        else:
+            op.over("20 MiB + 1", session, ordinal)
+
+
+@case("sendFile")
+def send_file(world: World, op: Operation) -> None:
+    session = world.own_session()["id"]
+    query = {"kind": "document", "name": "n" * 255, "caption": "😀" * 1024}
+    headers = {"Content-Type": "application/octet-stream", "Idempotency-Key": "k" * 128}
+
+    def delivered() -> None:
+        wait_until("the file is sent", lambda: any(
+            "file" in item and item.get("delivery") == "sent"
+            for item in world.get(f"/sessions/{session}/history")["items"]), 60)
+
+    op.worst("20 MiB with an idempotency key", session, query=query, headers=headers,
+             body=bytes(FILE_BYTES), then=delivered)
+    op.over("20 MiB + 1", session, status=413, query=query, body=b"",
+            headers={**headers, "Content-Length": str(FILE_BYTES + 1)})
+
+
+@case("addNote", "addRemark")
+def add_note(world: World, op: Operation) -> None:
+    session = world.own_session()["id"]
+    op.worst("4,096 bytes", session, body={"text": "a" + ESCAPED * 4095})
+    op.over("4,097 bytes", session, body={"text": "a" * 4097})
+
+
+@case("listNotes")
+def list_notes(world: World, op: Operation) -> None:
+    session = world.own_session()["id"]
+    for _ in range(200):
+        world.call("POST", f"/sessions/{session}/notes", {"text": "a" + ESCAPED * 4095})
+    op.worst("200 of the longest notes", query={"limit": 200})
+    op.over("201 notes", query={"limit": 201})
+
+
+@case("setTags")
+def set_tags(world: World, op: Operation) -> None:
+    world.call("PUT", f"/projects/{world.project}/desk", {"tags": LONG_TAGS})
+    session = world.own_session()["id"]
+    op.worst("16 added, 48 removed", session,
+             body={"add": LONG_TAGS[:16], "remove": LONG_TAGS[16:]})
+    op.over("17 added", session, body={"add": LONG_TAGS[:17]})
+    op.over("85,000 removed", session, body={"remove": [""] * 85_000})
+
+
+@case("cannedReplies")
+def canned_replies(world: World, op: Operation) -> None:
+    world.call("PUT", f"/projects/{world.project}/desk",
+               {"cannedReplies": canned(100, "{agent}" * 350)})
+    world.call("PUT", f"/agents/{world.me}", {"name": ESCAPED * 100})
+    op.worst("100 replies full of placeholders", world.own_session()["id"])
+
+
+@case("search")
+def search(world: World, op: Operation) -> None:
+    world.prepare("sessions")
+    op.worst("200 hits in the longest texts", query={"text": "word", "limit": 200})
+    op.worst("100 words", query={"text": "w " * 100, "limit": 200})
+    op.worst("200 sessions by filter", query={"status": "unassigned", "limit": 200})
+    op.over("a text of 201 bytes", query={"text": "w" * 201})
+
+
+@case("transfer")
+def transfer(world: World, op: Operation) -> None:
+    session = world.own_session()
+    body = {"version": session["version"], "to": world.agents[-1], "confirm": True}
+    op.over("a remark of 4,097 bytes", session["id"], body={**body, "remark": "r" * 4097})
+    op.worst("a remark of 4,096 bytes", session["id"], body={**body, "remark": "r" * 4096})
+
+
+@case("claim", "takeOver", "giveBack", "complete", "reopen")
+def change_state(world: World, op: Operation) -> None:
+    session = world.waiting_session() if op.name == "claim" else world.own_session()
+    if op.name == "takeOver":
+        session = world.act("transfer", session, to=world.agents[-1], confirm=True)
+    elif op.name == "reopen":
+        session = world.act("complete", session)
+    op.worst("among 1,000 members", session["id"], body={"version": session["version"]})
+
+
+@case("blockCustomer")
+def block_customer(world: World, op: Operation) -> None:
+    op.worst("a customer", world.project, world.own_session()["customer"]["id"],
+             body={"blocked": True})
