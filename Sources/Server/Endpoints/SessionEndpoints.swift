@@ -208,10 +208,8 @@ extension Node {
                 state.seesAllSessions(agent, of: $0)
                     || state.permissions(of: agent, in: $0).contains(.reply)
             }
-            let page = places(list, projects, limit, after: try call.placeCursor, of: agent)
-            let last = page.count == limit ? page.last : nil
-            let next = last.map { "\($0.since.milliseconds)-\($0.session)" }
-            return respondPage(page.map(\.session), next: next, call)
+            return listByPlace(
+                isWaiting: list == "waiting", projects, limit, after: try call.placeCursor, call)
         }
         guard ["completed", "all", "alerted"].contains(list) else {
             throw .invalid(
@@ -236,22 +234,41 @@ extension Node {
     }
 
     /// A page of the caller's open sessions, newest activity first, or of the queues, in order.
-    private func places(
-        _ list: String, _ projects: [ProjectID], _ limit: Int, after: QueuePlace?, of agent: AgentID
-    ) -> [QueuePlace] {
-        if list == "waiting" {
-            let found = projects.flatMap { state.waiting(in: $0, after: after, limit: limit) }
-            let places = found.compactMap { state.session($0)?.queuePlace }
-            return Array(places.sorted().prefix(limit))
+    /// Nothing limits an agent's open sessions, so they are compared in slices.
+    private func listByPlace(
+        isWaiting: Bool, _ projects: [ProjectID], _ limit: Int, after: QueuePlace?, _ call: APICall
+    ) {
+        let agent = call.caller.agent
+        let wanted = Set(projects)
+        var unread = ArraySlice(
+            isWaiting
+                ? projects.flatMap { state.waiting(in: $0, after: after, limit: limit) }
+                : state.openSessions(of: agent))
+        var best: [QueuePlace] = []
+        func keepOnePage() {
+            best = Array((isWaiting ? best.sorted() : best.sorted(by: >)).prefix(limit))
         }
-        let places = state.openSessions(of: agent).compactMap { id -> QueuePlace? in
-            guard let session = state.session(id), projects.contains(session.project) else {
-                return nil
+        call.inSlices { [self] in
+            guard let id = unread.popFirst() else { return false }
+            guard let session = state.session(id), wanted.contains(session.project) else {
+                return true
             }
-            return QueuePlace(since: session.last?.at ?? session.openedAt, session: id)
+            let activity = QueuePlace(since: session.last?.at ?? session.openedAt, session: id)
+            if isWaiting {
+                if session.state == .unassigned { best.append(session.queuePlace) }
+            } else if after.map({ activity < $0 }) ?? true {
+                best.append(activity)
+            }
+            if best.count > 2 * Node.maxPageItems { keepOnePage() }
+            return true
+        } completion: { [self] in
+            keepOnePage()
+            let last = best.count == limit ? best.last : nil
+            // A session may have changed hands between two slices.
+            respondPage(
+                best.map(\.session).filter { state.canSee(agent, $0) },
+                next: last.map { "\($0.since.milliseconds)-\($0.session)" }, call)
         }
-        let rest = places.filter { place in after.map { place < $0 } ?? true }
-        return Array(rest.sorted(by: >).prefix(limit))
     }
 
     private func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {

@@ -311,7 +311,7 @@ final class LiveHub {
         let projects = told.projects.sorted()
         let batches = told.sessions.sorted { $0.key < $1.key }.map { batch($0.value, of: $0.key) }
         var written: ProjectMessages = [:]
-        var items: ItemMessages = [:]
+        var items = ItemMessages()
         for number in consoles.keys.sorted() {
             guard let console = consoles[number] else { continue }
             let agent = console.caller.agent
@@ -353,9 +353,6 @@ final class LiveHub {
             })
     }
 
-    /// History items, encoded once for all consoles: an item can have hundreds of kilobytes.
-    private typealias ItemMessages = [LiveChanges.ItemKey: [UInt8]]
-
     private func tell(
         _ batch: Batch, of changes: LiveChanges, to console: Console, written: inout ItemMessages
     ) {
@@ -367,7 +364,8 @@ final class LiveHub {
                 node.state.canSee(console.caller.agent, key.session), mayTell(console)
             else { return }
             if let message = written[key] { return send(message, to: console) }
-            guard let item = item() else { return }
+            if written.isFull { console.mustReadAnew = true }
+            guard !written.isFull, let item = item() else { return }
             var view = node.state.view(item, ordinal: key.ordinal)
             var isShared = true
             if case .noted(let author) = item.what {
@@ -377,7 +375,7 @@ final class LiveHub {
                 }
             }
             let message = LiveMessage.item(view, of: key.session, index: node.appliedIndex)
-            if isShared { written[key] = message }
+            if isShared { written.add(message, for: key) }
             send(message, to: console)
         }
         for (key, row) in batch.items { tellItem(key) { try? HistoryItem(value: row) } }

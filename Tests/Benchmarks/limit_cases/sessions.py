@@ -57,9 +57,10 @@ def live(world: World, op: Operation) -> None:
             socket.close()
         return 101, b""
 
-    world.prepare("projects")
+    # The waiting sessions are assigned to the console's agent, which is the costly part.
+    world.prepare("projects", "sessions")
     op.ids = ()
-    op.measure("a message of 16 KiB", lambda: connect(HEAD_BYTES), [101])
+    op.measure("a message of 16 KiB, 250 sessions assigned", lambda: connect(HEAD_BYTES), [101])
     op.measure("over: a longer message", lambda: connect(HEAD_BYTES + 64), [1009])
 
 
