@@ -122,7 +122,7 @@ extension Connection {
         records.removeAll()
         tls = nil
         listener?.openConnections -= 1
-        listener = nil
+        (listener, slot) = (nil, nil)
     }
 
     private func notify(_ reason: CloseReason) {

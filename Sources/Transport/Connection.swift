@@ -49,6 +49,8 @@ public final class Connection {
     var phase: Phase
     var opener: Opener?
     var listener: Listener?
+    /// The result of `Listener.reserveSlot`.
+    var slot: AnyObject?
     var tls: TLSSession?
     var interest: UInt32 = 0
     /// What the user wrote.

@@ -5,13 +5,16 @@ import Glibc
 public final class Listener {
     /// A new connection (with TLS: after its handshake). Set its callbacks here.
     public var onAccept: ((Connection) -> Void)?
+    /// Asked before a connection is accepted. Nil refuses it; otherwise the connection keeps the
+    /// result until it closes.
+    public var reserveSlot: ((SocketAddress) -> AnyObject?)?
     /// Where it listens; the port is the real one when 0 was asked for.
     public let address: SocketAddress
     /// Connections handed out since the start.
     public internal(set) var accepted: UInt64 = 0
     /// Connections open now, those in a handshake or lingering included.
     public internal(set) var openConnections = 0
-    /// Connections closed at once because `maxConnections` were open.
+    /// Connections closed at once because `maxConnections` were open or `reserveSlot` refused.
     public internal(set) var refusedOverLimit: UInt64 = 0
     /// Connections closed at once because the process had no file descriptor left.
     public internal(set) var refusedWithoutDescriptor: UInt64 = 0
@@ -139,7 +142,8 @@ public final class Listener {
     }
 
     private func admit(_ peer: Int32, from address: SocketAddress) {
-        guard openConnections < limits.maxConnections else {
+        let slot = reserveSlot?(address)
+        guard openConnections < limits.maxConnections, reserveSlot == nil || slot != nil else {
             refusedOverLimit += 1
             Glibc.close(peer)
             return
@@ -152,6 +156,7 @@ public final class Listener {
         let connection = Connection(
             loop: loop, fd: peer, remote: address, limits: limits.connection)
         guard connection.start(accepting: self, tls: session) else { return }
+        connection.slot = slot
         openConnections += 1
         if session == nil { hand(connection) }
     }

@@ -92,15 +92,14 @@ def test_wrong_passwords_and_unknown_logins_get_the_same_answer(desk):
     assert wrong.json() == unknown.json() == endless.json()
 
 
-def test_failed_sign_ins_are_throttled_by_account_and_by_address(own_desk):
+def test_failed_sign_ins_are_throttled_by_login_and_address_together(own_desk):
     login = login_of(own_desk, "Wei")
     statuses = [sign_in(own_desk, login, "wrong", "127.0.0.4").status for _ in range(14)]
     assert statuses[0] == 401 and statuses[-1] == 429
-    # The account is throttled from elsewhere too, and the address for other accounts.
-    assert sign_in(own_desk, login, "password of Wei", "127.0.0.5").status == 429
+    assert sign_in(own_desk, login, "password of Wei", "127.0.0.4").status == 429
+    assert sign_in(own_desk, login, "password of Wei", "127.0.0.5").status == 200
     other = login_of(own_desk, "Ana")
-    assert sign_in(own_desk, other, "password of Ana", "127.0.0.4").status == 429
-    assert sign_in(own_desk, other, "password of Ana", "127.0.0.6").status == 200
+    assert sign_in(own_desk, other, "password of Ana", "127.0.0.4").status == 200
 
 
 @pytest.mark.parametrize("method, path", [

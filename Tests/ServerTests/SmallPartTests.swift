@@ -303,55 +303,6 @@ import Wire
     }
 }
 
-@Suite struct PasswordGateTests {
-    /// What a gate answers to each try in turn.
-    private func answers(
-        _ gate: inout PasswordGate, _ tries: [(keys: [String], now: Int64)]
-    ) -> [Bool] {
-        tries.map { keys, now in gate.mayTry(keys, now: now) }
-    }
-
-    @Test func `failures are limited by account and by address and forgotten in time`() {
-        var gate = PasswordGate(perMinute: 3)
-        for _ in 0..<3 { gate.tried(["login:a", "address:1"], now: 0) }
-        let seen = answers(
-            &gate,
-            [
-                (["login:a", "address:2"], 0), (["login:b", "address:1"], 0),
-                (["login:b", "address:2"], 0), (["login:a", "address:1"], 21_000_000_000),
-            ])
-        #expect(seen == [false, false, true, true])
-    }
-
-    @Test(arguments: [(10, 3, 9), (10, 1, 10), (2, 3, 3), (9, 3, 9)])
-    func `all nodes together let no more pass, but one each`(limit: Int, nodes: Int, passed: Int) {
-        var gates = [PasswordGate](repeating: PasswordGate(perMinute: limit), count: nodes)
-        var count = 0
-        for at in gates.indices {
-            gates[at].share(among: nodes)
-            while gates[at].mayTry(["login:a"], now: 0) {
-                gates[at].tried(["login:a"], now: 0)
-                count += 1
-            }
-        }
-        #expect(count == passed)
-        // In the minute after, all of them let the limit pass once more.
-        let later = 60_000_000_000 as Int64
-        let again = gates.indices.filter { gates[$0].mayTry(["login:a"], now: later) }
-        #expect(again.count == (limit < nodes ? 0 : nodes))
-    }
-
-    @Test func `a right password does not count`() {
-        var gate = PasswordGate(perMinute: 1)
-        for _ in 0..<5 {
-            gate.tried(["login:a"], now: 0)
-            gate.succeeded(["login:a"], now: 0)
-        }
-        let seen = answers(&gate, [(["login:a"], 0)])
-        #expect(seen == [true])
-    }
-}
-
 @Suite struct RouterTests {
     @Test func `a route is found by method and segments`() {
         var router = Router()

@@ -10,13 +10,13 @@ import Wire
 @Suite struct UploadTests {
     @Test func `room is given until it is full, and given back when nobody needs it`() throws {
         let room = UploadRoom()
-        let half = UploadRoom.Limits.bytes / 2
-        var shares = [room.share(of: half), room.share(of: half)]
-        #expect(shares.allSatisfy { $0 != nil } && room.bytes == UploadRoom.Limits.bytes)
-        #expect(room.share(of: 1) == nil)
+        let half = UploadRoom.Limits.bytesPerAccount / 2
+        var shares = [room.share(of: half, for: AgentID(1)), room.share(of: half, for: AgentID(1))]
+        #expect(shares.allSatisfy { $0 != nil } && room.bytes == UploadRoom.Limits.bytesPerAccount)
+        #expect(room.share(of: 1, for: AgentID(1)) == nil)
         shares.removeLast()
         #expect(room.bytes == half && room.files == 1)
-        let last = room.share(of: half)
+        let last = room.share(of: half, for: AgentID(1))
         #expect(last?.bytes == half)
         shares = []
         withExtendedLifetime(last) { #expect(room.bytes == half && room.files == 1) }
@@ -24,9 +24,12 @@ import Wire
 
     @Test func `small files are bounded by their number`() {
         let room = UploadRoom()
-        let shares = (0..<UploadRoom.Limits.files).map { _ in room.share(of: 1) }
+        let shares = (0..<UploadRoom.Limits.filesPerAccount).map { _ in
+            room.share(of: 1, for: AgentID(1))
+        }
         #expect(shares.allSatisfy { $0 != nil })
-        #expect(room.share(of: 1) == nil)
+        #expect(room.share(of: 1, for: AgentID(1)) == nil)
+        #expect(room.share(of: 1, for: AgentID(2)) != nil, "another account has room")
         withExtendedLifetime(shares) {}
     }
 
@@ -82,7 +85,9 @@ import Wire
         let room = UploadRoom()
         let taken = try answer { _, body in
             #expect(body.byteCount == 1 << 20 && body.head.request.body.isEmpty)
-            if let share = room.share(of: body.byteCount) { body.take(holding: share) }
+            if let share = room.share(of: body.byteCount, for: AgentID(1)) {
+                body.take(holding: share)
+            }
         }
         #expect(taken.status == 200 && Text(taken.body) == "1048576 true")
         #expect(room.bytes == 0)
@@ -92,7 +97,9 @@ import Wire
         let room = UploadRoom()
         let taken = try answer { loop, body in
             loop.later {
-                if let share = room.share(of: body.byteCount) { body.take(holding: share) }
+                if let share = room.share(of: body.byteCount, for: AgentID(1)) {
+                    body.take(holding: share)
+                }
             }
         }
         #expect(Text(taken.body) == "1048576 true")

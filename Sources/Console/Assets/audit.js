@@ -48,7 +48,7 @@ export async function openAudit(page) {
     project.addEventListener('change', () => draw());
     page.replaceChildren(
         pageHead('Audit log', 'Every change of the configuration, newest first. Kept for 400 days, '
-            + '20,000 lines at most.'),
+            + 'up to a limit per account.'),
         h('div.choices', field('Project', project)), body);
     await draw();
 }

@@ -37,6 +37,8 @@ struct APICall {
     let caller: Caller
     /// What the route's `*` stood for.
     let parts: [Text]
+    /// What the request holds of its account's quotas.
+    let held = HeldTickets()
     /// The SHA-256 of a large body, if it was computed off the loop.
     var bodyHash: [UInt8]?
 

@@ -145,6 +145,7 @@ extension NodeLimits {
             if let number = try section.number(key, in: range) { self[keyPath: field] = number }
         }
         try set(\.connections, "connections", 1...1_000_000)
+        connectionsPerAddress = try section.number("connectionsPerAddress", in: 1...1_000_000)
         try set(\.headBytes, "headBytes", 1024...(1 << 20))
         try set(\.bodyBytes, "bodyBytes", 1024...(16 << 20))
         try set(\.webhookBodyBytes, "webhookBodyBytes", 1024...(16 << 20))
@@ -153,6 +154,7 @@ extension NodeLimits {
         try set(\.writeSeconds, "writeSeconds", 1...600)
         try set(\.commandSeconds, "commandSeconds", 1...50)
         try set(\.consoles, "consoles", 1...Self.mostConsoles)
+        try set(\.consolesPerAccount, "consolesPerAccount", 1...Self.mostConsoles)
         try set(\.consoleQueueBytes, "consoleQueueBytes", 65_536...(64 << 20))
         try set(\.stateRows, "stateRows", 10_000...10_000_000)
         try set(\.signInsPerMinute, "signInsPerMinute", 1...10_000)
@@ -170,5 +172,6 @@ extension NodeLimits {
         try set(\.clickSweepSeconds, "clickSweepSeconds", 1...86_400)
         try set(\.electionTimeoutMilliseconds, "electionTimeoutMilliseconds", 50...3_000)
         try set(\.clockJumpHours, "clockJumpHours", 1...87_600)
+        try set(\.clickDetailKiBPerDay, "clickDetailKiBPerDay", 16...(1 << 30))
     }
 }

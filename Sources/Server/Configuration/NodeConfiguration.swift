@@ -100,6 +100,10 @@ public struct NodeConfiguration: Sendable {
 public struct NodeLimits: Sendable, Hashable {
     /// `connections`: open connections on the public listener.
     public var connections = 10_000
+    /// `connectionsPerAddress`: those of one client address; nil: derived from `connections`.
+    public var connectionsPerAddress: Int?
+    /// The limit in force.
+    var connectionsOfOneAddress: Int { connectionsPerAddress ?? max(256, connections * 3 / 4) }
     /// `headBytes`: request line and headers.
     public var headBytes = 16 << 10
     /// `bodyBytes`: body of an API request.
@@ -118,11 +122,15 @@ public struct NodeLimits: Sendable, Hashable {
     public var consoles = 2_000
     /// The most that can be set: the leases of all of them are renewed in one entry of the log.
     static let mostConsoles = 20_000
+    /// `consolesPerAccount`: console connections of one account on one node.
+    public var consolesPerAccount = 32
+    /// The limit in force: one account never gets more than half of `consoles`, or two.
+    var consolesOfOneAccount: Int { min(consolesPerAccount, max(2, consoles / 2)) }
     /// `consoleQueueBytes`: unread bytes of one console before it is told to refresh.
     public var consoleQueueBytes = 1 << 20
     /// `stateRows`: rows waiting for state.db before ingress answers 503.
     public var stateRows = 200_000
-    /// `signInsPerMinute`: failed sign-ins per account and per address.
+    /// `signInsPerMinute`: failed sign-ins per login at one address; see `PasswordGate`.
     public var signInsPerMinute = 10
     /// `passwordChecks`: scrypt computations at a time (128 MiB each).
     public var passwordChecks = 2
@@ -152,6 +160,8 @@ public struct NodeLimits: Sendable, Hashable {
     public var electionTimeoutMilliseconds = 150
     /// `clockJumpHours`: the longest downtime that a single node skips without an operator.
     public var clockJumpHours = 168
+    /// `clickDetailKiBPerDay`: click detail that one node stores for one client address.
+    public var clickDetailKiBPerDay = 2_048
     /// The defaults.
     public init() {}
 

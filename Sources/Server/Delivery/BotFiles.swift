@@ -17,7 +17,7 @@ final class BotFiles {
         /// Connections for files; each may hold one whole file in memory.
         static let connections = 4
         /// Files that are asked for at once; further ones are refused.
-        static let files = 64
+        static let files = 192
         /// Bytes of Telegram's words that are shown.
         static let reasonBytes = 300
     }

@@ -1,30 +1,33 @@
+import Routing
+
 /// The memory that a node gives to agents' files: what comes in, and what waits for its turn.
-/// Loop's thread only.
 final class UploadRoom {
     /// Bounds of the room.
     enum Limits {
         /// Bytes of files that come in or wait at one node.
-        static let bytes = 128 << 20
+        static let bytes = 192 << 20
         /// Files that do.
-        static let files = 256
+        static let files = 384
+        /// One account's part of `bytes`.
+        static let bytesPerAccount = 128 << 20
+        /// One account's part of `files`.
+        static let filesPerAccount = 256
     }
+
+    private let byteQuota = Quota("bytes", each: Limits.bytesPerAccount, total: Limits.bytes)
+    private let fileQuota = Quota("files", each: Limits.filesPerAccount, total: Limits.files)
 
     /// Bytes that are spoken for.
-    private(set) var bytes = 0
+    var bytes: Int { byteQuota.used }
     /// Files that are.
-    private(set) var files = 0
+    var files: Int { fileQuota.used }
 
     /// Sets room for a file aside, until the share is let go of; nil: there is none.
-    func share(of bytes: Int) -> UploadShare? {
-        guard files < Limits.files, self.bytes + bytes <= Limits.bytes else { return nil }
-        self.bytes += bytes
-        files += 1
-        return UploadShare(bytes, self)
-    }
-
-    fileprivate func give(back bytes: Int) {
-        self.bytes -= bytes
-        files -= 1
+    func share(of bytes: Int, for agent: AgentID) -> UploadShare? {
+        guard let file = fileQuota.take(for: .account(agent)),
+            let memory = byteQuota.take(bytes, for: .account(agent))
+        else { return nil }
+        return UploadShare(bytes, [file, memory])
     }
 }
 
@@ -33,12 +36,10 @@ final class UploadRoom {
 final class UploadShare {
     /// How many bytes.
     let bytes: Int
-    private let room: UploadRoom
+    private let tickets: [Quota.Ticket]
 
-    fileprivate init(_ bytes: Int, _ room: UploadRoom) {
+    fileprivate init(_ bytes: Int, _ tickets: [Quota.Ticket]) {
         self.bytes = bytes
-        self.room = room
+        self.tickets = tickets
     }
-
-    deinit { room.give(back: bytes) }
 }

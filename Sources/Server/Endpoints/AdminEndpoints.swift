@@ -205,8 +205,18 @@ extension Node {
                 self.respondAgent(id, call)
             }
         }
-        guard body.password != nil else { return send(change) }
-        hashPassword(try API.checkedPassword(body.password), call) { hash in
+        guard body.password != nil else {
+            let isRename = id == call.caller.agent && body.touchesOnlyOwnFields
+            if isRename, state.hasUsedAuditShare(id) { throw .auditShareUsed }
+            return send(change)
+        }
+        let password = try API.checkedPassword(body.password)
+        guard id != call.caller.agent || quotas.allowsPasswordChange(of: id, now: loop.now) else {
+            throw .accountLimit(
+                "An account may change its password \(Quotas.passwordChangesPerMinute) times a "
+                    + "minute. Nothing was changed.", hint: "Wait a minute and try again.")
+        }
+        hashPassword(password, call) { hash in
             change.passwordHash = hash
             send(change)
         }
@@ -225,11 +235,26 @@ extension Node {
         _ password: [UInt8], _ call: APICall, completion: @escaping (Text) -> Void
     ) {
         let scrypt = configuration.limits.scrypt
-        let started = workers.passwords.submit(on: loop) { () -> Text in
-            Text(scrypt.hash(password: password))
-        } completion: { hash in
-            completion(hash)
+        let job = PasswordQueue.Job(run: { [self] finished in
+            let started = workers.passwords.submit(on: loop) { () -> Text in
+                Text(scrypt.hash(password: password))
+            } completion: { hash in
+                completion(hash)
+                finished()
+            }
+            guard !started else { return }
+            call.respond(Problem.overloaded)
+            finished()
+        })
+        if !quotas.passwords.add(job, for: .account(call.caller.agent)) {
+            call.respond(Problem.overloaded)
         }
-        if !started { call.respond(Problem.overloaded) }
     }
+}
+
+extension Problem {
+    fileprivate static let auditShareUsed = accountLimit(
+        "This account has changed itself so often that more changes would evict other accounts' "
+            + "lines from the audit log. Nothing was changed.",
+        hint: "Ask another administrator to make the change, or run `roundhouse level raise`.")
 }

@@ -30,7 +30,7 @@ extension Node {
         let user = try call.id(1, as: TelegramID.self)
         guard state.latestSession(project: project, user: user) != nil else { throw .notFound }
         let scan = CustomerScan(user, of: project, from: try exportPlace(call))
-        try begin(scan)
+        try call.hold(quotas.reports)
         readOn(call, scan)
     }
 

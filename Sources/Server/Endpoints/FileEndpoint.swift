@@ -25,6 +25,7 @@ extension Node {
         guard size == "large" || size == "thumbnail" else {
             throw .invalid("The parameter size must be large or thumbnail.")
         }
+        try call.hold(quotas.downloads)
         read(call) { reader throws(StorageError) in
             try reader.row(.history, major: session.rawValue, minor: ordinal)
         } completion: { [self] row in

@@ -114,11 +114,11 @@ extension Node {
         }
         let query = request.query
         let isPrivate = request.header("Sec-GPC") == "1"
+        let address = exchange.clientAddress
         var click = Click(
             key: clicks.nextKey(), link: link.id, at: now, node: configuration.node.rawValue,
             flag: clickFlags.flag(of: request),
-            address: isPrivate
-                ? "" : VisitorAddress.kept(exchange.clientAddress, link.terms.addresses),
+            address: isPrivate ? "" : VisitorAddress.kept(address, link.terms.addresses),
             userAgent: kept("User-Agent"), referrer: kept("Referer"),
             language: kept("Accept-Language"),
             query: Text(
@@ -127,6 +127,10 @@ extension Node {
         // feature level has no place for it.
         if !click.address.isEmpty, state.level >= .second {
             click.fingerprint = fingerprint(of: click)
+        }
+        if !quotas.clicks.covers(click, from: ClientNetwork(address), now: loop.now) {
+            click = ClickBudget.withoutDetail(click)
+            metrics.count(.clicksWithoutDetail)
         }
         let led = link.rule(for: query)
         let token = token(for: click, on: link, led?.rule, language(of: request, led?.rule))

@@ -6,8 +6,8 @@ import Wire
 extension Node {
     /// The request header with the log index that the answering node must have applied.
     static let atLeastHeader = "Roundhouse-At-Least"
-    /// Requests without a known caller that wait for a quorum at a time, each with its body.
-    static let maxWaitingStrangers = 256
+    /// Requests without a known caller that wait for a quorum.
+    var waitingStrangers: Int { quotas.anonymousWaits.used }
 
     /// Goes on once this node may answer: it has applied the index that the request carries, and
     /// everything that was decided when the request came if that says `fresh=1`, or if its
@@ -24,10 +24,18 @@ extension Node {
                 .failure(.invalid("\(Node.atLeastHeader) must be a log index, digits only.")))
         }
         guard LogIndex(index) > appliedIndex else { return whenFresh(exchange, subject, proceed) }
+        var ticket = quotas.waits.take(for: requester(of: exchange))
+        guard ticket != nil else { return proceed(.failure(.behind)) }
         indexWaits.wait(for: LogIndex(index)) { [self] isApplied in
+            ticket = nil
             guard isApplied else { return proceed(.failure(.behind)) }
             whenFresh(exchange, subject, proceed)
         }
+    }
+
+    private func requester(of exchange: Exchange) -> Requester {
+        caller(exchange).map { .account($0.agent) }
+            ?? .network(ClientNetwork(exchange.clientAddress))
     }
 
     private func whenFresh(
@@ -52,17 +60,17 @@ extension Node {
     /// Goes on once this node has applied everything that was decided until now, confirmed by a
     /// quorum.
     func whenCurrent(_ exchange: Exchange, _ proceed: @escaping (Result<Void, Problem>) -> Void) {
-        let isStranger = caller(exchange) == nil
-        if isStranger {
-            guard waitingStrangers < Node.maxWaitingStrangers else {
-                return proceed(.failure(.overloaded))
+        let requester = requester(of: exchange)
+        var ticket =
+            switch requester {
+            case .account: quotas.waits.take(for: requester)
+            case .network: quotas.anonymousWaits.take(for: requester)
             }
-            waitingStrangers += 1
-        }
+        guard ticket != nil else { return proceed(.failure(.overloaded)) }
         ask(within: .seconds(configuration.limits.commandSeconds)) { replica, request, deadline in
             replica.readRequested(request, deadline: deadline)
         } completion: { [self] answer in
-            if isStranger { waitingStrangers -= 1 }
+            ticket = nil
             switch answer {
             case .readable: proceed(.success(()))
             case .refused(.overloaded): proceed(.failure(.overloaded))

@@ -27,7 +27,7 @@ extension Node {
         let scan = NumbersScan(
             Numbers(of: project.id, in: span, at: now), members: project.members.map(\.agent),
             onlineSince: onlineSince)
-        try begin(scan)
+        try call.hold(quotas.reports)
         readOn(call, scan, isCSV: isCSV)
     }
 

@@ -8,8 +8,6 @@ import Wire
 extension Node {
     /// Bounds of reports.
     enum ReportLimits {
-        /// Reports at one time.
-        static let atOnce = 2
         /// The longest window of unique clicks, in hours.
         static let uniqueHours = 24 * 366
     }
@@ -33,7 +31,7 @@ extension Node {
         var question = try LinkQuestion(call)
         question.keptSince = state.clicksKeptSince(on: link.id, at: logTime)
         let scan = ReportScan(ClickReport([link.id], in: question.span, by: question.property))
-        try begin(scan)
+        try call.hold(quotas.reports)
         readOn(call, scan, question) { [question] index in
             API.LinkReport(
                 index: index, link.id, scan, uniqueHours: question.uniqueHours,
@@ -49,19 +47,12 @@ extension Node {
         let links = state.links.filter { $0.settings.project == project.id }
         let scan = ReportScan(
             ClickReport(Set(links.map(\.id)), in: question.span, by: .link))
-        try begin(scan)
+        try call.hold(quotas.reports)
         readOn(call, scan, question) { [question] index in
             API.LinksReport(
                 index: index, project.id, links, scan,
                 uniqueHours: question.uniqueHours, keptSince: question.keptSince)
         }
-    }
-
-    /// Counts a report among those that are being made, unless there are too many.
-    func begin(_ scan: AnyObject) throws(Problem) {
-        reports.removeAll { $0.scan == nil }
-        guard reports.count < ReportLimits.atOnce else { throw .overloaded }
-        reports.append(RunningReport(scan: scan))
     }
 
     private func readOn<Report: Encodable & Sendable & ReportTables>(
@@ -85,11 +76,6 @@ extension Node {
             }
         }
     }
-}
-
-/// A report that is being made, for as long as somebody works at it.
-struct RunningReport {
-    weak var scan: AnyObject?
 }
 
 extension APICall {

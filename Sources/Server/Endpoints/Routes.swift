@@ -67,6 +67,8 @@ extension Node {
                 let call = APICall(node: self, exchange: exchange, caller: caller, parts: parts)
                 do throws(Problem) {
                     if method != .get { try refuseCrossSite(exchange, takes: type) }
+                    try call.hold(quotas.requests)
+                    exchange.charge(to: .account(caller.agent))
                     try body(self, call)
                 } catch {
                     call.respond(error)

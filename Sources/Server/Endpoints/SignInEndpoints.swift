@@ -28,58 +28,100 @@ extension Node {
             metrics.count(.signInsRefused)
             return refuse(exchange, Node.wrongPassword)
         }
-        let keys = ["login:\(body.login)", "address:\(exchange.clientAddress)"]
-        guard passesGate(keys, exchange) else { return }
-        // The account or its password may be news from another node.
+        // The account, its password or its known networks may be news from another node.
         whenCurrent(exchange) { [self] result in
             if case .failure(let problem) = result {
                 return refuse(exchange, refusalOfChanges ?? problem)
             }
-            // Other tries may have been counted meanwhile.
-            if passesGate(keys, exchange) { checkPassword(body, keys, exchange) }
+            queuePasswordCheck(body, exchange)
         }
     }
 
+    private func queuePasswordCheck(_ body: API.SignIn, _ exchange: Exchange) {
+        var attempt = PasswordGate.Attempt(
+            login: Text(body.login), network: ClientNetwork(exchange.clientAddress))
+        var requester = Requester.network(attempt.network)
+        let hash = networkHash(of: attempt)
+        if let agent = state.agent(login: attempt.login),
+            agent.networks.contains(hash)
+                || passwordGate.localNetworks[agent.id]?.contains(hash) == true
+        {
+            (attempt.isKnown, requester) = (true, .account(agent.id))
+        }
+        guard passesGate(attempt, exchange) else { return }
+        let job = PasswordQueue.Job(
+            isReady: { [self, attempt] in
+                passwordGate.verdict(on: attempt, now: loop.now) != .wait
+            },
+            run: { [self, attempt] finished in
+                // Other attempts may have failed while this one waited.
+                guard passesGate(attempt, exchange) else { return finished() }
+                check(Array(body.password.utf8), of: attempt, exchange, finished)
+            })
+        if !quotas.passwords.add(job, for: requester) { refuse(exchange, .overloaded) }
+    }
+
+    /// Identifies an attempt's network within its account, without revealing the address.
+    private func networkHash(of attempt: PasswordGate.Attempt) -> UInt64 {
+        var writer = ByteWriter()
+        writer.text("sign-in")
+        writer.text(attempt.login)
+        writer.blob(attempt.network.bytes)
+        return visitorKey.mac(writer.bytes).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
+
     /// Whether this login and address may try; who may not is answered here.
-    private func passesGate(_ keys: [String], _ exchange: Exchange) -> Bool {
-        if passwordGate.mayTry(keys, now: loop.now) { return true }
+    private func passesGate(_ attempt: PasswordGate.Attempt, _ exchange: Exchange) -> Bool {
+        if passwordGate.verdict(on: attempt, now: loop.now) != .refused { return true }
         metrics.count(.signInsRefused)
         refuse(exchange, Node.tooManySignIns)
         return false
     }
 
-    private func checkPassword(_ body: API.SignIn, _ keys: [String], _ exchange: Exchange) {
-        passwordGate.tried(keys, now: loop.now)
-        let agent = state.agent(login: Text(body.login))
+    private func check(
+        _ password: [UInt8], of attempt: PasswordGate.Attempt, _ exchange: Exchange,
+        _ finished: @escaping () -> Void
+    ) {
+        passwordGate.begin(attempt)
+        let agent = state.agent(login: attempt.login)
         // An unknown login costs the same time as a wrong password.
         let encoded = agent?.passwordHash.string ?? decoyHash
-        let password = Array(body.password.utf8)
         let started = workers.passwords.submit(on: loop) { () -> Bool in
             password.count <= Node.maxPasswordBytes
                 && Scrypt.verify(password: password, encoded: encoded)
         } completion: { [self] isRight in
+            defer { finished() }
             // The password may be another by now: the old one opens nothing more.
             guard isRight, let agent, let now = state.agent(agent.id), now.isActive,
                 now.passwordHash == agent.passwordHash
             else {
+                passwordGate.end(attempt, isRight: false, now: loop.now)
                 metrics.count(.signInsRefused)
                 log.info(
                     "sign-in refused",
-                    ["login": .text(body.login), "address": .text(exchange.clientAddress.string)])
+                    [
+                        "login": .text(attempt.login.string),
+                        "address": .text(exchange.clientAddress.string),
+                    ])
                 return refuse(exchange, Node.wrongPassword)
             }
-            passwordGate.succeeded(keys, now: loop.now)
-            admit(agent, exchange)
+            passwordGate.end(attempt, isRight: true, now: loop.now)
+            admit(agent, from: networkHash(of: attempt), exchange)
         }
-        if !started { refuse(exchange, .overloaded) }
+        guard !started else { return }
+        passwordGate.end(attempt, isRight: nil, now: loop.now)
+        refuse(exchange, .overloaded)
+        finished()
     }
 
-    private func admit(_ agent: Agent, _ exchange: Exchange) {
+    private func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
         if let refusalOfChanges { return refuse(exchange, refusalOfChanges) }
+        let isReplicated = state.level >= .third
+        if !isReplicated { passwordGate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
         let command = Command.signIn(
             agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Node.signInIdle,
-            absoluteMilliseconds: Node.signInAbsolute)
+            absoluteMilliseconds: Node.signInAbsolute, network: isReplicated ? network : nil)
         submit(command) { [self] answer in
             switch answer {
             case .applied(_, .done): respondSignedIn(agent.id, token, exchange)

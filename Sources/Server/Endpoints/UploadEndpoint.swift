@@ -114,7 +114,9 @@ extension Node {
         try checkSender(of: id, call)
         guard byteCount > 0 else { throw .invalid("The body is empty; it is the file itself.") }
         guard byteCount <= wanted.kind.maxBytes else { throw .tooLarge(wanted.kind) }
-        guard let share = fileSender.room.share(of: byteCount) else { throw .noRoomForFiles }
+        guard let share = fileSender.room.share(of: byteCount, for: call.caller.agent) else {
+            throw .noRoomForFiles
+        }
         return share
     }
 
@@ -184,7 +186,7 @@ extension Problem {
     }
     static let noRoomForFiles = Problem(
         503, "overloaded", "Too many files at once",
-        detail: "This node has as many files in memory, which wait to be sent, as it takes on. "
+        detail: "This node holds as many unsent files as it allows, in total or for this account. "
             + "Nothing was sent.",
         hint: "Try again in a moment, or at another node.")
     static let noPicture = Problem(

@@ -13,6 +13,7 @@ extension Node {
 
     private func askWhatIf(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
+        try call.hold(quotas.whatIfs)
         let now = logTime
         call.decodeOffLoop(API.WhatIfBody.self) { body throws(Problem) in
             (try body.span(now: now), try body.changes(for: project))

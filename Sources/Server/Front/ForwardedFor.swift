@@ -1,4 +1,3 @@
-import Foundation
 import Transport
 import Wire
 
@@ -14,9 +13,8 @@ enum ForwardedFor {
         var client = peer
         for line in lines.reversed() {
             for hop in line.split(separator: UInt8(ascii: ",")).reversed() {
-                let text = String(decoding: hop, as: UTF8.self)
-                    .trimmingCharacters(in: .whitespaces)
-                if text.isEmpty { continue }
+                guard let last = hop.lastIndex(where: { !isBlank($0) }) else { continue }
+                let text = String(decoding: hop[...last].drop(while: isBlank), as: UTF8.self)
                 guard let address = address(text) else { return client }
                 client = Text(address)
                 guard trusted.contains(address) else { return client }
@@ -24,6 +22,8 @@ enum ForwardedFor {
         }
         return client
     }
+
+    private static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
 
     /// An address as proxies write it, with or without a port: `192.0.2.1`, `192.0.2.1:80`,
     /// `2001:db8::1`, `[2001:db8::1]`, `[2001:db8::1]:80`. In the one form that texts of addresses

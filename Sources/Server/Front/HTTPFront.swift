@@ -23,6 +23,8 @@ final class HTTPFront {
     static let partBytes = 128 << 10
     /// While unfinished responses hold more memory than this, further large ones are refused.
     fileprivate static let maxHeldBytes = 256 << 20
+    /// The same limit for the responses to one account.
+    fileprivate static let maxHeldBytesPerAccount = 160 << 20
     /// So fast a large body must come, beside the time of every request: 20 MB have 330 seconds.
     fileprivate static let slowestBytesPerSecond = 64 << 10
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
@@ -36,7 +38,9 @@ final class HTTPFront {
     fileprivate let trustedProxies: Set<String>
     fileprivate var date = Text("")
     /// The memory that unfinished responses hold.
-    fileprivate var heldBytes = 0
+    fileprivate private(set) var heldBytes = 0
+    /// The part of it that each account's responses hold.
+    fileprivate private(set) var heldByAccount: [Requester: Int] = [:]
     private let listener: Listener
     private var isClosing = false
 
@@ -55,6 +59,13 @@ final class HTTPFront {
         listening.connection.writeTimeout = .seconds(bounds.writeSeconds)
         listener = try Listener(
             loop: loop, host: listen.ip, port: listen.port, limits: listening, tls: tls)
+        let quota = Quota("connections", each: bounds.connectionsOfOneAddress)
+        listener.reserveSlot = { address in
+            // A trusted proxy carries many clients, so its connections count as zero.
+            let ip = address.ip
+            return quota.take(
+                trustedProxies.contains(ip) ? 0 : 1, for: .network(ClientNetwork(Text(ip))))
+        }
         listener.onAccept = { [unowned self] connection in
             HTTPSession(connection, front: self).start()
         }
@@ -78,6 +89,13 @@ final class HTTPFront {
         limits.maxRequestLineBytes = min(HTTPFront.maxRequestLineBytes, bounds.headBytes)
         limits.asksForLargeBodies = true
         return limits
+    }
+
+    fileprivate func changeHeldBytes(by change: Int, of account: Requester?) {
+        heldBytes += change
+        guard change != 0, let account else { return }
+        let held = heldByAccount[account, default: 0] + change
+        heldByAccount[account] = held == 0 ? nil : held
     }
 
     private func refreshDate() {
@@ -106,7 +124,16 @@ struct Exchange {
             trusted: session.front.trustedProxies)
     }
     /// Whether so many large answers wait for slow readers that a further one must be refused.
-    var isFrontFull: Bool { session.front.heldBytes - session.heldBytes > HTTPFront.maxHeldBytes }
+    var isFrontFull: Bool {
+        let own = session.account.flatMap { session.front.heldByAccount[$0] } ?? 0
+        return session.front.heldBytes - session.heldBytes > HTTPFront.maxHeldBytes
+            || own - session.heldBytes > HTTPFront.maxHeldBytesPerAccount
+    }
+    /// Counts the memory of this response against an account. Call it before `hold`.
+    func charge(to account: Requester) {
+        session.heldBytes = 0
+        session.account = account
+    }
     /// Counts at least this much memory against the listener's budget until the response ends.
     func hold(bytes: Int) { session.heldBytes = max(session.heldBytes, bytes) }
     /// Answers. Exactly once. After `begin` this aborts the connection, so that the client cannot
@@ -171,8 +198,10 @@ private final class HTTPSession {
     }
     /// This connection's share of `HTTPFront.heldBytes`.
     var heldBytes = 0 {
-        didSet { front.heldBytes += heldBytes - oldValue }
+        didSet { front.changeHeldBytes(by: heldBytes - oldValue, of: account) }
     }
+    /// The account of the latest authenticated request.
+    var account: Requester?
     private var core: HTTPServerConnection
     private var isPumping = false
     private var hasDeadline = false
@@ -192,7 +221,7 @@ private final class HTTPSession {
         core = HTTPServerConnection(limits: front.limits)
     }
 
-    deinit { front.heldBytes -= heldBytes }
+    deinit { front.changeHeldBytes(by: -heldBytes, of: account) }
 
     /// The connection's callbacks keep this object alive until it closes.
     func start() {

@@ -34,7 +34,8 @@ final class ConnectionWatch {
             Watched(
                 name: "public", front: publicFront,
                 cause: budget.shortage
-                    ?? "limits.connections (\(budget.publicConnections)) is reached"),
+                    ?? "limits.connections (\(budget.publicConnections)) is reached, or "
+                    + "limits.connectionsPerAddress for one address"),
             Watched(
                 name: "operations", front: operationsFront,
                 cause: "its share of \(budget.operations) file descriptors is in use"),

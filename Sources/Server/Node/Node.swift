@@ -27,6 +27,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     let workers: Workers
     var metrics = Metrics()
     var passwordGate: PasswordGate
+    let quotas: Quotas
     /// Lets operators' tools change the cluster.
     var operatorGate: OperatorGate
     var decoyHash: String { host.decoyHash }
@@ -38,8 +39,6 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     var moderators: [ProjectID: Moderator] = [:]
     /// Links clicked lately, by path; all dropped when a link or a project changes.
     var preparedLinks: [[UInt8]: PreparedLink] = [:]
-    /// Reports being made, and some that are done.
-    var reports: [RunningReport] = []
 
     /// The protocol's state, lent and not copied to whoever asks it something.
     private(set) var replica: Replica {
@@ -121,6 +120,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         workers = try Workers(passwordThreads: configuration.limits.passwordChecks)
         operatorGate = OperatorGate(key: secrets.operatorKey)
         passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
+        quotas = Quotas(configuration.limits)
         peers = host.makePeers(incarnation: incarnation)
         leaderlessSince = EventLoop.clock()
         indexWaits = IndexWaits(loop: loop)
@@ -211,8 +211,6 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     var clusterTime: LogTime { LogTime(milliseconds: WallClock.now() + core.wallCorrection) }
     /// Requests that wait for the cluster.
     var waitingRequests: Int { waiting.count }
-    /// Those of them that have no known caller.
-    var waitingStrangers = 0
     /// The term in which this node leads and has begun its epoch; nil otherwise.
     private(set) var officeEpoch: UInt64?
 

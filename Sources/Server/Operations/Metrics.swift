@@ -25,6 +25,7 @@ struct Metrics {
         case textsModerated
         case clicksAccepted
         case clicksForwarded
+        case clicksWithoutDetail
         case spoolRowsLeftOut
         case leaderChanges
         case peerConnections
@@ -57,6 +58,7 @@ struct Metrics {
             case .textsModerated: "roundhouse_texts_moderated_total"
             case .clicksAccepted: "roundhouse_clicks_accepted_total"
             case .clicksForwarded: "roundhouse_clicks_forwarded_total"
+            case .clicksWithoutDetail: "roundhouse_clicks_without_detail_total"
             case .spoolRowsLeftOut: "roundhouse_spool_rows_left_out_total"
             case .leaderChanges: "roundhouse_leader_changes_total"
             case .peerConnections: "roundhouse_peer_connections_total"
