@@ -13,6 +13,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import urllib.request
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
@@ -23,7 +24,7 @@ import machine  # noqa: E402
 import peers  # noqa: E402
 from driver.configuration import make_cluster  # noqa: E402
 from driver.consoles import Consoles  # noqa: E402
-from driver.processes import Cluster  # noqa: E402
+from driver.processes import Cluster, Node  # noqa: E402
 from driver.seeding import (  # noqa: E402
     SECRET, administrator, seed, sign_in_all, wait_receiving)
 from driver.waiting import free_ports, pause, wait_until  # noqa: E402
@@ -147,6 +148,8 @@ class Bench:
             source = load.Load(follower.public, "redirect.lua", [f"/{LINK}"], numbered=False)
             figures = self.measure("roundhouse", "redirect", source, REDIRECT_CONNECTIONS)
             left = spooled(follower)
+            if not stored_all_detail(follower):
+                raise RuntimeError("some clicks were over their budget and not stored in full")
             begun = time.monotonic()
             wait_until("the spool drains", lambda: spooled(follower) == 0, 600, every=0.2)
             took = time.monotonic() - begun
@@ -186,7 +189,8 @@ def row(system, what, figures):
 def running_cluster(directory):
     """Three nodes with a project, five agents without limits and a link."""
     ports = free_ports(9)
-    make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), "bench")
+    make_cluster(directory, list(zip(ports[:3], ports[3:6], ports[6:])), "bench",
+                 changes={"trustedProxies": ["127.0.0.1"]})
     cluster = Cluster(directory, bound=True)
     try:
         cluster.start()
@@ -200,6 +204,12 @@ def running_cluster(directory):
 def spooled(node):
     """Clicks acknowledged and not yet replicated."""
     return node.status()["spooledClicks"]
+
+
+def stored_all_detail(node: Node) -> bool:
+    """Whether the node has stored every click in full."""
+    with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=10) as answer:
+        return b"\nroundhouse_clicks_without_detail_total 0\n" in answer.read()
 
 
 def log_tails(directory, lines=5):
