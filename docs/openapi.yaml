@@ -137,6 +137,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '426': {$ref: '#/components/responses/UpgradeRequired'}
+        '429': {$ref: '#/components/responses/AccountLimit'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/me:
@@ -1995,6 +1996,7 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/AccountLimit'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -2580,6 +2582,9 @@ components:
     UpgradeRequired:
       description: '`upgrade_required`: a WebSocket is wanted here.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    AccountLimit:
+      description: '`account_limit`: the account has reached one of its own limits.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TooManySignIns:
       description: '`too_many_sign_ins`: wait a minute.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -2624,6 +2629,7 @@ components:
           description: Stable, for programs.
           type: string
           enum:
+            - account_limit
             - already_exists
             - behind
             - confirm_text
