@@ -10,6 +10,7 @@ import os
 import pathlib
 import random
 import re
+import signal
 import urllib.parse
 
 import pytest
@@ -17,6 +18,7 @@ import yaml
 from driver import telegram
 from driver.api import Api
 from driver.consoles import Consoles
+from driver.seeding import SECRET
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from twin_worlds import BROWSER, HIDDEN_WORDS, UNUSED_ID, WORDS, World
@@ -281,10 +283,21 @@ def test_a_console_hears_nothing_of_hidden_sessions(world):
 
 def test_a_console_hears_nothing_of_another_projects_flood(world):
     feed = LiveFeed(world.browsers["Ana"])
-    # Sessions wait while Wei is away, and are all assigned when he returns.
-    world.browsers["Wei"].put("/api/v1/me/presence", {"away": True})
-    for user in range(100, 400):
-        world.write(world.other, user, "Hello")
-    world.browsers["Wei"].put("/api/v1/me/presence", {"away": False})
-    wait_until("assigned", lambda: not world.admin.sessions("waiting"))
+    feed.wait_for("the greeting", lambda event: event["type"] == "hello")
+    node, address = world.cluster[1], urllib.parse.urlsplit(world.url)
+    clients = [http.client.HTTPConnection(address.hostname, address.port) for _ in range(450)]
+    for client in clients:
+        client.request("GET", "/healthz")
+        client.getresponse().read()
+    # The node is paused, so that it finds all webhooks at once.
+    node.signal(signal.SIGSTOP)
+    for user, client in enumerate(clients, 100):
+        client.request(
+            "POST", f"/telegram/{world.other['projects']}",
+            telegram.message_update(user, user, "Hi"),
+            {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET})
+    node.signal(signal.SIGCONT)
+    for client in clients:
+        assert client.getresponse().status == 200
+        client.close()
     assert_nothing_was_heard(world, feed)
