@@ -76,7 +76,7 @@ def test_managers_see_their_projects_alone_and_others_nothing(desk, new_desk):
     assert seen and {line["project"]["id"] for line in seen} == {desk.id}
     assert None in [line["project"] for line in lines(desk.admin, limit=500)]
     ana, wei = desk.browser("Ana"), desk.browser("Wei")
-    assert ana.attempt("GET", f"/api/v1/audit?project={other.id}").status == 403
+    assert ana.attempt("GET", f"/api/v1/audit?project={other.id}").status == 404
     assert ana.attempt("GET", "/api/v1/audit?project=999999999").status == 404
     assert wei.attempt("GET", "/api/v1/audit").status == 403
     for query in ("limit=0", "cursor=x", "actor=me", "format=xml"):

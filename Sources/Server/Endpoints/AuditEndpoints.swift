@@ -26,8 +26,10 @@ extension Node {
         let actor = try number("actor", of: call).map(AgentID.init(_:))
         let project = try number("project", of: call).map(ProjectID.init(_:))
         if let project {
+            guard !state.permissions(of: call.caller.agent, in: project).isEmpty else {
+                throw .notFound
+            }
             guard mayManage(call.caller, project) else { throw .forbidden }
-            guard state.project(project) != nil else { throw .notFound }
         }
         let managed = Set(state.projects.map(\.id).filter { mayManage(call.caller, $0) })
         // One more than a page holds tells that there is a next one.
