@@ -232,8 +232,7 @@ paths:
       responses:
         '200':
           description: |
-            A page. `mine` begins with the newest message, `waiting` with the head of the queue. Where the caller sees few of a
-            list's sessions, a page may be short or empty and yet have a `next`.
+            A page. `mine` begins with the newest message, `waiting` with the head of the queue.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Sessions'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2387,7 +2386,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page; it may be short and yet have a next.
+          description: A page.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Clicks'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2542,6 +2541,7 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotSignedIn:
       description: '`not_signed_in` or `wrong_password`.'
+      headers: {WWW-Authenticate: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Forbidden:
       description: '`forbidden`, `needs_scope` (of an API token), `owned` (names the `owner`) or `cross_site`.'
@@ -3490,7 +3490,7 @@ components:
         isActive: {type: boolean}
         away: {type: boolean}
         presence: {$ref: '#/components/schemas/PresenceWord'}
-        openSessions: {type: integer, minimum: 0}
+        openSessions: {type: integer, minimum: 0, description: Those that the caller may see.}
         openLimit: {type: integer, minimum: 0}
         newPerMinute: {type: integer, minimum: 0}
         onlineSeconds: {type: integer, minimum: 0, description: Absent below feature level 2.}
