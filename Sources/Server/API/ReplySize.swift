@@ -1,21 +1,14 @@
 import Routing
 import Wire
 
-/// Size limits of an agent's text, checked before it is moderated or split into messages.
+/// Bounds what an agent's text grows to when it is split into messages.
 enum ReplySize {
-    /// The most bytes that the messages of one reply can hold.
-    static let maxTextBytes = Int(OutboxMessage.partsPerReply) * OutboxMessage.codePointLimit * 4
     /// A long entity's URL is stored with every message that the entity spans. This bounds the
     /// bytes of these copies.
     static let maxRepeatedBytes = 32 << 10
 
-    /// Throws if the text, or what its entities expand to, is too large.
+    /// Throws if the entities would repeat too many bytes.
     static func check(_ text: Text, _ entities: [TextEntity]) throws(Problem) {
-        guard text.utf8.count <= maxTextBytes else {
-            throw .invalid(
-                "The field text has \(text.utf8.count) bytes; the limit is \(maxTextBytes).",
-                hint: "Send the text as several replies or as a file.")
-        }
         let units = entities.isEmpty ? 0 : text.utf16Units
         // A message holds at most two UTF-16 units per code point.
         let repeated = entities.filter { $0.fits(units) }.reduce(0) {
