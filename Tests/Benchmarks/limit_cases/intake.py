@@ -20,6 +20,10 @@ def webhook(world: World, op: Operation) -> None:
     def message(text: str = "Hello", **fields: object) -> bytes:
         return world.update(next(world.numbers), text, **fields)
 
+    def repeated(field: str) -> bytes:
+        fields = field * (len(HUGE) // len(field))
+        return b'{"update_id":%d,"message":{%s"":0}}' % (next(world.numbers), fields.encode())
+
     inputs = {
         "409 placeholders, a first_name of 1 MB": message(name=HUGE),
         "200 patterns, 4,096 digits": message("7" * 4096),
@@ -31,6 +35,10 @@ def webhook(world: World, op: Operation) -> None:
             "a" * 4096, entities=[{"type": "bold", "offset": 0, "length": 1}] * 25_000),
         "35,000 sizes of a photo": message("", photo=[{"file_id": "f", "width": 1}] * 35_000),
         "500,000 values in an unknown field": message(unknown=[0] * 500_000),
+        "200 patterns, 32 KiB of capitals, 16 links": message(
+            "\u0130" * 16_384, entities=links_in_text(16, 2048)),
+        "95,000 fractions where an integer belongs": repeated('"date":0.1,'),
+        "150,000 unknown fields with escapes": repeated('"\\n":0,'),
     }
     for label, body in inputs.items():
         op.measure(label, lambda body=body: world.webhook(body, project))

@@ -45,10 +45,12 @@ def move_sign_in(world: World, op: Operation) -> None:
 
 @case("live")
 def live(world: World, op: Operation) -> None:
-    def connect(message_bytes: int) -> tuple[int, bytes]:
+    def connect(message_bytes: int, toggles: int = 0) -> tuple[int, bytes]:
         socket = WebSocket(world.node.url, f"{API}/live?after=1", {"Cookie": world.admin.cookie})
         try:
             socket.send_json({"type": "page", "visible": False, "x": "x" * (message_bytes - 64)})
+            for number in range(toggles):
+                socket.send_json({"type": "away", "away": number % 2 == 0})
             while socket.read(0.3):
                 pass
         except Closed:
@@ -61,6 +63,7 @@ def live(world: World, op: Operation) -> None:
     world.prepare("projects", "sessions")
     op.ids = ()
     op.measure("a message of 16 KiB, 250 sessions assigned", lambda: connect(HEAD_BYTES), [101])
+    op.measure("1,000 changes of availability at once", lambda: connect(64, 1000), [101])
     op.measure("over: a longer message", lambda: connect(HEAD_BYTES + 64), [1009])
 
 
@@ -95,6 +98,10 @@ def reply(world: World, op: Operation) -> None:
     op.worst("64 KiB with 100 links", session,
              body={"text": "a" * REPLY_BYTES, "entities": links_in_text(100, 1800)})
     op.worst("64 KiB of combining marks", session, body={"text": "a" + "\u0301" * 32_767})
+    for send, count, length in [(op.worst, 100, 8191), (op.over, 3, REPLY_BYTES)]:
+        links = [{**link, "offset": 0, "length": length} for link in links_in_text(count, 1800)]
+        send(f"{count} links over {length:,} characters each", session,
+             body={"text": "a" * REPLY_BYTES, "entities": links})
     op.over("64 KiB + 1", session, body={"text": "a" * (REPLY_BYTES + 1)})
     op.over("101 entities", session, body={"text": "a" * 200, "entities": links_in_text(101, 30)})
 
