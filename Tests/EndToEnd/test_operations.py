@@ -9,6 +9,7 @@ import urllib.request
 import pytest
 from desk import Desk, new_user
 from driver.api import Api
+from driver.configuration import make_certificates, write_secret
 from driver.processes import ROOT, binary, get_json, get_status
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
@@ -168,8 +169,15 @@ def changed(tmp_path, change):
     return path
 
 
-def test_the_example_configuration_is_good():
-    checked = roundhouse("config", "check", EXAMPLE)
+def test_the_example_configuration_is_good(tmp_path):
+    def on_free_ports(configuration):
+        for name, port in zip(("public", "operations", "peer"), free_ports(3)):
+            configuration[name]["listen"] = f"127.0.0.1:{port}"
+
+    write_secret(tmp_path / "cluster.key", roundhouse("key", "new").stdout.strip())
+    write_secret(tmp_path / "admin.password", "password of admin")
+    make_certificates(tmp_path, "roundhouse", [1])
+    checked = roundhouse("config", "check", changed(tmp_path, on_free_ports))
     assert checked.returncode == 0, checked.stderr
 
 

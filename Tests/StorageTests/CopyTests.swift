@@ -65,7 +65,6 @@ struct CopyTests {
         writer.makeDurable { told.tell($0) }
         told.wait()
         #expect(told.all == [batches[8].1.index] && store.durable == batches[8].1.index)
-        // A reader in the middle of a read holds the file back; it is not said to be durable then.
         writer.close()
         let again = try open(scratch.state)
         #expect(again.durable == again.applied.index)
