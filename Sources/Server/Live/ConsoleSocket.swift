@@ -10,9 +10,9 @@ final class ConsoleSocket {
         static let messageBytes = 16 << 10
         /// Messages and control frames handled per `burstTime`. Each may become a log entry, so a
         /// console that sends more is read more slowly; nothing is dropped.
-        static let burst = 20
+        static let burst = 2
         /// See `burst`, in nanoseconds.
-        static let burstTime: Int64 = 100_000_000
+        static let burstTime: Int64 = 10_000_000
         /// How often the server pings; a browser answers without the page's help.
         static let ping: Duration = .seconds(10)
         /// Silence after which the console counts as gone: three pings and some.
