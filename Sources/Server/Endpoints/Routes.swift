@@ -191,6 +191,12 @@ extension Node {
         guard live.count < configuration.limits.consoles, !isStopping else {
             return refuse(exchange, .overloaded)
         }
+        guard let ticket = quotas.consoles.take(for: .account(caller.agent)) else {
+            let problem = Problem.accountLimit(
+                "This account already has \(quotas.consoles.each) consoles open on this node.",
+                hint: "Close a console tab, or raise limits.consolesPerAccount.")
+            return refuse(exchange, problem)
+        }
         do {
             let response = try WebSocketHandshake.response(to: exchange.request)
             let after = exchange.request.queryItem("after").flatMap { UInt64($0.string) }
@@ -198,7 +204,7 @@ extension Node {
             guard let (connection, first) = exchange.upgrade(response) else { return }
             live.open(
                 connection, first: first, caller: caller, after: after.map { LogIndex($0) },
-                hiddenSeconds: hidden)
+                hiddenSeconds: hidden, ticket: ticket)
         } catch {
             exchange.respond(error.response)
         }

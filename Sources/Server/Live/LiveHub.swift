@@ -48,6 +48,8 @@ final class LiveHub {
         /// Runs until the console may be told to.
         var readingAnew: LoopTimer?
         var pace = TellingPace()
+        /// Counts the console against its account's limit while it is open.
+        var ticket: Quota.Ticket?
 
         var isVisible: Bool { hiddenAt == nil }
 
@@ -93,7 +95,7 @@ final class LiveHub {
     /// (nil: it is visible): nobody is given sessions because of a page that only came back.
     func open(
         _ connection: Transport.Connection, first: [UInt8], caller: Caller, after: LogIndex?,
-        hiddenSeconds: UInt32?
+        hiddenSeconds: UInt32?, ticket: Quota.Ticket
     ) {
         let socket = ConsoleSocket(connection, first: first)
         connection.maxPendingWriteBytes = node.configuration.limits.consoleQueueBytes * 2
@@ -106,6 +108,7 @@ final class LiveHub {
             projects.begin(in: node.state)
         }
         nextNumber += 1
+        console.ticket = ticket
         consoles[console.number] = console
         socket.onMessage = { [weak self, unowned console] text in self?.took(text, from: console) }
         socket.onDrained = { [weak self, unowned console] in self?.drained(console) }
@@ -125,6 +128,7 @@ final class LiveHub {
 
     private func closed(_ console: Console) {
         console.socket.onClosed = nil
+        console.ticket = nil
         consoles[console.number] = nil
         node.submit(
             .closeConnections(
@@ -168,6 +172,10 @@ final class LiveHub {
 
     private func took(_ text: [UInt8], from console: Console) {
         guard let json = try? JSONValue.parse(text) else { return }
+        // A message may submit a command, and the node's queue of commands is shared.
+        guard let ticket = node.quotas.requests.take(for: .account(console.caller.agent)) else {
+            return console.socket.close(code: 1013, reason: "too many messages in progress")
+        }
         switch json["type"]?.string {
         case "page":
             let wasVisible = console.isVisible
@@ -179,11 +187,12 @@ final class LiveHub {
                 console.shownIndex = shown
             }
             // The index shown may wait for the next renewal; visibility decides who is given work.
-            if wasVisible != console.isVisible { renew([console]) }
+            if wasVisible != console.isVisible { renew([console], holding: ticket) }
         case "away":
             guard let away = json["away"]?.bool else { return }
             node.submit(.setAway(console.caller.agent, away)) { _ in
                 // The page sees the agent's presence change, or does not and shows the old one.
+                withExtendedLifetime(ticket) {}
             }
         default: break
         }
@@ -202,7 +211,7 @@ final class LiveHub {
         renew(consoles.keys.sorted().compactMap { consoles[$0] })
     }
 
-    private func renew(_ list: [Console]) {
+    private func renew(_ list: [Console], holding ticket: Quota.Ticket? = nil) {
         guard !list.isEmpty else { return }
         let leases = list.map { console in
             var lease = Lease(
@@ -221,6 +230,7 @@ final class LiveHub {
                 node: node.configuration.node.rawValue, incarnation: node.incarnation, leases)
         ) { _ in
             // Without a leader nothing expires either; the next renewal comes in ten seconds.
+            withExtendedLifetime(ticket) {}
         }
     }
 
