@@ -38,9 +38,9 @@ final class BotClient {
                     answer: answer, answerBytes: answerBytes, connections: maxConnections)))
     }
 
-    /// Sends a file with the bot of this token; the boundary is drawn for this call.
+    /// Sends a file with the bot of this token; `form` is the upload's body with this boundary.
     func upload(
-        _ upload: BotUpload, _ file: [UInt8], boundary: Text, token: Text,
+        _ upload: BotUpload, form: [UInt8], boundary: Text, token: Text,
         completion: @escaping Completion
     ) {
         var headers = HTTPHeaders()
@@ -48,9 +48,7 @@ final class BotClient {
         headers.append("Content-Type", BotUpload.contentType(boundary: boundary))
         let target = Array(service.url.path.utf8) + upload.target(token: token)
         service.send(
-            HTTPRequest(
-                method: .post, target: target, headers: headers,
-                body: upload.body(file, boundary: boundary)),
+            HTTPRequest(method: .post, target: target, headers: headers, body: form),
             completion: completion)
     }
 

@@ -238,9 +238,18 @@ final class FileSender {
             fileName: file.name, mimeType: file.mimeType, caption: message.text,
             entities: message.entities.map(MessageEntity.init))
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
-        client.upload(upload, bytes, boundary: boundary, token: token) { [weak self] answer in
-            guard let self else { return }
-            finish(turn, message, node.delivery.result(of: answer, for: message))
+        let makeForm: @Sendable () -> [UInt8] = { upload.body(bytes, boundary: boundary) }
+        let send = { [weak self] (form: [UInt8]) in
+            guard let self, !node.isRetired else { return }
+            client.upload(upload, form: form, boundary: boundary, token: token) {
+                [weak self] answer in
+                guard let self else { return }
+                finish(turn, message, node.delivery.result(of: answer, for: message))
+            }
+        }
+        // Copying 20 MB into the form would stall the loop.
+        if !node.workers.queries.submit(on: node.loop, makeForm, completion: send) {
+            send(makeForm())
         }
     }
 
