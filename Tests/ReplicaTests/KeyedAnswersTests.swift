@@ -105,7 +105,8 @@ import Wire
         state.checkInvariants()
     }
 
-    @Test mutating func `owners survive a restart`() throws {
+    @Test func `owners survive a restart`() throws {
+        var table = KeyedAnswers(limits: .init(answers: 3, milliseconds: 1_000))
         var rows: [RowChange] = []
         func record(_ number: UInt64, by owner: Int64, in table: inout KeyedAnswers) {
             table.record(
