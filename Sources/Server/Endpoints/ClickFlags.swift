@@ -5,8 +5,6 @@ import Routing
 struct ClickFlags {
     /// `User-Agent`s remembered before all are forgotten.
     static let maxRemembered = 4096
-    /// The longest `User-Agent` that is remembered, in bytes.
-    static let maxRememberedBytes = 512
 
     private var agents: [[UInt8]: Click.Flag] = [:]
 
@@ -19,15 +17,17 @@ struct ClickFlags {
                 return .prefetch
             }
         }
-        guard let agent = request.headers.first("User-Agent"), !agent.isEmpty else { return .bot }
+        // Only the stored part is searched, which bounds both the search and the cache.
+        let stored = request.headers.withField(named: "User-Agent") {
+            Array($0.prefix(ClickIntake.Limits.textBytes))
+        }
+        guard let agent = stored, !agent.isEmpty else { return .bot }
         if let known = agents[agent] { return known }
         let isBot =
             ClickFlags.contains(agent, "bot", notBehind: "cu")
             || ClickFlags.previewBots.contains { ClickFlags.contains(agent, $0) }
-        if agent.count <= ClickFlags.maxRememberedBytes {
-            if agents.count >= ClickFlags.maxRemembered { agents = [:] }
-            agents[agent] = isBot ? .bot : .human
-        }
+        if agents.count >= ClickFlags.maxRemembered { agents = [:] }
+        agents[agent] = isBot ? .bot : .human
         return isBot ? .bot : .human
     }
 
