@@ -2,7 +2,7 @@
 
 import functools
 
-from driver.waiting import wait_until
+from driver.waiting import pause, wait_until
 
 from .operation import Operation, case
 from .world import ESCAPED, LONG_TAGS, PASSWORD, World, canned, hours, in_parallel
@@ -55,6 +55,9 @@ def set_members(world: World, op: Operation) -> None:
 
 @case("setWebhook")
 def set_webhook(world: World, op: Operation) -> None:
+    # Telegram accepts one setWebhook a second, and building the project has just sent one.
+    world.prepare("project")
+    pause(1.1)
     op.worst("this node's URL", world.project, body={"url": world.node.url})
     op.over("a URL of 1,025 bytes", world.project,
             body={"url": f"{world.node.url}/".ljust(1025, "u")})

@@ -173,7 +173,7 @@ def send_file(world: World, op: Operation) -> None:
     def delivered() -> None:
         wait_until("the file is sent", lambda: any(
             "file" in item and item.get("delivery") == "sent"
-            for item in world.get(f"/sessions/{session}/history")["items"]), 60)
+            for item in world.get(f"/sessions/{session}/history?limit=1")["items"]), 60)
 
     op.worst("20 MiB with an idempotency key", session, query=query, headers=headers,
              body=bytes(FILE_BYTES), then=delivered)
