@@ -86,9 +86,8 @@ extension Raft {
                 send(answer(.refused), to: candidate)
                 return
             }
-            follow(term: term, leader: nil)
         }
-        waitForCandidate()
+        yield(to: candidate)
         send(answer(.granted), to: candidate)
     }
 

@@ -189,10 +189,11 @@ extension Raft {
         if let reading = progress[at].reading, reading.from == from, now < reading.until { return }
         progress[at].reading = (from, now.advanced(by: limits.readPatience))
         guard !entryRequests.contains(where: { $0.from == from }) else { return }
-        // Room for the entry before, however large, and for one more at least.
+        // Room for the entry before, however large, and for one more at least. The read goes on
+        // past what only the disk has, or a slow follower would stay at the edge of memory.
         let maxBytes = limits.entryBytes + max(limits.appendBytes, limits.entryBytes)
         entryRequests.append(
-            EntriesRequest(from: from, through: log.anchor.index, maxBytes: maxBytes))
+            EntriesRequest(from: from, through: handedOut, maxBytes: maxBytes))
     }
 
     /// Entries that `readEntries` asked for; `from` is as asked.

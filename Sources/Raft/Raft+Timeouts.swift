@@ -62,17 +62,20 @@ extension Raft {
             by: (awaitingVotes ? voteTimeout : electionTimeout) + spread)
     }
 
-    /// Gives a member whose pre-vote was granted time to write its own vote and request ours. This
-    /// happens once per term, so that a member that receives nothing cannot delay us for ever.
-    mutating func waitForCandidate() {
-        guard waitedInTerm != term else { return }
-        waitedInTerm = term
+    /// Steps back for a member whose pre-vote is granted, and gives it time to write its own vote
+    /// and request ours. Each member gets this once, so one that receives nothing and keeps asking
+    /// cannot prevent an election.
+    mutating func yield(to candidate: NodeID) {
+        guard !yieldedTo.contains(candidate) else { return }
+        yieldedTo.append(candidate)
+        if role == .preCandidate { follow(term: term, leader: nil) }
         electionDeadline = max(
             electionDeadline, now.advanced(by: (latency.roundTrip + latency.write) * 2))
     }
 
     /// A term began. Unless it commits an entry, the next one doubles the timeout.
     mutating func countTerm() {
+        yieldedTo = []
         termsWithoutCommit = min(termsWithoutCommit + 1, limits.electionBackoffs + 1)
         adaptTimeout()
     }

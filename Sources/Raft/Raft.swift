@@ -60,8 +60,8 @@ public struct Raft: Sendable {
     var termsWithoutCommit = 0
     /// Whether `electionDeadline` ends a wait for votes.
     var isAwaitingVotes = false
-    /// The last term in which a granted pre-vote delayed this member's own campaign.
-    var waitedInTerm: Term?
+    /// The members for which this one has delayed its own campaign in this term.
+    var yieldedTo: [NodeID] = []
 
     // Following.
     /// Our log is known to equal the leader's up to here, in this term.

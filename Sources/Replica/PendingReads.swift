@@ -21,6 +21,8 @@ struct PendingReads: Sendable {
     private var confirmed: [(index: LogIndex, reads: [Read])] = []
     private var nextID: UInt64 = 1
     private(set) var count = 0
+    /// How often questions were repeated since the last answer.
+    private(set) var retries = 0
     /// No deadline is earlier.
     private var earliest: Instant?
 
@@ -44,6 +46,7 @@ struct PendingReads: Sendable {
     mutating func answered(_ id: UInt64, _ index: LogIndex?) {
         guard let at = asked.firstIndex(where: { $0.id == id }) else { return }
         let batch = asked.remove(at: at)
+        retries = 0
         if let index {
             confirmed.append((index, batch.reads))
         } else {
@@ -60,6 +63,7 @@ struct PendingReads: Sendable {
     /// Questions that nobody answered are asked anew.
     mutating func retry(askedBefore moment: Instant) {
         guard let first = asked.first, first.askedAt <= moment else { return }
+        retries += 1
         startOver()
     }
 

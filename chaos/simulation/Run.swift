@@ -219,7 +219,8 @@ public struct Run {
 
     /// Liveness: in calm there is a leader, a new command is done, and all nodes come level.
     private func converge() throws {
-        let end = cluster.now + Self.convergence * 1000
+        // Slow disks are all idle at once only after the workload's timers have run out.
+        let end = cluster.now + Self.convergence * (cluster.faults.isSlow ? 4_000 : 1_000)
         var isDone = false
         var askAgain = cluster.now
         while cluster.now < end {

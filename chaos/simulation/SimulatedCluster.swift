@@ -63,6 +63,8 @@ public final class SimulatedCluster {
         var nextRequest: UInt64 = 1
         var waiting: [RequestID: (Answer) -> Void] = [:]
         var wakeAt: Int64 = .max
+        /// Consecutive turns that asked to be woken at a time that had passed.
+        var overdueTurns = 0
         var flushIsDue = false
         var turnIsDue = false
         /// What the oracle has seen of it.
@@ -414,7 +416,12 @@ public final class SimulatedCluster {
             schedule(.retire(member.id), after: physics.number(1_000...1_000_000))
         }
         if let deadline = effects.nextDeadline {
-            let at = max(now + 1, member.clock.time(of: deadline))
+            let due = member.clock.time(of: deadline)
+            member.overdueTurns = due <= now ? member.overdueTurns + 1 : 0
+            guard member.overdueTurns < 10_000 else {
+                throw Violation("node \(member.id) spins on a deadline that has passed")
+            }
+            let at = max(now + 1, due)
             if at < member.wakeAt {
                 member.wakeAt = at
                 schedule(.wake(member.id, incarnation: member.incarnation), after: at - now)
