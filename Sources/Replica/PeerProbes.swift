@@ -91,7 +91,9 @@ extension Replica {
     /// When an unanswered read is sent again. It needs one round trip to the leader, and there it
     /// may wait for two rounds of heartbeats. The backoff covers latency that was not measured.
     var readRetry: Duration {
-        mutating get { limits.readRetry * (1 << min(reads.retries, 3)) + raft.latency.roundTrip * 4 }
+        mutating get {
+            limits.readRetry * (1 << min(reads.retries, 3)) + raft.latency.roundTrip * 4
+        }
     }
 
     /// How much longer than on fast hardware a forwarded request may take until it is applied here.

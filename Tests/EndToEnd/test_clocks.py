@@ -80,9 +80,12 @@ def checkup(desk, node):
     return desk.admin.at(node.url).get(f"/api/v1/projects/{desk.id}/checkup")["clocks"]
 
 
-def allow_sweeps():
-    """Shows that nothing happens: retention runs every second here."""
-    time.sleep(3)
+def allow_sweeps(node):
+    """Waits for three seconds of log time; retention runs every second here."""
+    def now():
+        return datetime.datetime.fromisoformat(node.status()["logTime"]).timestamp()
+    end = now() + 3
+    wait_until("three seconds have passed", lambda: now() >= end)
 
 
 @pytest.mark.parametrize("days, direction", [(40, "ahead of"), (-40, "behind")])
@@ -100,7 +103,7 @@ def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, dir
 
     assert click(desk, wrong, code) == 302
     wait_until("both clicks are stored", lambda: clicks_on_disk(right) == 2)
-    allow_sweeps()
+    allow_sweeps(wrong)
     assert clicks_on_disk(right) == 2
     assert abs(log_time_error(cluster.wait_leader())) < 30
 
@@ -125,7 +128,7 @@ def test_a_single_node_makes_a_long_jump_only_for_its_operator(new_clocked_desk)
     assert click(desk, node) == 302
     wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
     restart(node, clocks[1], 40 * DAY)
-    allow_sweeps()
+    allow_sweeps(node)
     assert abs(log_time_error(node)) < 30 and clicks_on_disk(node) == 1
     assert click(desk, node, code) == 302
     assert "Log time is 40 days behind the node's clock." in node.log.read_text()
@@ -143,7 +146,7 @@ def test_retention_does_not_follow_a_short_jump_of_a_single_node(new_clocked_des
     assert click(desk, node) == 302
     wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
     restart(node, clocks[1], 2 * DAY)
-    allow_sweeps()
+    allow_sweeps(node)
     assert abs(log_time_error(node) - 2 * DAY) < 30 and clicks_on_disk(node) == 1
     assert roundhouse(node, "clock", "sync").returncode == 0
     wait_until("the click is deleted", lambda: clicks_on_disk(node) == 0)

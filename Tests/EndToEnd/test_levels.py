@@ -70,7 +70,7 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     old_node.start()
     old_node.wait_ready()
     status = old_node.status()
-    assert (status["level"], status["newestLevel"]) == (1, 2)
+    assert (status["level"], status["newestLevel"]) == (1, 3)
     admin = Api(old_node.url)
     admin.sign_in("admin", "password of admin")
 
@@ -103,13 +103,13 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     assert "onlineSeconds" not in admin.get("/api/v1/agents")["items"][0]
 
     raised = level(old_node, "raise")
-    assert (raised.returncode, raised.stdout) == (0, "the cluster is at feature level 2\n")
+    assert (raised.returncode, raised.stdout) == (0, "the cluster is at feature level 3\n")
     assert force_offline(admin, "5")["onlineSeconds"] == 0
     write(new_user() + NEW)
     old_node.stop()
     old_node.start()
     old_node.wait_ready()
-    assert old_node.status()["level"] == 2 and sessions() == expected
+    assert old_node.status()["level"] == 3 and sessions() == expected
     write(new_user() + NEW)
 
 
@@ -126,6 +126,8 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     assert old_node.status()["level"] == kept["level"]
     admin = Api(old_node.url)
     admin.sign_in("admin", "password of admin")
+    assert facts_of(admin, kept["project"]) == kept["facts"]
+    assert level(old_node, "raise").returncode == 0
     assert facts_of(admin, kept["project"]) == kept["facts"]
     answer = request(
         old_node.url, "POST", f"/telegram/{kept['project']}",
@@ -155,11 +157,11 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
     wait_until("all know of each other", lambda: "not reached" not in level(cluster[1]).stdout)
     assert level(cluster[1]).stdout.splitlines() == [
         "the cluster is at feature level 1", *(
-            f"node {n}: knows levels up to 2" for n in (1, 2, 3))]
+            f"node {n}: knows levels up to 3" for n in (1, 2, 3))]
     done = level(cluster[2], "raise")
     assert done.returncode == 0, done
     for node in cluster.nodes:
-        wait_until(f"node {node.number} is raised", lambda: node.status()["level"] == 2)
+        wait_until(f"node {node.number} is raised", lambda: node.status()["level"] == 3)
     force_offline(desk.admin, desk.ids["Ana"])
     desk.write(new_user(), "Hello", 3)
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
@@ -168,10 +170,10 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
 
 def test_a_new_cluster_is_at_the_newest_level(cluster):
     for node in cluster.nodes:
-        assert node.status()["level"] == node.status()["newestLevel"] == 2
-        assert [m["newestLevel"] for m in node.status()["membership"]] == [2, 2, 2]
+        assert node.status()["level"] == node.status()["newestLevel"] == 3
+        assert [m["newestLevel"] for m in node.status()["membership"]] == [3, 3, 3]
     metrics = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.decode()
-    assert "\nroundhouse_feature_level 2\nroundhouse_feature_level_newest 2\n" in "\n".join(
+    assert "\nroundhouse_feature_level 3\nroundhouse_feature_level_newest 3\n" in "\n".join(
         line for line in metrics.splitlines() if "TYPE" not in line)
 
 
@@ -185,7 +187,7 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(node, 1)
     node.start()
     assert node.child.wait(20) == OUTDATED
-    assert "is of feature level 2 and this node applies levels up to 1" in node.log.read_text()
+    assert "is of feature level 3 and this node applies levels up to 1" in node.log.read_text()
     hold_back(node, None)
     node.start()
     node.wait_ready()
@@ -201,9 +203,9 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(joiner, 1)
     joiner.start()
     assert joiner.child.wait(20) == OUTDATED
-    assert "the cluster is at feature level 2 and this node knows" in joiner.log.read_text()
+    assert "the cluster is at feature level 3 and this node knows" in joiner.log.read_text()
     assert any(
-        "node 4 knows feature levels up to 1 and the cluster is at 2" in each.log.read_text()
+        "node 4 knows feature levels up to 1 and the cluster is at 3" in each.log.read_text()
         for each in cluster.nodes if each is not joiner)
     desk.write(new_user(), "Hello", 1)
     desk.close()

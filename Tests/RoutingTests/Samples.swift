@@ -96,7 +96,7 @@ enum Samples {
     static var commands: [Command] {
         office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
-            + files + unreachable + whole + seen + [signInFromNetwork]
+            + files + unreachable + whole + seen + [signInFromNetwork, .resetTime]
     }
 
     private static let signInFromNetwork = Command.signIn(

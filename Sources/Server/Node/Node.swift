@@ -242,9 +242,6 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         input { body(&$0, request, deadline) }
     }
 
-    /// Whether so much waits for state.db that nothing more is taken.
-    var isOverloaded: Bool { stores.state.isOverloaded }
-
     /// Begins an orderly shutdown: lets calls end, hands over the leadership, then stops.
     func leave() {
         guard !isStopping else { return }

@@ -4,7 +4,7 @@ import Foundation
 /// control characters in them.
 public enum Terminal {
     /// The text with control characters, line separators and bidirectional controls written as
-    /// `\uXXXX`. That is JSON's notation, so a JSON document keeps its meaning.
+    /// `\u001b`. That is JSON's notation, so a JSON document keeps its meaning.
     public static func escaped(_ text: String, keepingLineFeeds: Bool = false) -> String {
         var shown = String.UnicodeScalarView()
         for scalar in text.unicodeScalars {
