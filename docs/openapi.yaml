@@ -3351,7 +3351,7 @@ components:
         next: {$ref: '#/components/schemas/Next'}
     Checkup:
       type: object
-      required: [index, project, at, verdict, checks, deliveries]
+      required: [index, project, at, verdict, checks, deliveries, clocks]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         project: {$ref: '#/components/schemas/ID'}
@@ -3364,6 +3364,7 @@ components:
           maxItems: 10
           items: {$ref: '#/components/schemas/Check'}
         deliveries: {$ref: '#/components/schemas/Check'}
+        clocks: {$ref: '#/components/schemas/Check'}
     Verdict:
       description: The worst of what was found.
       enum: [ok, unknown, warning, problem]
@@ -3372,7 +3373,7 @@ components:
       required: [id, title, verdict, evidence, fix]
       properties:
         id:
-          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries]
+          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, clocks]
         title: {type: string}
         verdict: {$ref: '#/components/schemas/Verdict'}
         evidence:
@@ -4020,6 +4021,18 @@ components:
         newestLevel: {type: integer}
         erasedThrough: {type: integer, description: Nothing that was erased up to this log index is in the node's files.}
         lastErasure: {type: integer, description: The log index up to which customers were erased.}
+        electionTimeoutMilliseconds: {type: integer, description: The election timeout in force at this node.}
+        clocks:
+          description: How far each known wall clock is ahead of the cluster's time; negative if it is behind.
+          type: array
+          items:
+            type: object
+            required: [node, skewMilliseconds]
+            properties:
+              node: {type: integer}
+              skewMilliseconds: {type: integer}
+        logTimeSkewMilliseconds: {type: integer, description: How far log time is ahead of the majority's clocks. Absent if too few clocks are known.}
+        clockNotes: {type: array, items: {type: string}, description: Each skew above 5 seconds with its remedy.}
 
     ExportedSession:
       type: object
