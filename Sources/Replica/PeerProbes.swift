@@ -97,7 +97,7 @@ extension Replica {
     }
 
     /// How much longer than on fast hardware a forwarded request may take until it is applied here.
-    var commitLatency: Duration {
+    public var commitLatency: Duration {
         mutating get {
             let latency = raft.latency
             return (latency.roundTrip + latency.write) * 4

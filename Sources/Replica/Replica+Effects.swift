@@ -45,7 +45,7 @@ extension Replica {
         swap(&effects.answers, &answers)
         swap(&effects.notices, &notices)
         effects.failure = failure
-        effects.runAgain = consensus.moreToApply || hasMoreToSend || startsAtNewest
+        effects.runAgain = consensus.moreToApply || hasMoreToSend || startingLevel != nil
         effects.nextDeadline = nextDeadline(consensus.nextDeadline)
         return effects
     }

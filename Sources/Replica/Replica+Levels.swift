@@ -38,12 +38,15 @@ extension Replica {
         raft.role == .leader && state.routing.epoch == raft.term.rawValue
     }
 
-    /// A cluster that nobody uses yet begins with the newest level: there is nothing to go back to.
-    var startsAtNewest: Bool {
+    /// A new cluster that nobody uses yet begins with the newest level that all members know: there
+    /// is nothing to go back to. Nil if no such raise is due.
+    var startingLevel: FeatureLevel? {
         mutating get {
-            hasAppliedOwnEpoch && !isSuspended && !raft.isTransferring
-                && state.routing.isUnused && state.routing.level < limits.newestLevel
-                && raisedIndex <= mark.index && isAppliedEverywhere(limits.newestLevel)
+            guard state.routing.level == .first, state.routing.isUnused, hasAppliedOwnEpoch,
+                !isSuspended, !raft.isTransferring, raisedIndex <= mark.index
+            else { return nil }
+            let shared = raft.configuration.members.map { newestLevel(of: $0) ?? .first }.min()
+            return shared == .first ? nil : shared.map { min($0, limits.newestLevel) }
         }
     }
 }

@@ -259,7 +259,7 @@ extension Replica {
             guard proposeOwn(.beginEpoch(raft.term.rawValue)) != nil else { return }
             epochProposed = raft.term
         }
-        if startsAtNewest, let index = proposeOwn(.raiseLevel(to: limits.newestLevel)) {
+        if let level = startingLevel, let index = proposeOwn(.raiseLevel(to: level)) {
             raisedIndex = index
         }
         guard raft.hasCommittedInTerm, advanceIndex <= mark.index,

@@ -36,7 +36,7 @@ extension Replica {
 
     /// Every known clock and log time, compared with the majority's clocks.
     public var clockReport: ClockReport {
-        let reference = clusterTime.milliseconds
+        let reference = (isSingleClock ? wall : clusterTime).milliseconds
         let known =
             [(id, wall)]
             + probes.peers.compactMap { peer in peer.clock.map { (peer.id, $0.time(at: now)) } }
@@ -52,6 +52,8 @@ extension Replica {
     /// The best estimate of the true time. Log time decides between clocks that disagree.
     private var clusterTime: LogTime {
         let time = clock.time(at: now, towards: agreement.slewTarget)
+        // Of the two times, the later one never makes retention delete a click early.
+        if isSingleClock { return max(time, wall) }
         if let majority = agreement.majority { return time.clamped(to: majority.times(at: now)) }
         return agreement.isCurrent ? time : max(time, wall)
     }
@@ -108,8 +110,20 @@ extension Replica {
             let start = agreement.majority?.earliest.time(at: now) ?? wall
             clock = LogClock(last: start, now: now)
         }
+        if agreement.majority == nil, !agreement.isCurrent { catchUpBesideOldRelease() }
         agreement.isCurrent = true
         compareClocks()
+    }
+
+    /// Release 0.1.0 does not report its clock. Until a majority is upgraded, a new leader skips
+    /// idle time as a single voter does.
+    private mutating func catchUpBesideOldRelease() {
+        let gap = wall.milliseconds - logTime.milliseconds
+        guard newestLevels.count > probes.peers.count, gap > 0,
+            .milliseconds(gap) <= limits.clockJump
+        else { return }
+        clock = LogClock(last: wall, now: now)
+        agreement.unwitnessedJump = (gap, now)
     }
 
     /// A follower's log clock follows the times that the leader stamps.
@@ -143,7 +157,10 @@ extension Replica {
     }
 
     /// Whether the last applied entry shows that log time is right. The entry aged on its way here.
-    var isInSync: Bool { matchesMajority(appliedTime, slack: ClockReport.toleranceMilliseconds) }
+    var isInSync: Bool {
+        matchesMajority(logTime)
+            && matchesMajority(appliedTime, slack: ClockReport.toleranceMilliseconds)
+    }
 
     /// As leader: sets log time to the majority's time, and commits an entry that carries it.
     mutating func beginClockSync() -> Begun {

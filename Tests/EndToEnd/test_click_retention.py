@@ -1,11 +1,12 @@
 """Clicks that are older than their project keeps them leave the disk by themselves."""
 
 import sqlite3
+import subprocess
 import sys
 
 from desk import Desk
 from driver.api import request
-from driver.processes import ROOT
+from driver.processes import ROOT, binary
 from driver.standin import StandIn
 from driver.waiting import free_ports, wait_until
 
@@ -36,6 +37,7 @@ def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_clu
         cluster = new_cluster(nodes=1, start=False, telegram=standin.url,
                               changes={"limits": {"clickSweepSeconds": 1}})
         [node] = cluster.nodes
+        shim.set_clock(-3 * DAY)
         node.start(environment=shim.environment)
         node.wait_ready()
         desk = Desk(cluster, standin, ["Ana"], links=["ad"])
@@ -44,10 +46,13 @@ def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_clu
             answer = request(node.url, "GET", f"/{desk.links['ad']}", BROWSER)
             assert answer.status == 302
 
-        # A click's time is the wall clock's; what is kept goes by log time, which never goes back.
-        shim.set_clock(-3 * DAY)
+        def skip_to(seconds):
+            shim.set_clock(seconds)
+            subprocess.run(
+                [binary("roundhouse"), "clock", "sync", "--config", node.path], check=True)
+
         click()
-        shim.set_clock(0)
+        skip_to(0)
         click()
         wait_until("both are kept", lambda: clicks_on_disk(node) == 2)
         desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 1})
@@ -56,13 +61,12 @@ def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_clu
                   if each["code"] == desk.links["ad"]]
         assert link["humanClicks"] == 2, "the numbers count on"
         # And again, an interval later, without a new office.
-        shim.set_clock(-3 * DAY)
+        skip_to(2 * DAY)
         click()
-        shim.set_clock(0)
         wait_until("the third is counted", lambda: [
             each["humanClicks"] for each in desk.admin.get("/api/v1/links")["items"]
             if each["code"] == desk.links["ad"]] == [3])
-        wait_until("it is gone as well", lambda: clicks_on_disk(node) == 1, 20)
+        wait_until("the second is gone as well", lambda: clicks_on_disk(node) == 1, 20)
         desk.close()
 
 

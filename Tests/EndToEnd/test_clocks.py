@@ -152,6 +152,18 @@ def test_retention_does_not_follow_a_short_jump_of_a_single_node(new_clocked_des
     wait_until("the click is deleted", lambda: clicks_on_disk(node) == 0)
 
 
+def test_a_single_clock_that_is_behind_does_not_backdate_clicks(new_clocked_desk):
+    desk, clocks = new_clocked_desk(1)
+    [node] = desk.cluster.nodes
+    clocks[1].set_clock(-3 * DAY)
+    wait_until("skew is seen", lambda: metric(node, "roundhouse_log_time_skew_ms") > DAY)
+    assert click(desk, node) == 302
+    wait_until("the click is stored", lambda: clicks_on_disk(node) == 1)
+    clocks[1].set_clock(0)
+    allow_sweeps(node)
+    assert clicks_on_disk(node) == 1
+
+
 def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
     desk, clocks = new_clocked_desk(3, ahead=40 * DAY, newestLevel=2)
     cluster = desk.cluster

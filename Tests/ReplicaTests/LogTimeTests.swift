@@ -137,6 +137,24 @@ private let day: Int64 = 86_400_000
         #expect(error(&desk) == 30 * 86_400)
     }
 
+    @Test(arguments: [(day, 86_400), (40 * day, 0)] as [(Int64, Int64)])
+    func `Beside release 0.1.0 a leader skips only a short idle time`(
+        idle: Int64, skipped: Int64
+    ) throws {
+        var desk = cluster()
+        let (leader, upgraded) = (desk.leader!, desk.follower)
+        try restart(upgraded, skew: idle, &desk)
+        for peer in desk.ids where peer.rawValue != upgraded {
+            desk[upgraded].linkClosed(to: peer)
+            desk[upgraded].linkOpened(to: peer, newest: .second)
+        }
+        desk.run(.milliseconds(100))
+        desk.transfer(to: upgraded, 1, at: leader)
+        desk.run(.milliseconds(100))
+        #expect(desk.leader == upgraded && error(&desk) == skipped)
+        #expect(desk[upgraded].retentionTime == nil)
+    }
+
     @Test func `Clocks that jump together while the cluster runs only slew it`() {
         var desk = cluster()
         for id in desk.ids { desk.skews[id] = day }

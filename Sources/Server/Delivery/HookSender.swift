@@ -158,7 +158,7 @@ final class HookSender {
             return finish(delivery, of: hook, line, .failed(reason: reason))
         }
         let body = JSON.encode(HookPost(delivery, to: hook, in: node.state))
-        let seconds = WallClock.now() / 1000
+        let seconds = node.clusterTime.milliseconds / 1000
         var headers = HTTPHeaders()
         headers.append("Host", line.url.service.authority)
         headers.append("Content-Type", "application/json")

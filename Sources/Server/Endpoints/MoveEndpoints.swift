@@ -54,7 +54,10 @@ extension Node {
         try refuseCrossSite(exchange)
         let body = try JSON.decode(API.MoveBody.self, from: exchange.request.body)
         guard let ticket = MoveTicket(body.ticket, key: HMACKey(secrets.moveKey)),
-            ticket.ends > logTime, ticket.origin == Text(body.from)
+            // The upper bound ends tickets from before log time was set back.
+            ticket.ends > logTime,
+            ticket.ends < logTime.adding(milliseconds: 2 * MoveTicket.milliseconds),
+            ticket.origin == Text(body.from)
         else { throw .notSignedIn }
         if let caller = caller(exchange) {
             // The cookie followed, or another page of this browser was quicker.

@@ -28,14 +28,14 @@ final class IndexWaits {
     var count: Int { waits.count }
 
     /// Calls the completion with true once `applied` has told of this index, with false when
-    /// that takes too long or too many wait.
-    func wait(for index: LogIndex, completion: @escaping (Bool) -> Void) {
+    /// that takes too long or too many wait. `latency` is the extra time that slow hardware needs.
+    func wait(for index: LogIndex, latency: Duration, completion: @escaping (Bool) -> Void) {
         guard waits.count < Limits.waiting else { return completion(false) }
         let number = next
         next += 1
         waits[number] = Wait(index: index, completion: completion)
         least = min(least, index)
-        _ = loop.schedule(after: Limits.patience) { [weak self] in
+        _ = loop.schedule(after: Limits.patience + latency) { [weak self] in
             self?.waits.removeValue(forKey: number)?.completion(false)
         }
     }

@@ -209,6 +209,8 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     var logTime: LogTime { replica.logTime }
     /// This node's wall clock, corrected if the cluster knows it to be wrong.
     var clusterTime: LogTime { LogTime(milliseconds: WallClock.now() + core.wallCorrection) }
+    /// How much longer than on fast hardware a commit may take to be applied here.
+    var commitLatency: Duration { core.commitLatency }
     /// Requests that wait for the cluster.
     var waitingRequests: Int { waiting.count }
     /// The term in which this node leads and has begun its epoch; nil otherwise.
