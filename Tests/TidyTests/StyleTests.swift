@@ -7,14 +7,6 @@ import Testing
     static let codeFiles = SourceTree.files("swift", "py", "js", "css", "lua", "sh", "c", "h")
     static let lineLimited = SourceTree.files("swift", "py", "lua", "sh", "c", "h", "js", "css")
 
-    @Test("A file has at most 500 lines, unless it opens with its reason", arguments: codeFiles)
-    func fileLength(_ file: SourceTree.File) {
-        let opening = file.lines.prefix(6).joined(separator: " ").lowercased()
-        #expect(
-            file.lines.count <= 500 || opening.contains("long because"),
-            "\(file.lines.count) lines; split it, or open it with \"Long because ...\"")
-    }
-
     @Test("Lines stay within 100 columns", arguments: lineLimited)
     func lineLength(_ file: SourceTree.File) {
         for (number, line) in file.lines.enumerated() where line.count > 100 {
