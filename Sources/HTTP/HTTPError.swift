@@ -23,12 +23,14 @@ public struct HTTPError: Error, Equatable, Sendable {
         json.field("status", status)
         json.field("code", code)
         json.field("detail", reason)
-        json.field("hint", "Correct the request; this connection is closed." as String)
+        let hint = status == 503 ? "Try again in a moment" : "Correct the request"
+        json.field("hint", "\(hint); this connection is closed." as String)
         json.endObject()
         var response = HTTPResponse(
             status: status, contentType: "application/problem+json", body: json.bytes)
         // Only the WebSocket handshake throws 405.
         if status == 405 { response.headers.append("Allow", "GET") }
+        if status == 503 { response.headers.append("Retry-After", "1") }
         if status == 426 {
             response.headers.append("Upgrade", "websocket")
             response.headers.append("Sec-WebSocket-Version", "13")
@@ -43,6 +45,7 @@ public struct HTTPError: Error, Equatable, Sendable {
         case 414: ("target_too_long", "The address is too long")
         case 426: ("upgrade_required", "A WebSocket is wanted here")
         case 431: ("head_too_large", "The head is too large")
+        case 503: ("overloaded", "Overloaded")
         case 417, 501, 505: ("not_supported", "Not supported")
         default: ("malformed", "Not a proper request")
         }

@@ -7,10 +7,10 @@ import Synchronization
 /// Everything except `post`, `stop` and the static clock belongs to one thread: the one that made
 /// the loop, and from `run` on the one that runs it. A call from a wrong thread traps.
 ///
-/// A turn is: wait; deferred work, ready sockets, posted work, due timers, paced work;
-/// `onTurnEnd`; send what was written. Sending runs no callback, so whatever a turn causes is
-/// covered by the `onTurnEnd` of the same turn or of the next one, which then follows without
-/// waiting.
+/// A turn is: wait; deferred work, ready sockets, posted work, due timers, paced work, one
+/// background job; `onTurnEnd`; send what was written. Sending runs no callback, so whatever a turn
+/// causes is covered by the `onTurnEnd` of the same turn or of the next one, which then follows
+/// without waiting.
 ///
 /// Sendable because every stored property is immutable, atomic, under the mutex, or touched only
 /// after `checkThread`.
@@ -56,6 +56,7 @@ public final class EventLoop: @unchecked Sendable {
     private var slots: ContiguousArray<Slot> = []
     private var deferred: ContiguousArray<() -> Void> = []
     private var pacedWork: ArraySlice<() -> Void> = []
+    private var backgroundWork: ArraySlice<() -> Void> = []
     private var unsent: ContiguousArray<Connection> = []
     private var running: [@Sendable () -> Void] = []
     private let posted = Mutex(Posted())
@@ -127,6 +128,7 @@ public final class EventLoop: @unchecked Sendable {
         timers.removeAll()
         deferred = []
         pacedWork = []
+        backgroundWork = []
         unsent = []
         onTurnEnd = nil
         onTurnMeasured = nil
@@ -163,6 +165,13 @@ public final class EventLoop: @unchecked Sendable {
     public func paced(_ work: @escaping () -> Void) {
         checkThread()
         if hasTimeLeft { work() } else { pacedWork.append(work) }
+    }
+
+    /// Runs `work` at the end of a turn, in order of arrival and one job per turn. Paced work never
+    /// waits behind it. The queue has no limit of its own. Loop's thread only.
+    public func inBackground(_ work: @escaping () -> Void) {
+        checkThread()
+        backgroundWork.append(work)
     }
 
     /// Runs `action` once after `delay`, unless the timer is cancelled or rescheduled. The timer
@@ -220,13 +229,14 @@ extension EventLoop {
         let horizon = timers.horizon
         while let action = timers.popDue(now: now, horizon: horizon) { action() }
         runPaced()
+        if !backgroundWork.isEmpty { Self.takeFirst(of: &backgroundWork)() }
         onTurnEnd?()
         flushUnsent()
         onTurnMeasured?(Self.clock() - now)
     }
 
     private func millisecondsToWait() -> Int32 {
-        if !deferred.isEmpty || !pacedWork.isEmpty { return 0 }
+        if !deferred.isEmpty || !pacedWork.isEmpty || !backgroundWork.isEmpty { return 0 }
         if isStopping.load(ordering: .relaxed) { return 0 }
         guard let first = timers.firstTime else { return -1 }
         let nanoseconds = first - Self.clock()
@@ -245,13 +255,15 @@ extension EventLoop {
     private func runPaced() {
         guard !pacedWork.isEmpty else { return }
         let end = Self.clock() + Self.turnBudget
-        while Self.clock() < end, !pacedWork.isEmpty {
-            let work = pacedWork[pacedWork.startIndex]
-            // A slice keeps its removed elements alive, and a job may hold a large buffer.
-            pacedWork[pacedWork.startIndex] = {}
-            pacedWork.removeFirst()
-            work()
-        }
+        while Self.clock() < end, !pacedWork.isEmpty { Self.takeFirst(of: &pacedWork)() }
+    }
+
+    private static func takeFirst(of queue: inout ArraySlice<() -> Void>) -> () -> Void {
+        let work = queue[queue.startIndex]
+        // A slice keeps its removed elements alive, and a job may hold a large buffer.
+        queue[queue.startIndex] = {}
+        queue.removeFirst()
+        return work
     }
 
     private func runPosted() {

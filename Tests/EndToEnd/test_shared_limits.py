@@ -158,7 +158,8 @@ def test_one_account_gets_only_its_share_of_consoles(new_desk, limits, share):
 
 
 def test_one_address_does_not_take_all_connections(new_cluster):
-    node = new_cluster(nodes=1, changes={"limits": {"connections": 400}})[1]
+    node = new_cluster(nodes=1, changes={
+        "limits": {"connections": 400, "connectionsPerAddress": 300}})[1]
     with contextlib.ExitStack() as stack:
         held = [stack.enter_context(connect(node, "127.0.0.2")) for _ in range(400)]
         wait_until("the address has its share", lambda: node.status()["connections"] >= 300)
@@ -166,6 +167,21 @@ def test_one_address_does_not_take_all_connections(new_cluster):
         assert held[-1].recv(1) == b""
     wait_until("its connections are gone", lambda: node.status()["connections"] == 0)
     assert request(node.url, "GET", "/healthz", source="127.0.0.2").status == 200
+
+
+def test_incomplete_bodies_of_one_address_have_a_memory_budget(new_desk):
+    desk = new_desk(requestSeconds=120)
+    node = desk.cluster[1]
+    head = f"POST {desk.path} HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n".encode()
+    with contextlib.ExitStack() as stack:
+        held = [stack.enter_context(connect(node, "127.0.0.2")) for _ in range(120)]
+        for connection in held:
+            with contextlib.suppress(OSError):
+                connection.sendall(head + b" " * 999_000)
+        wait_until("the surplus is refused", lambda: len(select.select(held, [], [], 0)[0]) >= 15)
+        desk.write(new_user(), "a" * 200_000)
+    wait_until("the budget is free again", lambda: request(
+        node.url, "POST", desk.path, JSON, b" " * 999_000, source="127.0.0.2").status == 401)
 
 
 def test_anonymous_requests_do_not_fill_the_wait_for_a_log_index(new_desk):

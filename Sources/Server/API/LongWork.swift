@@ -41,7 +41,7 @@ extension APICall {
         let end = EventLoop.clock() + APICall.sliceNanoseconds
         while step() {
             guard EventLoop.clock() >= end else { continue }
-            return node.loop.paced {
+            return node.loop.inBackground {
                 guard !node.isRetired else { return respond(Problem.ending) }
                 inSlices(step, completion: completion)
             }

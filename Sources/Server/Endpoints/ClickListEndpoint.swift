@@ -20,6 +20,7 @@ extension Node {
         let link = try managedLink(call).id
         let limit = try call.number("limit", default: 100, in: 1...Node.maxPageClicks)
         let start = try call.parameter("cursor").map(clickCursor)
+        try call.hold(quotas.scans)
         fill(ClickPage(position: start), on: link, limit: limit, call)
     }
 
@@ -46,6 +47,7 @@ extension Node {
             return page
         } completion: { [self] page in
             if page.clicks.count < limit, page.position != nil {
+                guard call.exchange.isOpen else { return }
                 return fill(page, on: link, limit: limit, call)
             }
             call.respond(

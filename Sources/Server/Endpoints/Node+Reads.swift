@@ -26,7 +26,7 @@ extension Node {
         guard LogIndex(index) > appliedIndex else { return whenFresh(exchange, subject, proceed) }
         var ticket = quotas.waits.take(for: requester(of: exchange))
         guard ticket != nil else { return proceed(.failure(.behind)) }
-        indexWaits.wait(for: LogIndex(index)) { [self] isApplied in
+        indexWaits.wait(for: LogIndex(index), latency: commitLatency) { [self] isApplied in
             ticket = nil
             guard isApplied else { return proceed(.failure(.behind)) }
             whenFresh(exchange, subject, proceed)
@@ -35,7 +35,7 @@ extension Node {
 
     private func requester(of exchange: Exchange) -> Requester {
         caller(exchange).map { .account($0.agent) }
-            ?? .network(ClientNetwork(exchange.clientAddress))
+            ?? .client(at: exchange.clientAddress)
     }
 
     private func whenFresh(

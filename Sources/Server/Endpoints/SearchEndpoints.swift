@@ -52,6 +52,7 @@ extension Node {
         guard text.utf8.count <= SearchLimits.textBytes else {
             throw .invalid("The parameter text must have at most \(SearchLimits.textBytes) bytes.")
         }
+        try call.hold(quotas.scans)
         let search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
         find(search, before: before)
     }
@@ -163,7 +164,7 @@ extension Node {
         if step.hits.count < SearchLimits.hits {
             search.rows = min(search.rows * 4, SearchLimits.rows)
         }
-        find(search, before: position)
+        if search.call.exchange.isOpen { find(search, before: position) }
     }
 
     private func isFound(_ hit: SearchHit, _ search: TextSearch) -> Bool {

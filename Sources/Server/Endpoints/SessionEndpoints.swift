@@ -119,7 +119,7 @@ extension Node {
 
     /// The session in the path, if the caller could have claimed it a moment ago. Somebody else may
     /// have been faster, and this node knows it already: then the log says who it was.
-    private func contestedSession(_ call: APICall) throws(Problem) -> SessionID {
+    func contestedSession(_ call: APICall) throws(Problem) -> SessionID {
         let id = try call.id(0, as: SessionID.self)
         if state.canContest(call.caller.agent, id, at: logTime) { return id }
         // A repetition under an idempotency key gets its first answer.

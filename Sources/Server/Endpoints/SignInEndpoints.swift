@@ -40,7 +40,7 @@ extension Node {
     private func queuePasswordCheck(_ body: API.SignIn, _ exchange: Exchange) {
         var attempt = PasswordGate.Attempt(
             login: Text(body.login), network: ClientNetwork(exchange.clientAddress))
-        var requester = Requester.network(attempt.network)
+        var requester = Requester.client(at: exchange.clientAddress)
         let hash = networkHash(of: attempt)
         if let agent = state.agent(login: attempt.login),
             agent.networks.contains(hash)
@@ -91,6 +91,8 @@ extension Node {
                 && Scrypt.verify(password: password, encoded: encoded)
         } completion: { [self] isRight in
             defer { finished() }
+            // The state of a retired node is empty: it would call every password wrong.
+            guard !isRetired else { return refuse(exchange, .ending) }
             // The password may be another by now: the old one opens nothing more.
             guard isRight, let agent, let now = state.agent(agent.id), now.isActive,
                 now.passwordHash == agent.passwordHash

@@ -124,8 +124,8 @@ extension Node {
     /// answered as the first one was, whatever became of the session: it takes the permission.
     private func checkSender(of id: SessionID, _ call: APICall) throws(Problem) {
         let agent = call.caller.agent
-        guard state.canContest(agent, id, at: logTime) else { throw .notFound }
         guard call.exchange.request.header(APICall.keyHeader) != nil else {
+            guard state.canContest(agent, id, at: logTime) else { throw .notFound }
             guard let refusal = state.refusalToReply(in: id, by: agent, at: logTime) else { return }
             throw call.problem(refusal, of: .reply(id, by: agent, text: ""))
         }
@@ -138,7 +138,7 @@ extension Node {
 
     private func sendFile(_ call: APICall) throws(Problem) {
         let wanted = try WantedUpload(call)
-        let id = try call.id(0, as: SessionID.self)
+        let id = try contestedSession(call)
         let bytes = call.exchange.request.body
         let share: UploadShare
         if let known = call.exchange.room as? UploadShare, known.bytes == bytes.count {

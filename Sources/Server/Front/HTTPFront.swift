@@ -41,6 +41,10 @@ final class HTTPFront {
     fileprivate private(set) var heldBytes = 0
     /// The part of it that each account's responses hold.
     fileprivate private(set) var heldByAccount: [Requester: Int] = [:]
+    /// The memory of request bodies, except uploads, which have a budget of their own.
+    fileprivate let bodyBytes = Quota("request bytes", each: 96 << 20, total: 192 << 20)
+    /// Requests are counted in units of this size, of which the first is free.
+    fileprivate static let bodyUnit = 16 << 10
     private let listener: Listener
     private var isClosing = false
 
@@ -61,10 +65,13 @@ final class HTTPFront {
             loop: loop, host: listen.ip, port: listen.port, limits: listening, tls: tls)
         let quota = Quota("connections", each: bounds.connectionsOfOneAddress)
         listener.reserveSlot = { address in
-            // A trusted proxy carries many clients, so its connections count as zero.
+            // A proxy carries many clients, so its connections count as zero. Unless the limit was
+            // set explicitly, any private address may be a proxy.
             let ip = address.ip
-            return quota.take(
-                trustedProxies.contains(ip) ? 0 : 1, for: .network(ClientNetwork(Text(ip))))
+            let isProxy =
+                trustedProxies.contains(ip)
+                || (bounds.connectionsPerAddress == nil && !address.isPublic)
+            return quota.take(isProxy ? 0 : 1, for: .client(at: Text(ip)))
         }
         listener.onAccept = { [unowned self] connection in
             HTTPSession(connection, front: self).start()
@@ -114,6 +121,8 @@ struct Exchange {
     /// What was set aside for its large body, for as long as somebody has it.
     var room: AnyObject?
 
+    /// Whether the client can still receive a response.
+    var isOpen: Bool { session.connection.isOpen }
     /// Whether it came over TLS.
     var isSecure: Bool { session.connection.isSecure }
     /// The client's address as text: the peer's, or what a trusted proxy says.
@@ -211,6 +220,10 @@ private final class HTTPSession {
     /// What was set aside for the large body that is being read, and how much longer it may take.
     private var room: AnyObject?
     private var extraTime: Duration = .zero
+    /// The bytes received since the last response, and their share of `HTTPFront.bodyBytes`.
+    private var received = 0
+    private var bodyTickets: [Quota.Ticket] = []
+    private var chargedBytes = HTTPFront.bodyUnit
 
     init(_ connection: Connection, front: HTTPFront) {
         self.connection = connection
@@ -227,6 +240,7 @@ private final class HTTPSession {
     func start() {
         connection.onReceive = { bytes in
             self.machine.receive(bytes)
+            self.received += bytes.count
             self.pump()
         }
         connection.onPeerFinished = {
@@ -246,12 +260,29 @@ private final class HTTPSession {
                     dispatch(exchange)
                 }
             } while ask()
+            try chargeBody()
             if let interim = machine.takeInterimResponse() { connection.write(interim) }
         } catch {
             connection.write { machine.respond(to: error, date: front.date, into: &$0) }
         }
         isPumping = false
         settle()
+    }
+
+    /// Counts an incomplete body against the listener's budget.
+    private func chargeBody() throws(HTTPError) {
+        guard received > chargedBytes, room == nil, machine.phase == .readingBody else { return }
+        let amount = received - chargedBytes + HTTPFront.bodyUnit
+        guard let ticket = front.bodyBytes.take(amount, for: .client(at: peerAddress)) else {
+            throw HTTPError(503, "too many large request bodies are being received")
+        }
+        bodyTickets.append(ticket)
+        chargedBytes += amount
+    }
+
+    private func releaseBody() {
+        (received, chargedBytes) = (0, HTTPFront.bodyUnit)
+        if !bodyTickets.isEmpty { bodyTickets = [] }
     }
 
     /// A request waits for the client to read earlier responses, and for the loop to have time.
@@ -355,6 +386,7 @@ private final class HTTPSession {
 
     private func finishResponse() {
         heldBytes = 0
+        releaseBody()
         // Inside `pump` the loop there goes on; an answer that comes later starts it again.
         if !isPumping { pump() }
     }
@@ -364,6 +396,7 @@ private final class HTTPSession {
         connection.write {
             machine.respond(response, ending: ending, date: front.date, into: &$0)
         }
+        releaseBody()
         if !isPumping { pump() }
     }
 

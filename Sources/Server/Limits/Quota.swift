@@ -1,5 +1,6 @@
 import Routing
 import Synchronization
+import Wire
 
 /// Whose share of a resource a request uses.
 enum Requester: Hashable {
@@ -7,6 +8,13 @@ enum Requester: Hashable {
     case account(AgentID)
     /// An unauthenticated client.
     case network(ClientNetwork)
+
+    /// An unauthenticated client. One customer commonly has a whole IPv6 /48, and a few shares
+    /// fill a resource, so the /48 is one requester.
+    static func client(at address: Text) -> Requester {
+        let network = ClientNetwork(address)
+        return .network(network.site ?? network)
+    }
 }
 
 /// A bounded resource of which one requester can hold only a part.

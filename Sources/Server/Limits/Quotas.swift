@@ -12,6 +12,8 @@ final class Quotas {
     /// Unauthenticated requests that wait for a quorum, each with its body.
     let anonymousWaits = Quota("waiting requests", each: 256, total: 768)
     let reports = Quota("reports", each: 2, total: 4)
+    /// Searches and click lists, which may read many hidden rows on the query thread.
+    let scans = Quota("searches", each: 8)
     let whatIfs = Quota("what-if runs", each: 2)
     let downloads = Quota("file downloads", each: 64)
     let consoles: Quota

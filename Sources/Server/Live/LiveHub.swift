@@ -128,14 +128,16 @@ final class LiveHub {
 
     private func closed(_ console: Console) {
         console.socket.onClosed = nil
-        console.ticket = nil
+        let ticket = console.ticket.take()
         consoles[console.number] = nil
         node.submit(
             .closeConnections(
                 node: node.configuration.node.rawValue, incarnation: node.incarnation,
                 [console.number])
         ) { _ in
-            // Without a leader the lease ends by itself.
+            // Without a leader the lease ends by itself. The console counts against its account
+            // until now, so that opening and closing consoles cannot fill the queue of commands.
+            withExtendedLifetime(ticket) {}
         }
     }
 
