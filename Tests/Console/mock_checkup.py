@@ -32,4 +32,5 @@ def checkup(desk: Desk, project: str) -> dict:
     worst = next((each for each in checks if each["verdict"] != "ok"), checks[0])
     return {"index": str(desk.index), "project": project, "at": now(),
             "verdict": worst["verdict"], "checks": checks,
-            "deliveries": check("deliveries", "Deliveries", "No message failed.")}
+            "deliveries": check("deliveries", "Deliveries", "No message failed."),
+            "clocks": check("clocks", "Clocks", "No clock skew was detected.")}

@@ -75,15 +75,17 @@ import Wire
         let waits = IndexWaits(loop: loop)
         var ended: [String] = []
         for index in [7, 5, 9] as [UInt64] {
-            waits.wait(for: LogIndex(index)) { ended.append("\(index) \($0)") }
+            waits.wait(for: LogIndex(index), latency: .zero) { ended.append("\(index) \($0)") }
         }
         waits.applied(LogIndex(4))
         #expect(ended.isEmpty)
         waits.applied(LogIndex(7))
         #expect(ended.sorted() == ["5 true", "7 true"] && waits.count == 1)
-        for _ in 1..<IndexWaits.Limits.waiting { waits.wait(for: LogIndex(100)) { _ in } }
+        for _ in 1..<IndexWaits.Limits.waiting {
+            waits.wait(for: LogIndex(100), latency: .zero) { _ in }
+        }
         #expect(waits.count == IndexWaits.Limits.waiting)
-        waits.wait(for: LogIndex(100)) { ended.append("refused \(!$0)") }
+        waits.wait(for: LogIndex(100), latency: .zero) { ended.append("refused \(!$0)") }
         #expect(ended.last == "refused true" && waits.count == IndexWaits.Limits.waiting)
         loop.shutDown()
     }
@@ -92,7 +94,7 @@ import Wire
         let loop = try EventLoop()
         let waits = IndexWaits(loop: loop)
         var ended: Bool?
-        waits.wait(for: LogIndex(1)) {
+        waits.wait(for: LogIndex(1), latency: .zero) {
             ended = $0
             loop.stop()
         }

@@ -1,6 +1,7 @@
 """Cases for what agents do: sign in, read and change sessions, write, and send files."""
 
 import base64
+import select
 
 from driver.api import Api
 from driver.waiting import wait_until
@@ -51,7 +52,8 @@ def live(world: World, op: Operation) -> None:
             socket.send_json({"type": "page", "visible": False, "x": "x" * (message_bytes - 64)})
             for number in range(toggles):
                 socket.send_json({"type": "away", "away": number % 2 == 0})
-            while socket.read(0.3):
+            # `read` also returns nothing for a part of a message, so silence is checked apart.
+            while socket.read(0) or select.select([socket.socket], [], [], 0.3)[0]:
                 pass
         except Closed:
             return 1009, b""
