@@ -95,11 +95,21 @@ final class Database: @unchecked Sendable {
     /// An ordinary read-only connection creates the WAL and its index, and rewrites the index.
     private static func inspectionURI(of path: String) -> String {
         let escaped = path.utf8.map { ($0 < 16 ? "%0" : "%") + String($0, radix: 16) }.joined()
-        var status = stat()
-        let hasWAL = stat(path + "-wal", &status) == 0
-        if hasWAL, access(path + "-shm", F_OK) == 0 { return "file:\(escaped)?readonly_shm=1" }
-        // A WAL with frames but no index can be read only by building the index.
-        return hasWAL && status.st_size > 0 ? "file:\(escaped)" : "file:\(escaped)?immutable=1"
+        guard mayHaveFrames(wal: path + "-wal") else { return "file:\(escaped)?immutable=1" }
+        // A WAL without an index can be read only by building the index.
+        return access(path + "-shm", F_OK) == 0
+            ? "file:\(escaped)?readonly_shm=1" : "file:\(escaped)"
+    }
+
+    /// Whether a WAL has a header and something after it. A crash can leave less than that; with a
+    /// read-only index, SQLite would retry such a WAL for ten seconds and then fail.
+    private static func mayHaveFrames(wal path: String) -> Bool {
+        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { return false }
+        defer { Glibc.close(descriptor) }
+        var start = [UInt8](repeating: 0, count: 33)
+        return read(descriptor, &start, start.count) == start.count
+            && start.starts(with: [0x37, 0x7f, 0x06])
     }
 
     private func setUpWriter(_ options: StoreOptions) throws(StorageError) {

@@ -130,3 +130,15 @@ def test_a_good_configuration_passes_at_every_stage_and_nothing_changes(new_clus
         assert node.is_ready()
         end()
         check_changes_nothing()
+
+
+def test_a_wal_that_a_crash_left_without_frames_does_not_delay_the_checks(new_cluster):
+    node = new_cluster(1)[1]
+    header = (node.data / "log.db-wal").read_bytes()[:32]
+    index = (node.data / "log.db-shm").read_bytes()
+    node.stop()
+    (node.data / "log.db-wal").write_bytes(header)
+    (node.data / "log.db-shm").write_bytes(index)
+    assert roundhouse("config", "check", node.path).returncode == 0
+    node.start()
+    node.wait_ready()
