@@ -155,7 +155,7 @@ public struct JSONWriter: Sendable {
                 length = 0
             }
             if length == 0 {
-                bytes.append(contentsOf: source[run..<index])
+                if run < index { bytes.append(contentsOf: source[run..<index]) }
                 appendReplacement(of: byte)
                 run = index + 1
                 length = 1
@@ -178,8 +178,13 @@ public struct JSONWriter: Sendable {
         case 0x0d: bytes.append(UInt8(ascii: "r"))
         case UInt8(ascii: "\""), UInt8(ascii: "\\"): bytes.append(byte)
         default:
-            bytes.append(contentsOf: [UInt8(ascii: "u"), 0x30, 0x30])
-            bytes.append(contentsOf: Hex.encode([byte]))
+            // Byte by byte: a text may consist of control characters, and arrays are allocated.
+            let low = byte & 15
+            bytes.append(UInt8(ascii: "u"))
+            bytes.append(UInt8(ascii: "0"))
+            bytes.append(UInt8(ascii: "0"))
+            bytes.append(UInt8(ascii: "0") + byte >> 4)
+            bytes.append(low < 10 ? UInt8(ascii: "0") + low : UInt8(ascii: "a") + low - 10)
         }
     }
 }
