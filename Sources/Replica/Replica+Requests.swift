@@ -254,6 +254,7 @@ extension Replica {
 
     /// As leader: begins the office, and lets time pass in the log when something is due.
     mutating func proposeOwnCommands() {
+        isAdvanceRefused = false
         guard raft.role == .leader, !raft.isTransferring, !isSuspended else { return }
         if epochProposed != raft.term {
             guard proposeOwn(.beginEpoch(raft.term.rawValue)) != nil else { return }
@@ -268,14 +269,18 @@ extension Replica {
         else { return }
         // Entries under way that are stamped late enough will do it, but what `advance` alone does.
         if mark.index < raft.lastIndex, stampedTime >= due, !state.routing.isTellingDue { return }
-        if let index = proposeOwn(.advance) { advanceIndex = index }
+        if let index = proposeOwn(.advance) {
+            advanceIndex = index
+        } else {
+            isAdvanceRefused = true
+        }
     }
 
     /// When log time comes to the next deadline, as the leader's clock runs.
     var advanceDeadline: Instant? {
         mutating get {
             guard raft.role == .leader, raft.hasCommittedInTerm, !isSuspended,
-                advanceIndex <= mark.index, let due = state.routing.nextDeadline
+                !isAdvanceRefused, advanceIndex <= mark.index, let due = state.routing.nextDeadline
             else { return nil }
             if mark.index < raft.lastIndex, stampedTime >= due { return nil }
             let missing = max(0, due.milliseconds - logTime.milliseconds)

@@ -38,6 +38,9 @@ public struct Replica: Sendable {
     var stampedTime = LogTime(milliseconds: 0)
     /// As leader: the last entry proposed to let time pass.
     var advanceIndex = LogIndex.zero
+    /// As leader: whether the log was too full for that entry. The next commit makes room, so no
+    /// timer is needed.
+    var isAdvanceRefused = false
     /// As leader: the term whose epoch was proposed.
     var epochProposed: Term?
     /// As leader: the last entry proposed to raise the level.

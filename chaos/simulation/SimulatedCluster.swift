@@ -415,17 +415,19 @@ public final class SimulatedCluster {
             note { "node \(member.id) learns that it was removed" }
             schedule(.retire(member.id), after: physics.number(1_000...1_000_000))
         }
-        if let deadline = effects.nextDeadline {
-            let due = member.clock.time(of: deadline)
-            member.overdueTurns = due <= now ? member.overdueTurns + 1 : 0
-            guard member.overdueTurns < 10_000 else {
-                throw Violation("node \(member.id) spins on a deadline that has passed")
-            }
-            let at = max(now + 1, due)
-            if at < member.wakeAt {
-                member.wakeAt = at
-                schedule(.wake(member.id, incarnation: member.incarnation), after: at - now)
-            }
+        if let deadline = effects.nextDeadline { try wake(member, at: deadline) }
+    }
+
+    private func wake(_ member: Member, at deadline: Instant) throws {
+        let due = member.clock.time(of: deadline)
+        member.overdueTurns = due <= now ? member.overdueTurns + 1 : 0
+        guard member.overdueTurns < 10_000 else {
+            throw Violation("node \(member.id) spins on a deadline that has passed")
+        }
+        let at = max(now + 1, due)
+        if at < member.wakeAt {
+            member.wakeAt = at
+            schedule(.wake(member.id, incarnation: member.incarnation), after: at - now)
         }
     }
 
