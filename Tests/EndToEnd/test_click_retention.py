@@ -50,6 +50,7 @@ def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_clu
             shim.set_clock(seconds)
             subprocess.run(
                 [binary("roundhouse"), "clock", "sync", "--config", node.path], check=True)
+            desk.admin.sign_in("admin", cluster.admin_password)
 
         click()
         skip_to(0)

@@ -4,12 +4,11 @@ import contextlib
 import os
 import pathlib
 import sqlite3
-import time
 
 import pytest
 from desk import Desk, new_user
 from driver.api import request
-from driver.waiting import wait_until
+from driver.waiting import pause, wait_until
 
 DATABASES = ["log.db", "spool.db", "state.db", "search.db", "journal.db"]
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
@@ -51,7 +50,7 @@ def writer_seconds(node):
 
 def is_idle(node):
     before = writer_seconds(node)
-    time.sleep(1)
+    pause(1)
     return writer_seconds(node) - before < 0.05
 
 

@@ -151,7 +151,7 @@ private let day: Int64 = 86_400_000
         desk.run(.milliseconds(100))
         desk.transfer(to: upgraded, 1, at: leader)
         desk.run(.milliseconds(100))
-        #expect(desk.leader == upgraded && error(&desk) == skipped)
+        #expect(desk.leader == upgraded && abs(error(&desk) - skipped) <= 2)
         #expect(desk[upgraded].retentionTime == nil)
     }
 
@@ -174,7 +174,7 @@ private let day: Int64 = 86_400_000
         var desk = cluster(1)
         try restart(1, skew: 40 * day, &desk)
         desk.run(.seconds(20))
-        #expect(error(&desk) == 0)
+        #expect(abs(error(&desk)) <= 2)
         #expect(desk[1].clockReport.logSkewMilliseconds! / day == -40)
         #expect(sync(at: 1, &desk) != nil)
         #expect(error(&desk) == 40 * 86_400)

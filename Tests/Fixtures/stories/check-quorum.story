@@ -24,7 +24,9 @@ time 60
 quietly drop
 time 60
 ----
-nothing
+3 asks around in term 1
+3->1 in term 1: would you vote for me in term 2? log 1@1
+3->2 in term 1: would you vote for me in term 2? log 1@1
 
 show 1
 ----
