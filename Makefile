@@ -100,7 +100,7 @@ fuzz:
 	@cluster/prepare build
 	@chaos/fuzz/run
 
-lint:
+lint: venv
 	@cluster/prepare build
 	@python3 Tests/run.py lint
 

@@ -113,6 +113,11 @@ def lint_stage():
     return Stage("format", lint)
 
 
+def ruff_stage() -> Stage:
+    """Lints the Python files that Tests/ruff.toml does not exempt."""
+    return Stage("ruff", [PYTHON, "-m", "ruff", "check", "--no-cache", "--config=Tests/ruff.toml"])
+
+
 def pytest_stage(name, options, folders):
     """Some of the Python tests."""
     report = LOGS / (name.replace(" ", "-") + ".xml")
@@ -176,7 +181,7 @@ def run_everything():
         "fuzzer", ["chrt", "--idle", "0", "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"],
         is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
-    beside = [lint_stage(), packages, pytest_stage("console", [], ["Tests/Console"])]
+    beside = [lint_stage(), packages, ruff_stage(), pytest_stage("console", [], ["Tests/Console"])]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         for lanes in rounds_after_build():
@@ -188,7 +193,8 @@ def main():
     """Runs the stages asked for and gives the exit status."""
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
-    done = run_side_by_side([[lint_stage()]]) if sys.argv[1:] == ["lint"] else run_everything()
+    linters = [[lint_stage(), ruff_stage()]]
+    done = run_side_by_side(linters) if sys.argv[1:] == ["lint"] else run_everything()
     passed = sum(stage.passed for stage in done)
     failed = sum(stage.failed for stage in done)
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)

@@ -42,7 +42,7 @@ def reload(node):
 def assert_start_is_refused(node, key):
     started = subprocess.run(
         [binary("roundhouse"), "serve", "--config", node.path], capture_output=True, text=True,
-        timeout=20)
+        timeout=20, check=False)
     assert started.returncode != 0 and f"{key}: the key does not belong" in started.stderr
 
 

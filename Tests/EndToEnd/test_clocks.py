@@ -67,7 +67,8 @@ def restart(node, clock, ahead):
 
 def roundhouse(node, *words):
     return subprocess.run(
-        [binary("roundhouse"), *words, "--config", node.path], capture_output=True, text=True)
+        [binary("roundhouse"), *words, "--config", node.path], capture_output=True, text=True,
+        check=False)
 
 
 def metric(node, name):

@@ -21,7 +21,8 @@ EX_IOERR, EX_TEMPFAIL, EX_CONFIG = 74, 75, 78
 def roundhouse(*words):
     """Runs a command that must end by itself."""
     return subprocess.run(
-        [binary("roundhouse"), *map(str, words)], capture_output=True, text=True, timeout=20)
+        [binary("roundhouse"), *map(str, words)], capture_output=True, text=True, timeout=20,
+        check=False)
 
 
 def key_file(node):

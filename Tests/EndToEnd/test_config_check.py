@@ -15,7 +15,8 @@ EX_CONFIG = 78
 def roundhouse(*words):
     """Runs a command that must end by itself."""
     return subprocess.run(
-        [binary("roundhouse"), *map(str, words)], capture_output=True, text=True, timeout=20)
+        [binary("roundhouse"), *map(str, words)], capture_output=True, text=True, timeout=20,
+        check=False)
 
 
 def tree(directory):

@@ -74,5 +74,5 @@ def test_a_limit_that_is_too_low_to_work_with_is_refused(new_cluster):
     node = new_cluster(nodes=1, start=False)[1]
     started = subprocess.run(
         ["prlimit", "--nofile=64:64", binary("roundhouse"), "serve", "--config", node.path],
-        capture_output=True, text=True, timeout=20)
+        capture_output=True, text=True, timeout=20, check=False)
     assert started.returncode == 78 and "file descriptor limit is 64" in started.stderr
