@@ -279,7 +279,7 @@ extension Replica {
     /// When log time comes to the next deadline, as the leader's clock runs.
     var advanceDeadline: Instant? {
         mutating get {
-            guard raft.role == .leader, raft.hasCommittedInTerm, !isSuspended,
+            guard raft.role == .leader, raft.hasCommittedInTerm, !raft.isTransferring, !isSuspended,
                 !isAdvanceRefused, advanceIndex <= mark.index, let due = state.routing.nextDeadline
             else { return nil }
             if mark.index < raft.lastIndex, stampedTime >= due { return nil }
