@@ -188,7 +188,9 @@ extension Node {
 
     private func openLive(_ exchange: Exchange, for caller: Caller) {
         guard caller.scopes == nil else { return refuse(exchange, .needsScope) }
-        guard live.count < configuration.limits.consoles, !isStopping else {
+        guard live.count < configuration.limits.consoles, !isStopping,
+            quotas.requests.take(for: .account(caller.agent)) != nil
+        else {
             return refuse(exchange, .overloaded)
         }
         guard let ticket = quotas.consoles.take(for: .account(caller.agent)) else {

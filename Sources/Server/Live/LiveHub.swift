@@ -128,15 +128,16 @@ final class LiveHub {
 
     private func closed(_ console: Console) {
         console.socket.onClosed = nil
-        let ticket = console.ticket.take()
+        console.ticket = nil
+        // Counted as a request, so that opening and closing consoles cannot fill the command queue.
+        let ticket = node.quotas.requests.take(for: .account(console.caller.agent))
         consoles[console.number] = nil
         node.submit(
             .closeConnections(
                 node: node.configuration.node.rawValue, incarnation: node.incarnation,
                 [console.number])
         ) { _ in
-            // Without a leader the lease ends by itself. The console counts against its account
-            // until now, so that opening and closing consoles cannot fill the queue of commands.
+            // Without a leader the lease ends by itself.
             withExtendedLifetime(ticket) {}
         }
     }
