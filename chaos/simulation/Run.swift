@@ -219,21 +219,28 @@ public struct Run {
 
     /// Liveness: in calm there is a leader, a new command is done, and all nodes come level.
     private func converge() throws {
-        // Slow disks are all idle at once only after the workload's timers have run out.
-        let end = cluster.now + Self.convergence * (cluster.faults.isSlow ? 4_000 : 1_000)
-        var isDone = false
+        let end = cluster.now + Self.convergence * (cluster.faults.isSlow ? 2_000 : 1_000)
+        let healAt = cluster.now + Self.convergence * 1000
+        defer { cluster.isHardwareHealed = false }
+        var doneAt: LogIndex?
+        var isDone: Bool { doneAt != nil }
         var askAgain = cluster.now
         while cluster.now < end {
             if !isDone, cluster.now >= askAgain {
                 askAgain = cluster.now + Self.askAgainMicroseconds
                 _ = try cluster.submit(.advance, at: cluster.ids[0], patience: patience) { answer in
-                    if case .applied = answer { isDone = true }
+                    if case .applied(let index, _) = answer { doneAt = doneAt ?? index }
                 }
             }
             // Timers of the workload go on: a moment of quiet may be short.
             try cluster.run(until: cluster.now + (isDone ? 10_000 : 100_000))
             guard try cluster.membersAreSettled() else { continue }
             let statuses = cluster.ids.compactMap { cluster.members[$0]?.process?.status }
+            // Timers that repeat keep slow hardware busy for ever. Once all nodes have the command,
+            // the hardware may be fast, so that all of them can be idle at once.
+            if let doneAt, cluster.now >= healAt, statuses.allSatisfy({ $0.applied >= doneAt }) {
+                cluster.isHardwareHealed = true
+            }
             let isLevel = Set(statuses.map(\.applied)).count == 1
             let isQuiet = statuses.allSatisfy { $0.applied == $0.last && $0.pendingRequests == 0 }
             if isDone && isLevel && isQuiet && statuses.count == cluster.ids.count { return }

@@ -35,8 +35,8 @@ extension SimulatedCluster {
                 clog.held.append((way, frame))
                 continue
             }
-            var time = physics.number(
-                faults.delay.lowerBound * 1000 + 20...faults.delay.upperBound * 1000 + 80)
+            let delay = isHardwareHealed ? 0...1 : faults.delay
+            var time = physics.number(delay.lowerBound * 1000 + 20...delay.upperBound * 1000 + 80)
             if isStorm && physics.happens(permille: faults.straggler) { time *= 10 }
             if faults.isOrdered {
                 time = max(time, (lastArrival[way] ?? 0) + 1 - now)

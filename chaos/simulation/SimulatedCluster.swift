@@ -108,6 +108,8 @@ public final class SimulatedCluster {
     var clogs: [Clog] = []
     var lastArrival: [Way: Int64] = [:]
     var isStorm = false
+    /// Whether slow disks and long links are fast for now.
+    var isHardwareHealed = false
     /// Nodes that take no part until calm comes.
     var frozen: Set<NodeID> = []
     private var storms = 0
@@ -358,7 +360,7 @@ public final class SimulatedCluster {
         var time = physics.number(
             faults.write.lowerBound * 1000 + 50...faults.write.upperBound * 1000 + 100)
         if isStorm && physics.happens(permille: faults.slowWrite) { time *= 100 }
-        if faults.slowDiskNodes >> (member.id.rawValue - 1) & 1 == 1 {
+        if !isHardwareHealed, faults.slowDiskNodes >> (member.id.rawValue - 1) & 1 == 1 {
             time += faults.slowDisk * 1000
         }
         schedule(.written(member.id, incarnation: member.incarnation), after: time)
