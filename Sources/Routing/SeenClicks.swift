@@ -35,6 +35,16 @@ struct SeenClicks: Equatable, Sendable {
         return (change, forgotten)
     }
 
+    /// See `SeenIntervals.cap`; gives the rows that changed.
+    mutating func cap(at time: LogTime) -> [(epoch: UInt64, interval: SeenIntervals.Interval)] {
+        var changed: [(epoch: UInt64, interval: SeenIntervals.Interval)] = []
+        for place in epochs.indices {
+            let epoch = epochs[place].epoch
+            changed += epochs[place].seen.cap(at: time).map { (epoch, $0) }
+        }
+        return changed
+    }
+
     /// Takes back a stored interval.
     mutating func load(_ epoch: UInt64, _ interval: SeenIntervals.Interval) {
         let place = open(epoch)

@@ -83,6 +83,14 @@ struct SeenIntervals: Equatable, Sendable {
         return Change(isDuplicate: false, written: new, deleted: forget(at: time, keeping: number))
     }
 
+    /// Moves uses that are dated after `time` to `time`, and gives the changed intervals. Otherwise
+    /// they would count as the newest, and every new interval would be evicted first.
+    mutating func cap(at time: LogTime) -> [Interval] {
+        let later = intervals.indices.filter { intervals[$0].lastUse > time }
+        for index in later { intervals[index].lastUse = time }
+        return later.map { intervals[$0] }
+    }
+
     /// Takes back a stored interval; they come in ascending order.
     mutating func load(_ interval: Interval) { intervals.append(interval) }
 

@@ -10,6 +10,10 @@ extension RoutingState {
         resetConnections()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
+        for (epoch, interval) in seenClicks.cap(at: now.time) {
+            draft.applied.write(
+                .seenClicks, Int64(bitPattern: epoch), interval.first, as: interval.encoded())
+        }
         for var message in outgoing.delayed(beyond: now.time) {
             message.notBefore = nil
             outgoing.put(message)
@@ -105,6 +109,11 @@ extension RoutingState {
             rooms[slot].gone?.clock.cap(at: now.time)
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
             draft.gone.note(slot)
+        }
+        for interval in rooms[slot].seen.cap(at: now.time) {
+            draft.applied.write(
+                .seenUpdates, rooms[slot].project.id.rawValue, interval.first,
+                as: interval.encoded())
         }
         // The business hours were resolved for the wrong dates. The leader resolves them again.
         forgetHours(slot, wasHeld: true)

@@ -71,6 +71,11 @@ import Testing
         try run(kept)
     }
 
+    /// After log time was set back, new update ids were evicted before those dated in the future.
+    @Test func `A seed that doubled an update stays`() throws {
+        try run((.swarm, 21_129, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(

@@ -56,6 +56,24 @@ import Wire
         #expect(world.owner(first) == agent && world.owner(second) == nil)
     }
 
+    @Test func `New updates are remembered although the table is full of future ones`() throws {
+        var world = early
+        let project = world.project([world.agent("ana")])
+        let capacity = world.state.rooms[0].seen.capacity
+        for _ in 0..<capacity {
+            world.updateID += 2
+            _ = world.write(project, user: 1)
+        }
+        try reset(&world)
+        world.pass(milliseconds: 1000)
+        let before = world.state.rooms[0].seen.intervals.last!.last
+        for _ in 0..<3 {
+            world.updateID += 2
+            _ = world.write(project, user: 1)
+        }
+        #expect(world.state.rooms[0].seen.intervals.count { $0.first > before } == 3)
+    }
+
     @Test(arguments: 0..<4 as Range<UInt64>)
     func `Random worlds stay consistent, and no timer is left in the future`(batch: UInt64) throws {
         for seed in batch * 25..<batch * 25 + 25 {
