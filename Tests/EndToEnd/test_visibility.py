@@ -143,6 +143,9 @@ def answers(world, name, start):
         "sign-in": (world.browsers[name], {}), "token": (Api(world.url), world.token_for(name))}
     told = {}
     for (method, path), caller in itertools.product(operations(), callers):
+        if path.endswith("/what-if"):
+            # Earlier operations have claimed and transferred sessions.
+            wait_journal(world, start, max(api.index for api, _ in callers.values()))
         ids = targets(world, path.split("/")[1], name) if "{id}" in path else [("", "")]
         for (label, each), (number, variant) in itertools.product(
                 ids, enumerate(variants(world, method, path, start))):
@@ -165,9 +168,9 @@ def journal_start(world):
     return wait_until("the journal has begun", covered, 30)
 
 
-def wait_journal(world, start):
-    """Waits until what-if has read the whole log."""
-    index, path = world.admin.index, f"/api/v1/projects/{world.home['projects']}/what-if"
+def wait_journal(world, start, index):
+    """Waits until what-if has read the log up to an index."""
+    path = f"/api/v1/projects/{world.home['projects']}/what-if"
     wait_until("the journal has read the log", lambda: int(
         world.admin.post(path, {"from": start})["journal"]["index"]) >= index, 30)
 
@@ -181,7 +184,6 @@ def test_clusters_that_differ_in_hidden_data_give_the_same_answers(
         with online(World(new_cluster, standin)) as world:
             start = journal_start(world)
             world.fill(seed, hidden_from)
-            wait_journal(world, start)
             # The console's permission to notify reaches the log with its next lease renewal.
             checkup = f"/api/v1/projects/{world.home['projects']}/checkup"
             wait_until("Wei may be notified", lambda w=world, path=checkup: (
