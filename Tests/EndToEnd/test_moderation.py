@@ -74,6 +74,16 @@ def test_an_agents_text_is_confirmed_or_not_sent(desk):
         ("block", "t.me/*bot", "Ana"), ("confirm", "price", "Ana")]
 
 
+def test_rules_apply_to_the_end_of_a_long_reply(desk):
+    user = new_user()
+    desk.write(user, "Hello")
+    path = f"/api/v1/sessions/{desk.session_of(user)['id']}/reply"
+    api, filler = desk.browser("Ana"), "word " * 6000
+    for ending, code in [("price", "confirm_text"), ("t.me/mybot", "text_blocked")]:
+        assert api.attempt("POST", path, {"text": filler + ending}).json()["code"] == code
+    assert api.attempt("POST", path, {"text": filler + "price", "confirm": True}).status == 201
+
+
 def test_a_text_that_is_repeated_under_its_key_is_answered_as_it_was_whatever_rules_say(desk):
     user = new_user()
     desk.write(user, "Hello")

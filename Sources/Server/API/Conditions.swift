@@ -11,10 +11,25 @@ import Wire
 extension APICall {
     /// Answers with a view of a setting and its ETag; without a body (304) where the client has it.
     func respond(_ value: some Encodable, setting: Setting, status: Int = 200) {
-        guard let version = node.state.version(of: setting) else {
-            return respond(value, status: status)
+        respond(json: JSON.encode(value), version: node.state.version(of: setting), status: status)
+    }
+
+    /// The same for a view that takes too long to encode on the loop. The response to a change must
+    /// not be refused, so the loop does encode it when the query thread's queue is full.
+    func respond(large value: some Encodable & Sendable, setting: Setting) {
+        let version = node.state.version(of: setting)
+        let started = node.workers.queries.submit(on: node.loop) {
+            JSON.encode(value)
+        } completion: { body in
+            respond(json: body, version: version, status: 200)
         }
-        let body = JSON.encode(value)
+        if !started { respond(value, setting: setting) }
+    }
+
+    private func respond(json body: [UInt8], version: UInt64?, status: Int) {
+        guard let version else {
+            return send(HTTPResponse(status: status, contentType: "application/json", body: body))
+        }
         var digest = Digest64()
         digest.absorb(body)
         let tag = "\"\(version)-\(String(digest.value, radix: 16))\""

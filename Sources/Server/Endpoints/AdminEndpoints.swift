@@ -21,8 +21,7 @@ extension Node {
         }
         api(.get, "/api/v1/projects/*/members", &routes) { node, call throws(Problem) in
             let project = try node.managedProject(call)
-            call.respond(
-                node.projectView(project).members, setting: Setting(.members, of: project.id))
+            call.respond(node.projectView(project).members, of: project, .members)
         }
         api(.put, "/api/v1/projects/*/members", &routes) { node, call throws(Problem) in
             try node.setMembers(call)
@@ -69,7 +68,7 @@ extension Node {
 
     private func respondProject(_ id: ProjectID, _ call: APICall) {
         guard let project = state.project(id) else { return call.respond(Problem.notFound) }
-        call.respond(projectView(project), setting: Setting(.project, of: id))
+        call.respond(projectView(project), of: project, .project)
     }
 
     private func createProject(_ call: APICall) throws(Problem) {
@@ -139,7 +138,7 @@ extension Node {
             guard let project = state.project(project.id) else {
                 return call.respond(Problem.notFound)
             }
-            call.respond(projectView(project), setting: Setting(.members, of: project.id))
+            call.respond(projectView(project), of: project, .members)
         }
     }
 
@@ -249,6 +248,21 @@ extension Node {
         if !quotas.passwords.add(job, for: .account(call.caller.agent)) {
             call.respond(Problem.overloaded)
         }
+    }
+}
+
+extension APICall {
+    /// A view with more members is encoded off the loop.
+    private static let maxMembersOnLoop = 100
+
+    fileprivate func respond(
+        _ view: some Encodable & Sendable, of project: Project, _ part: Setting.Kind
+    ) {
+        let setting = Setting(part, of: project.id)
+        guard project.members.count > Self.maxMembersOnLoop else {
+            return respond(view, setting: setting)
+        }
+        respond(large: view, setting: setting)
     }
 }
 

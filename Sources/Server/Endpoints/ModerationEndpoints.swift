@@ -30,11 +30,18 @@ extension Node {
     func verdict(
         on text: Text, _ way: ModerationRule.Way, in project: ProjectID
     ) -> Verdict? {
-        if let known = moderators[project] { return count(known.verdict(on: text, way)) }
+        count(moderator(of: project).verdict(on: text, way))
+    }
+
+    private func moderator(of project: ProjectID) -> Moderator {
+        if let known = moderators[project] { return known }
         let moderator = Moderator(state.moderation(of: project))
         moderators[project] = moderator
-        return count(moderator.verdict(on: text, way))
+        return moderator
     }
+
+    /// A longer reply is moderated on the query thread.
+    private static let maxModeratedOnLoopBytes = 16 << 10
 
     private func count(_ verdict: Verdict?) -> Verdict? {
         if verdict != nil { metrics.count(.textsModerated) }
@@ -50,9 +57,24 @@ extension Node {
         undone: @escaping () -> Void = {}, done: @escaping (Int64) -> Void
     ) throws(Problem) {
         try ReplySize.check(text, entities)
-        let found = state.session(id).flatMap { session in
-            self.verdict(on: text.withAddresses(of: entities), .outbound, in: session.project)
+        let submit = { [self] (found: Verdict?) throws(Problem) in
+            try submitModerated(
+                count(found), in: id, isConfirmed: isConfirmed, call, command, refused: refused,
+                undone: undone, done: done)
         }
+        guard let project = state.session(id)?.project else { return try submit(nil) }
+        let (moderator, whole) = (moderator(of: project), text.withAddresses(of: entities))
+        guard whole.utf8.count > Self.maxModeratedOnLoopBytes else {
+            return try submit(moderator.verdict(on: whole, .outbound))
+        }
+        call.offLoop({ moderator.verdict(on: whole, .outbound) }, completion: submit)
+    }
+
+    private func submitModerated(
+        _ found: Verdict?, in id: SessionID, isConfirmed: Bool, _ call: APICall,
+        _ command: @escaping (Verdict?) -> Command, refused: @escaping (Refusal) -> Problem?,
+        undone: @escaping () -> Void, done: @escaping (Int64) -> Void
+    ) throws(Problem) {
         // The cluster answers to a blocked text with the session's number, which no message has.
         let answered = { (number: Int64) in
             guard number == id.rawValue else { return done(number) }
