@@ -79,31 +79,28 @@ extension RoutingState {
         facts.add("botUsername", settings.botUsername)
         facts.add("token", secret: settings.sealedToken)
         facts.add("webhookSecret", secret: settings.sealedSecret)
-        facts.add("mode", Text("\(settings.mode)"))
-        facts.add("balance", Text("\(settings.balance)"))
-        switch settings.assignOffline {
-        case .never: facts.add("assignOffline", "never")
-        case .after(let milliseconds): facts.add("assignOffline", seconds: milliseconds)
-        case nil: facts.add("assignOffline", "default")
-        }
-        facts.add("scope", Text("\(settings.scope)"))
-        facts.add("seats", settings.seats ?? 0)
-        facts.add("claim", Text("\(settings.claim)"))
-        facts.add("claimOnly", settings.claimOnly)
-        facts.add("openLimit", settings.openLimit)
-        facts.add("newPerMinute", settings.newPerMinute)
-        facts.add("hiddenGraceSeconds", seconds: settings.hiddenGraceMilliseconds)
-        facts.add("reopenSeconds", seconds: settings.reopenMilliseconds)
-        facts.add("firstReplySeconds", seconds: settings.timers.firstReplyMilliseconds)
-        facts.add("firstReplyMoves", settings.timers.firstReplyMoves)
-        facts.add("goneSeconds", seconds: settings.timers.goneMilliseconds)
-        facts.add("autoCompleteSeconds", seconds: settings.timers.completeMilliseconds)
-        facts.add("messagesPerMinute", settings.messagesPerMinute)
-        facts.add("clickRetentionDays", settings.clickRetentionDays)
-        settings.hours.map { hours in
-            let week = hours.week.map { "\($0.day) \($0.from)-\($0.to)" }
-            let words = [hours.zone.string, "\(hours.outside)"] + week
-            facts.add("hours", Text(words.joined(", ")))
+        for field in ProjectSettings.fields {
+            let name = Text(field.name)
+            switch field.kind {
+            case .flag(let path): facts.add(name, settings[keyPath: path])
+            case .word(_, let get, _): facts.add(name, Text(get(settings)))
+            case .count(let path, _, _): facts.add(name, settings[keyPath: path])
+            case .optionalCount(let path, _): facts.add(name, settings[keyPath: path] ?? 0)
+            case .seconds(let path, _): facts.add(name, seconds: settings[keyPath: path])
+            case .timeout(let path, _, _): facts.add(name, seconds: settings[keyPath: path])
+            case .assignOffline:
+                switch settings.assignOffline {
+                case .never: facts.add(name, "never")
+                case .after(let milliseconds): facts.add(name, seconds: milliseconds)
+                case nil: facts.add(name, "default")
+                }
+            case .hours:
+                settings.hours.map { hours in
+                    let week = hours.week.map { "\($0.day) \($0.from)-\($0.to)" }
+                    let words = [hours.zone.string, "\(hours.outside)"] + week
+                    facts.add(name, Text(words.joined(", ")))
+                }
+            }
         }
     }
 

@@ -108,13 +108,29 @@ extension Command {
         case .createLink(let by, let settings): writer.put(.createLink, by, settings)
         case .updateLink(let id, let by, let settings): writer.put(.updateLink, id, by, settings)
         case .update(let update): writer.put(.update, update)
-        case .clicks(let clicks): Command.encode(clicks, into: &writer)
-        case .renewLeases, .bar: encodeSeen(into: &writer)
+        case .clicks(let clicks) where clicks.haveFingerprints:
+            writer.put(.clicksWithFingerprints, clicks.map(FingerprintedClick.init))
+        case .clicks(let clicks): writer.put(.clicks, clicks)
+        case .renewLeases(let node, let incarnation, let leases) where leases.tellHiddenTimes:
+            writer.put(.renewHiddenLeases, node, incarnation, leases)
+            for lease in leases { writer.put(lease.hiddenMilliseconds) }
+        case .renewLeases(let node, let incarnation, let leases):
+            writer.put(.renewLeases, node, incarnation, leases)
+        case .bar(let user, let id, let by, let isBarred, nil):
+            writer.put(.bar, user, id, by, isBarred)
+        case .bar(let user, let id, let by, let isBarred, let version?):
+            writer.put(.barSeen, user, id, by, isBarred, version)
         case .closeConnections(let node, let incarnation, let numbers):
             writer.put(.closeConnections, node, incarnation, numbers)
         case .setAway(let id, let isAway): writer.put(.setAway, id, isAway)
-        case .reply, .claim, .transfer, .giveBack, .complete, .reopen, .takeOver:
-            encodeDesk(into: &writer)
+        case .reply(let id, let by, let text): writer.put(.reply, id, by, text)
+        case .claim(let id, let by, let version): writer.put(.claim, id, by, version)
+        case .transfer(let id, let by, let to, let version, let remark, let confirmed):
+            writer.put(.transfer, id, by, to, version, remark, confirmed)
+        case .giveBack(let id, let by, let version): writer.put(.giveBack, id, by, version)
+        case .complete(let id, let by, let version): writer.put(.complete, id, by, version)
+        case .reopen(let id, let by, let version): writer.put(.reopen, id, by, version)
+        case .takeOver(let id, let by, let version): writer.put(.takeOver, id, by, version)
         case .beginEpoch(let epoch): writer.put(.beginEpoch, epoch)
         case .startSending(let ids, let epoch): writer.put(.startSending, ids, epoch)
         case .finishSending(let id, let epoch, let result):
@@ -132,32 +148,57 @@ extension Command {
             writer.u8(scopes.rawValue, isLonger: ends != nil)
             if let ends { writer.put(ends) }
         case .revokeToken(let id, let by): writer.put(.revokeToken, id, by)
-        case .addNote, .addRemark, .setTags, .setDeskBook: encodePaperwork(into: &writer)
-        case .setModeration, .moderatedReply, .refuseReply: encodeModeration(into: &writer)
-        case .formattedReply, .answer, .revise, .reviseQueued: encodeMessages(into: &writer)
-        case .replyWithFile, .forgetFiles: encodeFiles(into: &writer)
-        case .makeLink, .editLink: encodeLink(into: &writer)
-        case .tellURL, .pointWebhook: encodeFrontDoor(into: &writer)
-        case .createHook, .updateHook, .removeHook, .pingHook, .passOverDelivery,
-            .finishDeliveries:
-            encodeHook(into: &writer)
-        case .eraseCustomer, .eraseSession, .finishErasure, .forgetClicks, .tellErased:
-            encodePrivacy(into: &writer)
-        case .through, .ifUnchanged: encodeWrapper(into: &writer)
-        case .moveSignIn(let old, let new): writer.put(.moveSignIn, Text(old), Text(new))
-        }
-    }
-
-    /// A command around another one.
-    private func encodeWrapper(into writer: inout ByteWriter) {
-        switch self {
+        case .addNote(let id, let by, let text): writer.put(.addNote, id, by, text)
+        case .addRemark(let id, let by, let text): writer.put(.addRemark, id, by, text)
+        case .setTags(let id, let by, let add, let remove):
+            writer.put(.setTags, id, by, add, remove)
+        case .setDeskBook(let id, let by, let book): writer.put(.setDeskBook, id, by, book)
+        case .setModeration(let id, let by, let rules):
+            writer.put(.setModeration, id, by, rules)
+        case .moderatedReply(let id, let by, let text, let verdict):
+            writer.put(.moderatedReply, id, by, text, verdict)
+        case .refuseReply(let id, let by, let verdict):
+            writer.put(.refuseReply, id, by, verdict)
+        case .formattedReply(let id, let by, let text, let entities, let verdict):
+            writer.put(.formattedReply, id, by, text, entities, verdict)
+        case .revise(let id, let by, let target, let revision, let verdict):
+            writer.put(.revise, id, by, target, revision, verdict)
+        case .reviseQueued(let id, let by, let revision, let verdict):
+            writer.put(.reviseQueued, id, by, revision, verdict)
+        case .answer(let id, let by, let target, let text, let entities, let verdict):
+            writer.put(.answer, id, by, target, text, entities, verdict)
+        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
+            writer.put(.replyWithFile, id, by, caption, entities, verdict, file)
+        case .forgetFiles(let holder, let incarnation):
+            writer.put(.forgetFiles, holder, incarnation)
+        case .makeLink(let by, let settings, let terms):
+            writer.put(.makeLink, by, settings, terms)
+        case .editLink(let id, let by, let version, let settings, let terms):
+            writer.put(.editLink, id, by, version, settings, terms)
+        case .tellURL(let node, let url): writer.put(.tellURL, node, url)
+        case .pointWebhook(let id, let point): writer.put(.pointWebhook, id, point)
+        case .createHook(let by, let project, let settings, let secret):
+            writer.put(.createHook, by, project, settings, Text(secret))
+        case .updateHook(let id, let by, let settings, let secret):
+            writer.put(.updateHook, id, by, settings, Text(secret))
+        case .removeHook(let id, let by): writer.put(.removeHook, id, by)
+        case .pingHook(let id, let by): writer.put(.pingHook, id, by)
+        case .passOverDelivery(let sequence, let id, let by):
+            writer.put(.passOverDelivery, sequence, id, by)
+        case .finishDeliveries(let reports): writer.put(.finishDeliveries, reports)
+        case .eraseCustomer(let user, let id, let by): writer.put(.eraseCustomer, user, id, by)
+        case .eraseSession(let id, let session, let from, let items):
+            writer.put(.eraseSession, id, session, from, items)
+        case .finishErasure(let id): writer.put(.finishErasure, id)
+        case .forgetClicks(let clicks): writer.put(.forgetClicks, clicks)
+        case .tellErased(let node, let index): writer.put(.tellErased, node, index)
         case .through(let token, let command):
             writer.put(.through, token)
             command.encode(into: &writer)
         case .ifUnchanged(let since, let command):
             writer.put(.ifUnchanged, since)
             command.encode(into: &writer)
-        default: preconditionFailure("no command around another one")
+        case .moveSignIn(let old, let new): writer.put(.moveSignIn, Text(old), Text(new))
         }
     }
 
@@ -194,8 +235,16 @@ extension Command: Coded {
         case .closeConnections:
             self = .closeConnections(node: try r.take(), incarnation: try r.take(), try r.take())
         case .setAway: self = .setAway(try r.take(), try r.take())
-        case .reply, .claim, .transfer, .giveBack, .complete, .reopen, .takeOver:
-            self = try Command(desk: tag, from: &r)
+        case .reply: self = .reply(try r.take(), by: try r.take(), text: try r.take())
+        case .claim: self = .claim(try r.take(), by: try r.take(), version: try r.take())
+        case .transfer:
+            self = .transfer(
+                try r.take(), by: try r.take(), to: try r.take(), version: try r.take(),
+                remark: try r.take(), confirmed: try r.take())
+        case .giveBack: self = .giveBack(try r.take(), by: try r.take(), version: try r.take())
+        case .complete: self = .complete(try r.take(), by: try r.take(), version: try r.take())
+        case .reopen: self = .reopen(try r.take(), by: try r.take(), version: try r.take())
+        case .takeOver: self = .takeOver(try r.take(), by: try r.take(), version: try r.take())
         case .beginEpoch: self = .beginEpoch(try r.take())
         case .startSending: self = .startSending(try r.take(), epoch: try r.take())
         case .finishSending: self = .finishSending(try r.take(), epoch: try r.take(), try r.take())
@@ -206,25 +255,66 @@ extension Command: Coded {
         case .updatePool: self = .updatePool(try r.take(), by: try r.take(), try r.take())
         case .removePool: self = .removePool(try r.take(), by: try r.take())
         case .setMembersHandingOver: self = try Command(handingOverFrom: &r)
-        case .renewLeases, .renewHiddenLeases, .bar, .barSeen:
-            self = try Command(seen: tag, from: &r)
+        case .renewLeases, .renewHiddenLeases: self = try Command(leases: tag, from: &r)
+        case .bar, .barSeen:
+            self = .bar(
+                try r.take(), of: try r.take(), by: try r.take(), try r.take(),
+                version: tag == .bar ? nil : try UInt64(from: &r))
         case .resolveHours: self = .resolveHours(try r.take(), try r.take(), try r.take())
         case .createToken: self = try Command(tokenFrom: &r)
         case .revokeToken: self = .revokeToken(try r.take(), by: try r.take())
-        case .addNote, .addRemark, .setTags, .setDeskBook:
-            self = try Command(paperwork: tag, from: &r)
-        case .setModeration, .moderatedReply, .refuseReply:
-            self = try Command(moderation: tag, from: &r)
-        case .formattedReply, .answer, .revise, .reviseQueued:
-            self = try Command(messages: tag, from: &r)
-        case .replyWithFile, .forgetFiles: self = try Command(files: tag, from: &r)
-        case .makeLink, .editLink, .clicksWithFingerprints: self = try Command(links: tag, from: &r)
-        case .tellURL, .pointWebhook: self = try Command(frontDoor: tag, from: &r)
-        case .createHook, .updateHook, .removeHook, .pingHook, .passOverDelivery,
-            .finishDeliveries:
-            self = try Command(hook: tag, from: &r)
-        case .eraseCustomer, .eraseSession, .finishErasure, .forgetClicks, .tellErased:
-            self = try Command(privacy: tag, from: &r)
+        case .addNote: self = .addNote(try r.take(), by: try r.take(), text: try r.take())
+        case .addRemark: self = .addRemark(try r.take(), by: try r.take(), text: try r.take())
+        case .setTags:
+            self = .setTags(
+                try r.take(), by: try r.take(), add: try r.take(), remove: try r.take())
+        case .setDeskBook: self = .setDeskBook(try r.take(), by: try r.take(), try r.take())
+        case .setModeration: self = .setModeration(try r.take(), by: try r.take(), try r.take())
+        case .moderatedReply:
+            self = .moderatedReply(
+                try r.take(), by: try r.take(), text: try r.take(), try r.take())
+        case .refuseReply: self = .refuseReply(try r.take(), by: try r.take(), try r.take())
+        case .formattedReply:
+            self = .formattedReply(
+                try r.take(), by: try r.take(), text: try r.take(), try r.take(), try r.take())
+        case .revise:
+            self = .revise(
+                try r.take(), by: try r.take(), try r.take(), try r.take(), try r.take())
+        case .answer:
+            self = .answer(
+                try r.take(), by: try r.take(), to: try r.take(), text: try r.take(),
+                try r.take(), try r.take())
+        case .reviseQueued:
+            self = .reviseQueued(try r.take(), by: try r.take(), try r.take(), try r.take())
+        case .replyWithFile:
+            self = .replyWithFile(
+                try r.take(), by: try r.take(), caption: try r.take(), try r.take(),
+                try r.take(), try r.take())
+        case .forgetFiles: self = .forgetFiles(holder: try r.take(), but: try r.take())
+        case .makeLink: self = .makeLink(by: try r.take(), try r.take(), try r.take())
+        case .editLink:
+            self = .editLink(
+                try r.take(), by: try r.take(), version: try r.take(), try r.take(), try r.take())
+        case .clicksWithFingerprints: self = try Command(fingerprintedClicksFrom: &r)
+        case .tellURL: self = .tellURL(node: try r.take(), try r.take())
+        case .pointWebhook: self = .pointWebhook(try r.take(), try r.take())
+        case .createHook:
+            self = .createHook(
+                by: try r.take(), try r.take(), try r.take(), sealedSecret: try r.blob())
+        case .updateHook:
+            self = .updateHook(
+                try r.take(), by: try r.take(), try r.take(), sealedSecret: try r.blob())
+        case .removeHook: self = .removeHook(try r.take(), by: try r.take())
+        case .pingHook: self = .pingHook(try r.take(), by: try r.take())
+        case .passOverDelivery:
+            self = .passOverDelivery(try r.take(), of: try r.take(), by: try r.take())
+        case .finishDeliveries: self = .finishDeliveries(try r.take())
+        case .eraseCustomer: self = .eraseCustomer(try r.take(), of: try r.take(), by: try r.take())
+        case .eraseSession:
+            self = .eraseSession(try r.take(), try r.take(), from: try r.take(), try r.take())
+        case .finishErasure: self = .finishErasure(try r.take())
+        case .forgetClicks: self = .forgetClicks(try r.take())
+        case .tellErased: self = .tellErased(node: try r.take(), try r.take())
         case .through: self = try Command(throughFrom: &r)
         case .ifUnchanged: self = try Command(ifUnchangedFrom: &r)
         case .moveSignIn: self = .moveSignIn(from: try r.blob(), to: try r.blob())
@@ -249,6 +339,26 @@ extension Command: Coded {
             try r.take(), tokenHash: try r.blob(), idleMilliseconds: try r.take(),
             absoluteMilliseconds: try r.take(),
             network: tag == .signInFromNetwork ? try UInt64(from: &r) : nil)
+    }
+
+    private init(fingerprintedClicksFrom r: inout ByteReader) throws(WireError) {
+        let start = r.offset
+        let clicks = try [FingerprintedClick](from: &r).map(\.click)
+        guard clicks.haveFingerprints else { throw WireError(.badValue("clicks"), offset: start) }
+        self = .clicks(clicks)
+    }
+
+    private init(leases tag: CommandTag, from r: inout ByteReader) throws(WireError) {
+        let (node, incarnation): (UInt64, UInt64) = (try r.take(), try r.take())
+        let start = r.offset
+        var leases: [Lease] = try r.take()
+        if tag == .renewHiddenLeases {
+            for index in leases.indices { leases[index].hiddenMilliseconds = try r.take() }
+            guard leases.tellHiddenTimes else {
+                throw WireError(.badValue("leases"), offset: start)
+            }
+        }
+        self = .renewLeases(node: node, incarnation: incarnation, leases)
     }
 
     private init(handingOverFrom r: inout ByteReader) throws(WireError) {

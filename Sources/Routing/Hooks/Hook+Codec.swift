@@ -134,38 +134,3 @@ extension HookDelivery {
         try reader.expectEnd()
     }
 }
-
-extension Command {
-    /// A command about hooks, with its tag.
-    func encodeHook(into writer: inout ByteWriter) {
-        switch self {
-        case .createHook(let by, let project, let settings, let secret):
-            writer.put(.createHook, by, project, settings, Text(secret))
-        case .updateHook(let id, let by, let settings, let secret):
-            writer.put(.updateHook, id, by, settings, Text(secret))
-        case .removeHook(let id, let by): writer.put(.removeHook, id, by)
-        case .pingHook(let id, let by): writer.put(.pingHook, id, by)
-        case .passOverDelivery(let sequence, let id, let by):
-            writer.put(.passOverDelivery, sequence, id, by)
-        case .finishDeliveries(let reports): writer.put(.finishDeliveries, reports)
-        default: preconditionFailure("no command about hooks")
-        }
-    }
-
-    /// The rest of one of them after its tag.
-    init(hook tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        switch tag {
-        case .createHook:
-            self = .createHook(
-                by: try r.take(), try r.take(), try r.take(), sealedSecret: try r.blob())
-        case .updateHook:
-            self = .updateHook(
-                try r.take(), by: try r.take(), try r.take(), sealedSecret: try r.blob())
-        case .removeHook: self = .removeHook(try r.take(), by: try r.take())
-        case .pingHook: self = .pingHook(try r.take(), by: try r.take())
-        case .passOverDelivery:
-            self = .passOverDelivery(try r.take(), of: try r.take(), by: try r.take())
-        default: self = .finishDeliveries(try r.take())
-        }
-    }
-}

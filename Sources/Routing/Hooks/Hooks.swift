@@ -44,22 +44,7 @@ extension RoutingState {
         }
     }
 
-    mutating func apply(hook command: Command) -> Outcome {
-        switch command {
-        case .createHook(let by, let project, let settings, let secret):
-            createHook(by: by, project, settings, secret)
-        case .updateHook(let id, let by, let settings, let secret):
-            updateHook(id, by: by, settings, secret)
-        case .removeHook(let id, let by): removeHook(id, by: by)
-        case .pingHook(let id, let by): pingHook(id, by: by)
-        case .passOverDelivery(let sequence, let id, let by):
-            passOver(sequence, of: id, by: by)
-        case .finishDeliveries(let reports): finish(reports)
-        default: preconditionFailure("no command about hooks")
-        }
-    }
-
-    private mutating func createHook(
+    mutating func createHook(
         by: AgentID?, _ project: ProjectID, _ settings: HookSettings, _ secret: [UInt8]
     ) -> Outcome {
         guard roomSlots[project] != nil else { return .refused(.notFound) }
@@ -80,7 +65,7 @@ extension RoutingState {
     }
 
     /// New settings, and a new secret unless it is empty. What waits is tried at once.
-    private mutating func updateHook(
+    mutating func updateHook(
         _ id: HookID, by: AgentID?, _ settings: HookSettings, _ secret: [UInt8]
     ) -> Outcome {
         guard let hook = hooks.all[id] else { return .refused(.notFound) }
@@ -96,7 +81,7 @@ extension RoutingState {
     }
 
     /// A hook is no more, nor what waited for it.
-    private mutating func removeHook(_ id: HookID, by: AgentID?) -> Outcome {
+    mutating func removeHook(_ id: HookID, by: AgentID?) -> Outcome {
         guard let hook = hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
         if let queue = hooks.queues.removeValue(forKey: id) {
@@ -112,7 +97,7 @@ extension RoutingState {
     }
 
     /// A manager tries a hook; the outcome has the delivery's number.
-    private mutating func pingHook(_ id: HookID, by: AgentID?) -> Outcome {
+    mutating func pingHook(_ id: HookID, by: AgentID?) -> Outcome {
         guard let hook = hooks.all[id] else { return .refused(.notFound) }
         guard isManager(by, of: hook.project) else { return .refused(.forbidden) }
         guard hook.settings.isEnabled else { return .refused(.wrongState) }
@@ -121,7 +106,7 @@ extension RoutingState {
     }
 
     /// A manager does not want a delivery to be tried any more.
-    private mutating func passOver(
+    mutating func passOver(
         _ sequence: Int64, of id: HookID, by: AgentID?
     ) -> Outcome {
         guard let hook = hooks.all[id] else { return .refused(.notFound) }

@@ -128,48 +128,6 @@ extension HistoryItem.What: Coded {
     init(from r: inout ByteReader) throws(WireError) {
         let tag: HistoryTag = try r.takeCase()
         switch tag {
-        case .inbound, .inboundWithExtras, .inboundWithMore, .outbound, .outboundWithMore,
-            .outboundWithFile, .outboundInReply, .edited, .editedWithEntities, .editedWithMore:
-            self = try Self(message: tag, from: &r)
-        case .revised:
-            var message: HistoryItem.Outbound = try r.take()
-            message.entities = try r.take()
-            self = .revised(message, of: try r.take(), isDeletion: try r.take())
-        case .rewritten:
-            self = .rewritten(
-                by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
-        case .callback: self = .callback(data: try r.take())
-        case .assigned: self = .assigned
-        case .claimed: self = .claimed(try r.take(), isOverride: try r.take())
-        case .transferred:
-            self = .transferred(
-                from: try r.take(), to: try r.take(), by: try r.take(), remark: try r.take())
-        case .gaveBack: self = .gaveBack(try r.take())
-        case .requeued: self = .requeued(from: try r.take())
-        case .rerouted: self = .rerouted(from: try r.take(), because: try r.takeCase())
-        case .alerted: self = .alerted(noReplyFrom: try r.take())
-        case .autoCompleted: self = .autoCompleted
-        case .tookOver: self = .tookOver(from: try r.take(), by: try r.take())
-        case .handedOver: self = .handedOver(from: try r.take(), to: try r.take())
-        case .barred: self = .barred(by: try r.take(), try r.take())
-        case .flooded: self = .flooded
-        case .completed: self = .completed(by: try r.take())
-        case .reopened: self = .reopened(by: try r.take())
-        case .blocked: self = .blocked(try r.take())
-        case .unreachable: self = .unreachable(try r.take())
-        case .noted: self = .noted(by: try r.take())
-        case .remarked: self = .remarked(by: try r.take(), text: try r.take())
-        case .tagged:
-            self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
-        case .moderated: self = .moderated(by: try r.take(), try r.take())
-        }
-    }
-}
-
-extension HistoryItem.What {
-    /// The rest of a message, or of a customer's change of one, after its tag.
-    fileprivate init(message tag: HistoryTag, from r: inout ByteReader) throws(WireError) {
-        switch tag {
         case .inbound: self = .inbound(try r.take())
         case .inboundWithExtras:
             var message: HistoryItem.Inbound = try r.take()
@@ -208,7 +166,37 @@ extension HistoryItem.What {
                 HistoryItem.Edited(
                     messageID: try r.take(), text: try r.take(), kind: try r.take(),
                     fileID: try r.take(), extras: try WholeExtras(from: &r).extras))
-        default: preconditionFailure("no message")
+        case .revised:
+            var message: HistoryItem.Outbound = try r.take()
+            message.entities = try r.take()
+            self = .revised(message, of: try r.take(), isDeletion: try r.take())
+        case .rewritten:
+            self = .rewritten(
+                by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
+        case .callback: self = .callback(data: try r.take())
+        case .assigned: self = .assigned
+        case .claimed: self = .claimed(try r.take(), isOverride: try r.take())
+        case .transferred:
+            self = .transferred(
+                from: try r.take(), to: try r.take(), by: try r.take(), remark: try r.take())
+        case .gaveBack: self = .gaveBack(try r.take())
+        case .requeued: self = .requeued(from: try r.take())
+        case .rerouted: self = .rerouted(from: try r.take(), because: try r.takeCase())
+        case .alerted: self = .alerted(noReplyFrom: try r.take())
+        case .autoCompleted: self = .autoCompleted
+        case .tookOver: self = .tookOver(from: try r.take(), by: try r.take())
+        case .handedOver: self = .handedOver(from: try r.take(), to: try r.take())
+        case .barred: self = .barred(by: try r.take(), try r.take())
+        case .flooded: self = .flooded
+        case .completed: self = .completed(by: try r.take())
+        case .reopened: self = .reopened(by: try r.take())
+        case .blocked: self = .blocked(try r.take())
+        case .unreachable: self = .unreachable(try r.take())
+        case .noted: self = .noted(by: try r.take())
+        case .remarked: self = .remarked(by: try r.take(), text: try r.take())
+        case .tagged:
+            self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
+        case .moderated: self = .moderated(by: try r.take(), try r.take())
         }
     }
 }

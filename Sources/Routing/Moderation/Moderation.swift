@@ -79,44 +79,7 @@ public struct Verdict: Hashable, Sendable {
     }
 }
 
-extension Command {
-    /// Appends one of the commands about texts.
-    func encodeModeration(into writer: inout ByteWriter) {
-        switch self {
-        case .setModeration(let id, let by, let rules):
-            writer.put(.setModeration, id, by, rules)
-        case .moderatedReply(let id, let by, let text, let verdict):
-            writer.put(.moderatedReply, id, by, text, verdict)
-        case .refuseReply(let id, let by, let verdict):
-            writer.put(.refuseReply, id, by, verdict)
-        default: preconditionFailure("not about texts")
-        }
-    }
-
-    /// The rest of one of them after its tag.
-    init(moderation tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        switch tag {
-        case .setModeration: self = .setModeration(try r.take(), by: try r.take(), try r.take())
-        case .moderatedReply:
-            self = .moderatedReply(
-                try r.take(), by: try r.take(), text: try r.take(), try r.take())
-        default: self = .refuseReply(try r.take(), by: try r.take(), try r.take())
-        }
-    }
-}
-
 extension RoutingState {
-    /// Applies one of the commands about texts.
-    mutating func apply(moderation command: Command) -> Outcome {
-        switch command {
-        case .setModeration(let id, let by, let rules): setModeration(id, by: by, rules)
-        case .moderatedReply(let id, let by, let text, let verdict):
-            reply(id, by: by, text, verdict)
-        case .refuseReply(let id, let by, let verdict): refuseReply(id, by: by, verdict)
-        default: preconditionFailure("not about texts")
-        }
-    }
-
     /// What a project does not want said.
     public func moderation(of project: ProjectID) -> Moderation {
         records.moderation[project] ?? Moderation()

@@ -148,7 +148,7 @@ extension RoutingState {
     }
 
     /// An agent's file, with what rules say of its caption if they say anything.
-    private mutating func reply(
+    mutating func reply(
         _ id: SessionID, by agent: AgentID, _ caption: Text, _ entities: [TextEntity],
         _ verdict: Verdict?, _ file: FileOffer
     ) -> Outcome {
@@ -160,54 +160,6 @@ extension RoutingState {
                 return .refused(.invalid("too many files of this node wait"))
             }
             return state.reply(id, by: agent, caption, entities, file: file)
-        }
-    }
-
-    /// Applies one of the commands about agents' files.
-    mutating func apply(files command: Command) -> Outcome {
-        switch command {
-        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
-            reply(id, by: by, caption, entities, verdict, file)
-        case .forgetFiles(let holder, let incarnation):
-            forgetFiles(of: holder, but: incarnation)
-        default: preconditionFailure("not about agents' files")
-        }
-    }
-}
-
-extension Command {
-    /// Appends one of the commands about agents' files.
-    func encodeFiles(into writer: inout ByteWriter) {
-        switch self {
-        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
-            writer.put(.replyWithFile, id, by, caption, entities, verdict, file)
-        case .forgetFiles(let holder, let incarnation):
-            writer.put(.forgetFiles, holder, incarnation)
-        default: preconditionFailure("not about agents' files")
-        }
-    }
-
-    /// The rest of one of them after its tag.
-    init(files tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        if tag == .replyWithFile {
-            self = .replyWithFile(
-                try r.take(), by: try r.take(), caption: try r.take(), try r.take(),
-                try r.take(), try r.take())
-        } else {
-            self = .forgetFiles(holder: try r.take(), but: try r.take())
-        }
-    }
-
-    /// One of them as the routing journal keeps it: a text in place of the file, which decides the
-    /// same. That one was lost is not told there: its session is completed as if it had arrived.
-    var filesForJournal: Command {
-        switch self {
-        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
-            verdict?.action == .block || entities.objection(in: caption) != nil
-                || file.objection(to: caption) != nil
-                ? .advance : .reply(id, by: by, text: "x")
-        case .forgetFiles: .advance
-        default: preconditionFailure("not about agents' files")
         }
     }
 }

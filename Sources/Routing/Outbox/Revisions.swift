@@ -183,85 +183,11 @@ extension RoutingState {
         store(session)
         return outcome
     }
-
-    /// Applies one of the commands about agents' messages.
-    mutating func apply(messages command: Command) -> Outcome {
-        switch command {
-        case .formattedReply(let id, let by, let text, let entities, let verdict):
-            reply(id, by: by, text, entities, verdict)
-        case .revise(let id, let by, let target, let revision, let verdict):
-            revise(id, by: by, target, revision, verdict)
-        case .reviseQueued(let id, let by, let revision, let verdict):
-            reviseQueued(id, by: by, revision, verdict)
-        case .answer(let id, let by, let target, let text, let entities, let verdict):
-            answer(target, in: id, by: by, text, entities, verdict)
-        default: preconditionFailure("not about agents' messages")
-        }
-    }
-}
-
-extension Command {
-    /// Appends one of the commands about agents' messages.
-    func encodeMessages(into writer: inout ByteWriter) {
-        switch self {
-        case .formattedReply(let id, let by, let text, let entities, let verdict):
-            writer.put(.formattedReply, id, by, text, entities, verdict)
-        case .revise(let id, let by, let target, let revision, let verdict):
-            writer.put(.revise, id, by, target, revision, verdict)
-        case .reviseQueued(let id, let by, let revision, let verdict):
-            writer.put(.reviseQueued, id, by, revision, verdict)
-        case .answer(let id, let by, let target, let text, let entities, let verdict):
-            writer.put(.answer, id, by, target, text, entities, verdict)
-        default: preconditionFailure("not about agents' messages")
-        }
-    }
-
-    /// The rest of one of them after its tag.
-    init(messages tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        switch tag {
-        case .formattedReply:
-            self = .formattedReply(
-                try r.take(), by: try r.take(), text: try r.take(), try r.take(), try r.take())
-        case .revise:
-            self = .revise(
-                try r.take(), by: try r.take(), try r.take(), try r.take(), try r.take())
-        case .answer:
-            self = .answer(
-                try r.take(), by: try r.take(), to: try r.take(), text: try r.take(),
-                try r.take(), try r.take())
-        default:
-            self = .reviseQueued(try r.take(), by: try r.take(), try r.take(), try r.take())
-        }
-    }
-
-    /// One of them as the routing journal keeps it; what would be refused for its words is no more
-    /// than time that passes.
-    var messagesForJournal: Command {
-        switch self {
-        case .formattedReply(let id, let by, let text, let entities, let verdict),
-            .answer(let id, let by, _, let text, let entities, let verdict):
-            verdict?.action == .block || entities.objection(in: text) != nil
-                ? .advance : .reply(id, by: by, text: text.placeholder)
-        case .revise(let id, let by, let target, let revision, let verdict):
-            if verdict?.action != .block, let revision = revision.forJournal {
-                .revise(id, by: by, target.forJournal, revision, nil)
-            } else {
-                .advance
-            }
-        case .reviseQueued(let id, let by, let revision, let verdict):
-            if verdict?.action != .block, let revision = revision.forJournal {
-                .reviseQueued(id, by: by, revision, nil)
-            } else {
-                .advance
-            }
-        default: preconditionFailure("not about agents' messages")
-        }
-    }
 }
 
 extension Revision {
     /// Without its words; nil: it is refused for them.
-    fileprivate var forJournal: Revision? {
+    var forJournal: Revision? {
         guard refusal == nil else { return nil }
         return switch self {
         case .deletion: .deletion

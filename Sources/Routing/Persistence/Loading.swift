@@ -59,8 +59,9 @@ extension RoutingState {
         case .settingVersion:
             let setting = try Setting(major: major, minor: minor)
             settingVersions[setting] = try Int64(alone: value)
-        case .erasure, .erasureMark, .erasureTold:
-            try load(privacy: table, major: major, value: value)
+        case .erasure: erasures.list.append(try Erasure(id: ErasureID(major), value: value))
+        case .erasureMark: erasures.finished = try Int64(alone: value)
+        case .erasureTold: erasures.told[UInt64(bitPattern: major)] = try Int64(alone: value)
         case .history, .click, .request, .keyedRequest, .note, .onlineSpan, .revision: break
         }
     }

@@ -43,32 +43,6 @@ extension RoutingState {
     }
 }
 
-extension Command {
-    /// A command of privacy, with its tag.
-    func encodePrivacy(into writer: inout ByteWriter) {
-        switch self {
-        case .eraseCustomer(let user, let id, let by): writer.put(.eraseCustomer, user, id, by)
-        case .eraseSession(let id, let session, let from, let items):
-            writer.put(.eraseSession, id, session, from, items)
-        case .finishErasure(let id): writer.put(.finishErasure, id)
-        case .forgetClicks(let clicks): writer.put(.forgetClicks, clicks)
-        case .tellErased(let node, let index): writer.put(.tellErased, node, index)
-        default: preconditionFailure("no command of privacy")
-        }
-    }
-
-    init(privacy tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        switch tag {
-        case .eraseCustomer: self = .eraseCustomer(try r.take(), of: try r.take(), by: try r.take())
-        case .eraseSession:
-            self = .eraseSession(try r.take(), try r.take(), from: try r.take(), try r.take())
-        case .finishErasure: self = .finishErasure(try r.take())
-        case .forgetClicks: self = .forgetClicks(try r.take())
-        default: self = .tellErased(node: try r.take(), try r.take())
-        }
-    }
-}
-
 /// An item of a history within a command: its row's value.
 extension HistoryItem: Coded {
     func encode(into writer: inout ByteWriter) { writer.blob(encoded()) }

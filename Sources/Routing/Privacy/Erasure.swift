@@ -125,21 +125,9 @@ extension RoutingState {
     /// Up to which log index a node has told that what was erased before is in none of its files.
     public func erasedThrough(at node: UInt64) -> Int64 { erasures.told[node] ?? 0 }
 
-    mutating func apply(privacy command: Command) -> Outcome {
-        switch command {
-        case .eraseCustomer(let user, let id, let by): eraseCustomer(user, of: id, by: by)
-        case .eraseSession(let id, let session, let from, let items):
-            eraseSession(id, session, from: from, items)
-        case .finishErasure(let id): finishErasure(id)
-        case .forgetClicks(let clicks): forget(clicks)
-        case .tellErased(let node, let index): tellErased(node, index)
-        default: preconditionFailure("no command of privacy")
-        }
-    }
-
     /// A manager has a customer erased: an open session is completed, nothing more is sent, and
     /// whatever the customer writes from here on comes from somebody new.
-    private mutating func eraseCustomer(
+    mutating func eraseCustomer(
         _ user: TelegramID, of project: ProjectID, by agent: AgentID
     ) -> Outcome {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
@@ -196,7 +184,7 @@ extension RoutingState {
     }
 
     /// What may stay of some of a session's history, in place of what is there.
-    private mutating func eraseSession(
+    mutating func eraseSession(
         _ id: ErasureID, _ session: SessionID, from: Int64, _ items: [HistoryItem]
     ) -> Outcome {
         guard let place = erasures.place(of: id), let user = erasures.list[place].user,
@@ -231,7 +219,7 @@ extension RoutingState {
     }
 
     /// No row says anything of the customer any more.
-    private mutating func finishErasure(_ id: ErasureID) -> Outcome {
+    mutating func finishErasure(_ id: ErasureID) -> Outcome {
         guard let place = erasures.place(of: id) else { return .refused(.notFound) }
         guard erasures.list[place].finishedAt == nil else { return .done(id: id.rawValue) }
         erasures.list[place].user = nil
@@ -254,7 +242,7 @@ extension RoutingState {
     }
 
     /// A node has nothing any more, in any of its files, of what was erased up to an index.
-    private mutating func tellErased(_ node: UInt64, _ index: Int64) -> Outcome {
+    mutating func tellErased(_ node: UInt64, _ index: Int64) -> Outcome {
         let known = erasures.told[node]
         guard known != nil || erasures.told.count < Erasure.Limits.nodes, index >= 0 else {
             return .refused(.invalid("index"))
@@ -263,18 +251,6 @@ extension RoutingState {
         erasures.told[node] = index
         draft.applied.write(.erasureTold, Int64(bitPattern: node), as: index.encodedAlone())
         return .done(id: index)
-    }
-
-    /// Takes back a stored row of one of the tables of erasures.
-    mutating func load(
-        privacy table: RowTable, major: Int64, value: [UInt8]
-    ) throws(WireError) {
-        switch table {
-        case .erasure: erasures.list.append(try Erasure(id: ErasureID(major), value: value))
-        case .erasureMark: erasures.finished = try Int64(alone: value)
-        case .erasureTold: erasures.told[UInt64(bitPattern: major)] = try Int64(alone: value)
-        default: preconditionFailure("no table of erasures")
-        }
     }
 
     /// After loading: sessions of a customer who is being erased are nobody's latest.

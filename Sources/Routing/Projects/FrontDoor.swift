@@ -52,16 +52,8 @@ extension RoutingState {
         frontDoor.points[project]
     }
 
-    mutating func apply(frontDoor command: Command) -> Outcome {
-        switch command {
-        case .tellURL(let node, let url): tellURL(node, url)
-        case .pointWebhook(let id, let point): pointWebhook(id, point)
-        default: preconditionFailure("no command of the front door")
-        }
-    }
-
     /// A node's public URL; empty: it has none any more.
-    private mutating func tellURL(_ node: UInt64, _ url: Text) -> Outcome {
+    mutating func tellURL(_ node: UInt64, _ url: Text) -> Outcome {
         let known = frontDoor.urls[node]
         guard url.utf8.count <= FrontDoor.Limits.url,
             known != nil || frontDoor.urls.count < FrontDoor.Limits.nodes
@@ -74,7 +66,7 @@ extension RoutingState {
     }
 
     /// Puts down where a project's webhook points, or is about to.
-    private mutating func pointWebhook(_ id: ProjectID, _ point: WebhookPoint) -> Outcome {
+    mutating func pointWebhook(_ id: ProjectID, _ point: WebhookPoint) -> Outcome {
         guard roomSlots[id] != nil else { return .refused(.notFound) }
         guard isManager(point.by, of: id) else { return .refused(.forbidden) }
         guard !point.url.isEmpty, point.url.utf8.count <= FrontDoor.Limits.url else {
@@ -103,24 +95,5 @@ extension WebhookPoint: Coded {
             url: try reader.take(), node: try reader.take(), gone: try reader.take(),
             by: try reader.take(), isConfirmed: try reader.take())
         at = try reader.take()
-    }
-}
-
-extension Command {
-    /// A command of the front door, with its tag.
-    func encodeFrontDoor(into writer: inout ByteWriter) {
-        switch self {
-        case .tellURL(let node, let url): writer.put(.tellURL, node, url)
-        case .pointWebhook(let id, let point): writer.put(.pointWebhook, id, point)
-        default: preconditionFailure("no command of the front door")
-        }
-    }
-
-    init(frontDoor tag: CommandTag, from r: inout ByteReader) throws(WireError) {
-        if tag == .tellURL {
-            self = .tellURL(node: try r.take(), try r.take())
-        } else {
-            self = .pointWebhook(try r.take(), try r.take())
-        }
     }
 }

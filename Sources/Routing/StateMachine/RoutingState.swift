@@ -132,7 +132,10 @@ public struct RoutingState: Sendable {
         case .createAgent(let by, let login, let name, let hash, let isAdmin):
             createAgent(by: by, login, name, hash, isAdmin: isAdmin)
         case .updateAgent(let id, let by, let change): updateAgent(id, by: by, change)
-        case .signIn, .signOut, .moveSignIn: apply(signIn: command)
+        case .signIn(let id, let hash, let idle, let absolute, let network):
+            signIn(id, Text(hash), idle: idle, absolute: absolute, network: network)
+        case .signOut(let id, let hash): signOut(id, Text(hash))
+        case .moveSignIn(let old, let new): moveSignIn(from: Text(old), to: Text(new))
         case .createProject(let by, let settings): createProject(by: by, settings)
         case .updateProject(let id, let by, let new): updateProject(id, by: by, new)
         case .setMembers(let id, let by, let members, let successor):
@@ -149,8 +152,15 @@ public struct RoutingState: Sendable {
         case .closeConnections(_, let incarnation, let numbers):
             close(numbers, incarnation: incarnation)
         case .setAway(let id, let isAway): setAway(id, isAway)
-        case .reply, .claim, .transfer, .giveBack, .complete, .reopen, .takeOver:
-            apply(desk: command)
+        case .reply(let id, let by, let text): reply(id, by: by, text)
+        case .claim(let id, let by, let version): claim(id, by: by, version)
+        case .transfer(let id, let by, let to, let version, let remark, let confirmed):
+            transfer(
+                id, by: by, to: to, version, remark: remark, isConfirmed: confirmed)
+        case .giveBack(let id, let by, let version): giveBack(id, by: by, version)
+        case .complete(let id, let by, let version): complete(id, by: by, version)
+        case .reopen(let id, let by, let version): reopen(id, by: by, version)
+        case .takeOver(let id, let by, let version): takeOver(id, by: by, version)
         case .bar(let user, let id, let by, let isBarred, let version):
             bar(user, of: id, by: by, isBarred, version)
         case .resolveHours(let id, let hours, let times): resolveHours(id, hours, times)
@@ -165,19 +175,47 @@ public struct RoutingState: Sendable {
         case .createToken(let by, let name, let agent, let hash, let scopes, let ends):
             createToken(by: by, name, for: agent, Text(hash), scopes, ends: ends)
         case .revokeToken(let id, let by): revokeToken(id, by: by)
-        case .addNote, .addRemark, .setTags, .setDeskBook: apply(paperwork: command)
-        case .setModeration, .moderatedReply, .refuseReply: apply(moderation: command)
-        case .formattedReply, .answer, .revise, .reviseQueued: apply(messages: command)
-        case .replyWithFile, .forgetFiles: apply(files: command)
+        case .addNote(let id, let by, let text): addNote(id, by: by, text)
+        case .addRemark(let id, let by, let text): addRemark(id, by: by, text)
+        case .setTags(let id, let by, let add, let remove):
+            setTags(id, by: by, add: add, remove: remove)
+        case .setDeskBook(let id, let by, let book): setDeskBook(id, by: by, book)
+        case .setModeration(let id, let by, let rules): setModeration(id, by: by, rules)
+        case .moderatedReply(let id, let by, let text, let verdict):
+            reply(id, by: by, text, verdict)
+        case .refuseReply(let id, let by, let verdict): refuseReply(id, by: by, verdict)
+        case .formattedReply(let id, let by, let text, let entities, let verdict):
+            reply(id, by: by, text, entities, verdict)
+        case .revise(let id, let by, let target, let revision, let verdict):
+            revise(id, by: by, target, revision, verdict)
+        case .reviseQueued(let id, let by, let revision, let verdict):
+            reviseQueued(id, by: by, revision, verdict)
+        case .answer(let id, let by, let target, let text, let entities, let verdict):
+            answer(target, in: id, by: by, text, entities, verdict)
+        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
+            reply(id, by: by, caption, entities, verdict, file)
+        case .forgetFiles(let holder, let incarnation):
+            forgetFiles(of: holder, but: incarnation)
         case .makeLink(let by, let settings, let terms): createLink(by: by, settings, terms)
         case .editLink(let id, let by, let version, let settings, let terms):
             updateLink(id, by: by, version: version, settings, terms)
-        case .tellURL, .pointWebhook: apply(frontDoor: command)
-        case .createHook, .updateHook, .removeHook, .pingHook, .passOverDelivery,
-            .finishDeliveries:
-            apply(hook: command)
-        case .eraseCustomer, .eraseSession, .finishErasure, .forgetClicks, .tellErased:
-            apply(privacy: command)
+        case .tellURL(let node, let url): tellURL(node, url)
+        case .pointWebhook(let id, let point): pointWebhook(id, point)
+        case .createHook(let by, let project, let settings, let secret):
+            createHook(by: by, project, settings, secret)
+        case .updateHook(let id, let by, let settings, let secret):
+            updateHook(id, by: by, settings, secret)
+        case .removeHook(let id, let by): removeHook(id, by: by)
+        case .pingHook(let id, let by): pingHook(id, by: by)
+        case .passOverDelivery(let sequence, let id, let by):
+            passOver(sequence, of: id, by: by)
+        case .finishDeliveries(let reports): finish(reports)
+        case .eraseCustomer(let user, let id, let by): eraseCustomer(user, of: id, by: by)
+        case .eraseSession(let id, let session, let from, let items):
+            eraseSession(id, session, from: from, items)
+        case .finishErasure(let id): finishErasure(id)
+        case .forgetClicks(let clicks): forget(clicks)
+        case .tellErased(let node, let index): tellErased(node, index)
         case .through(_, let command): perform(command)
         case .ifUnchanged(let since, let command): perform(command, ifUnchangedSince: since)
         }

@@ -43,8 +43,30 @@ extension Command {
         // A verdict marks what goes out; one that blocks was refused.
         case .moderatedReply(let id, let by, let text, let verdict):
             verdict.action == .block ? .advance : .reply(id, by: by, text: text.placeholder)
-        case .formattedReply, .answer, .revise, .reviseQueued: messagesForJournal
-        case .replyWithFile, .forgetFiles: filesForJournal
+        // What would be refused for its words is no more than time that passes.
+        case .formattedReply(let id, let by, let text, let entities, let verdict),
+            .answer(let id, let by, _, let text, let entities, let verdict):
+            verdict?.action == .block || entities.objection(in: text) != nil
+                ? .advance : .reply(id, by: by, text: text.placeholder)
+        case .revise(let id, let by, let target, let revision, let verdict):
+            if verdict?.action != .block, let revision = revision.forJournal {
+                .revise(id, by: by, target.forJournal, revision, nil)
+            } else {
+                .advance
+            }
+        case .reviseQueued(let id, let by, let revision, let verdict):
+            if verdict?.action != .block, let revision = revision.forJournal {
+                .reviseQueued(id, by: by, revision, nil)
+            } else {
+                .advance
+            }
+        // A text in place of the file decides the same. That a file was lost is not kept: its
+        // session is completed as if it had arrived.
+        case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
+            verdict?.action == .block || entities.objection(in: caption) != nil
+                || file.objection(to: caption) != nil
+                ? .advance : .reply(id, by: by, text: "x")
+        case .forgetFiles: .advance
         case .transfer(let id, let by, let to, let version, let remark, let confirmed):
             // One that is too long was refused.
             remark.utf8.count > FieldLimits.remark

@@ -15,60 +15,32 @@ extension API {
             @Null var staleSince: String?
         }
         var id: String
-        var name: String
-        var botUsername: String
-        var hasToken: Bool
-        var mode: String
-        var balance: String
-        var assignOffline: AssignOfflineBody?
-        var scope: String
-        var seats: Int?
-        var claim: String
-        var claimOnly: Bool
-        var openLimit: Int
-        var newPerMinute: Int
-        var hiddenGraceSeconds: Int?
-        var reopenSeconds: Int
-        @Null var firstReplySeconds: Int?
-        var firstReplyMoves: Int
-        @Null var goneSeconds: Int?
-        @Null var autoCompleteSeconds: Int?
-        var messagesPerMinute: Int
-        @Null var clickRetentionDays: Int?
-        @Null var hours: HoursBody?
-        @Null var hoursKnownUntil: String?
+        var settings: ProjectSettings
+        var hoursKnownUntil: String?
         var members: [MemberView]
         var webhookPath: String
         /// What If-Match takes for the settings, and for the list of members.
         var etag: String?
         var membersETag: String?
 
+        func encode(to encoder: any Encoder) throws {
+            var fields = encoder.container(keyedBy: FieldKey.self)
+            try fields.encode(id, forKey: "id")
+            try fields.encode(settings.name.string, forKey: "name")
+            try fields.encode(settings.botUsername.string, forKey: "botUsername")
+            try fields.encode(!settings.sealedToken.isEmpty, forKey: "hasToken")
+            for field in ProjectSettings.fields { try field.encode(settings, into: &fields) }
+            try fields.encode(hoursKnownUntil, forKey: "hoursKnownUntil")
+            try fields.encode(members, forKey: "members")
+            try fields.encode(webhookPath, forKey: "webhookPath")
+            try fields.encodeIfPresent(etag, forKey: "etag")
+            try fields.encodeIfPresent(membersETag, forKey: "membersETag")
+        }
+
         init(_ project: Project, in state: RoutingState, at time: LogTime) {
             let stale = state.stalePages(in: project.id, at: time)
-            let settings = project.settings
             id = "\(project.id)"
-            name = settings.name.string
-            botUsername = settings.botUsername.string
-            hasToken = !settings.sealedToken.isEmpty
-            mode = settings.mode.word
-            balance = settings.balance.word
-            assignOffline = settings.assignOffline.map(AssignOfflineBody.init)
-            scope = settings.scope.word
-            seats = settings.seats.map { Int($0) }
-            claim = settings.claim.word
-            claimOnly = settings.claimOnly
-            openLimit = Int(settings.openLimit)
-            newPerMinute = Int(settings.newPerMinute)
-            hiddenGraceSeconds = settings.hiddenGraceMilliseconds.map { Int($0 / 1000) }
-            reopenSeconds = Int(settings.reopenMilliseconds / 1000)
-            firstReplySeconds = settings.timers.firstReplyMilliseconds.map { Int($0 / 1000) }
-            firstReplyMoves = Int(settings.timers.firstReplyMoves)
-            goneSeconds = settings.timers.goneMilliseconds.map { Int($0 / 1000) }
-            autoCompleteSeconds = settings.timers.completeMilliseconds.map { Int($0 / 1000) }
-            messagesPerMinute = Int(settings.messagesPerMinute)
-            clickRetentionDays =
-                settings.clickRetentionDays == 0 ? nil : Int(settings.clickRetentionDays)
-            hours = settings.hours.map(HoursBody.init)
+            settings = project.settings
             hoursKnownUntil = state.openTimes(of: project.id)?.end.text
             members = project.members.map {
                 MemberView(
@@ -138,25 +110,16 @@ extension API {
         var botUsername: String?
         var token: String?
         var webhookSecret: String?
-        var mode: String?
-        var balance: String?
-        var assignOffline: AssignOfflineBody?
-        var scope: String?
-        var seats: Int?
-        var claim: String?
-        var claimOnly: Bool?
-        var openLimit: Int?
-        var newPerMinute: Int?
-        var hiddenGraceSeconds: Int?
-        var reopenSeconds: Int?
-        // Spans of what happens by itself; 0 and below: never.
-        var firstReplySeconds: Int?
-        var firstReplyMoves: Int?
-        var goneSeconds: Int?
-        var autoCompleteSeconds: Int?
-        var messagesPerMinute: Int?
-        var clickRetentionDays: Int?
-        var hours: HoursBody?
+        var changes: SettingChanges
+
+        init(from decoder: any Decoder) throws {
+            let fields = try decoder.container(keyedBy: FieldKey.self)
+            name = try fields.decodeIfPresent(String.self, forKey: "name")
+            botUsername = try fields.decodeIfPresent(String.self, forKey: "botUsername")
+            token = try fields.decodeIfPresent(String.self, forKey: "token")
+            webhookSecret = try fields.decodeIfPresent(String.self, forKey: "webhookSecret")
+            changes = try SettingChanges(ProjectSettings.fields, in: fields)
+        }
 
         func apply(to settings: inout ProjectSettings, secrets: Secrets) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
@@ -173,84 +136,7 @@ extension API {
                 settings.sealedSecret = secrets.seal(
                     try checkedSecret(webhookSecret), for: .webhookSecret)
             }
-            try applyRules(to: &settings)
-            try applyTimers(to: &settings.timers)
-            if let hours { settings.hours = try hours.hours() }
-            if let messagesPerMinute {
-                guard (0...10_000).contains(messagesPerMinute) else {
-                    throw .invalid("The field messagesPerMinute must be from 0 to 10000.")
-                }
-                settings.messagesPerMinute = UInt32(messagesPerMinute)
-            }
-            if let clickRetentionDays {
-                let longest = Int(ProjectSettings.longestClickRetentionDays)
-                guard (0...longest).contains(clickRetentionDays) else {
-                    throw .invalid("The field clickRetentionDays must be from 0 to \(longest).")
-                }
-                settings.clickRetentionDays = UInt32(clickRetentionDays)
-            }
-        }
-
-        private func applyTimers(to timers: inout Timers) throws(Problem) {
-            func set(
-                _ seconds: Int?, _ field: String, _ span: inout Int64?
-            ) throws(Problem) {
-                guard let seconds else { return }
-                guard seconds <= 31_536_000 else {
-                    throw .invalid("The field \(field) must be at most 31536000.")
-                }
-                span = seconds <= 0 ? nil : Int64(seconds) * 1000
-            }
-            try set(firstReplySeconds, "firstReplySeconds", &timers.firstReplyMilliseconds)
-            try set(goneSeconds, "goneSeconds", &timers.goneMilliseconds)
-            try set(autoCompleteSeconds, "autoCompleteSeconds", &timers.completeMilliseconds)
-            guard let firstReplyMoves else { return }
-            guard (0...100).contains(firstReplyMoves) else {
-                throw .invalid("The field firstReplyMoves must be from 0 to 100.")
-            }
-            timers.firstReplyMoves = UInt32(firstReplyMoves)
-        }
-
-        func applyRules(to settings: inout ProjectSettings) throws(Problem) {
-            func word<Value>(
-                _ text: String?, _ field: String, _ make: (String) -> Value?
-            ) throws(Problem) -> Value? {
-                guard let text else { return nil }
-                guard let value = make(text) else {
-                    throw .invalid("The field \(field) has no value \"\(text)\".")
-                }
-                return value
-            }
-            if let mode = try word(mode, "mode", Mode.init(word:)) { settings.mode = mode }
-            if let balance = try word(balance, "balance", Balance.init(word:)) {
-                settings.balance = balance
-            }
-            if let scope = try word(scope, "scope", Scope.init(word:)) { settings.scope = scope }
-            if let claim = try word(claim, "claim", ClaimRule.init(word:)) {
-                settings.claim = claim
-            }
-            if let assignOffline { settings.assignOffline = assignOffline.policy }
-            if let claimOnly { settings.claimOnly = claimOnly }
-            if let seats = try checkedLimit(seats, "seats") {
-                settings.seats = seats == 0 ? nil : seats
-            }
-            if let limit = try checkedLimit(openLimit, "openLimit") { settings.openLimit = limit }
-            if let limit = try checkedRate(newPerMinute) {
-                settings.newPerMinute = limit
-            }
-            if let seconds = hiddenGraceSeconds {
-                // A negative grace is "never": hidden pages count as visible.
-                guard seconds <= 86_400 else {
-                    throw .invalid("The field hiddenGraceSeconds must be at most 86400.")
-                }
-                settings.hiddenGraceMilliseconds = seconds < 0 ? nil : Int64(seconds) * 1000
-            }
-            if let seconds = reopenSeconds {
-                guard (0...31_536_000).contains(seconds) else {
-                    throw .invalid("The field reopenSeconds must be from 0 to 31536000.")
-                }
-                settings.reopenMilliseconds = Int64(seconds) * 1000
-            }
+            try changes.apply(to: &settings)
         }
     }
 

@@ -129,8 +129,26 @@ extension RoutingState {
             decision: item.decision.map { self.view($0, index: item.index, at: item.at) })
         if item.decision?.isOverride == true { view.override = true }
         switch item.what {
-        case .inbound, .outbound, .revised, .rewritten, .edited, .callback:
-            showMessage(item.what, in: &view)
+        case .inbound(let message): show(message, in: &view)
+        case .outbound(let message): show(message, in: &view)
+        case .revised(let message, let ordinal, let isDeletion):
+            show(message, in: &view)
+            view.kind = isDeletion ? "deleted" : "revised"
+            view.of = "\(ordinal)"
+            view.messageKind = nil
+            if isDeletion { view.text = nil }
+        case .rewritten(let agent, let ordinal, let text, let entities):
+            (view.kind, view.from, view.agent) = ("revised", "agent", named(agent))
+            (view.text, view.of) = (text.string, "\(ordinal)")
+            view.entities = Array(shown: entities)
+        case .edited(let edited):
+            (view.kind, view.from, view.text) = ("edited", "customer", edited.text.string)
+            view.messageKind = edited.kind.string
+            view.ofNumber = number(edited.messageID)
+            view.file = API.File(edited.fileID, of: edited.kind, edited.extras.attachment)
+            show(edited.extras, in: &view)
+        case .callback(let data):
+            (view.kind, view.from, view.text) = ("callback", "customer", data.string)
         case .blocked(let isBlocked):
             view.kind = isBlocked ? "blocked" : "unblocked"
             view.from = "customer"

@@ -6,15 +6,21 @@ extension API {
     struct WhatIfBody: Decodable {
         /// Rules and limits that are other than they were; absent ones stay.
         struct Changes: Decodable {
-            var mode: String?
-            var balance: String?
-            var assignOffline: AssignOfflineBody?
-            var scope: String?
-            var seats: Int?
-            var openLimit: Int?
-            var newPerMinute: Int?
+            /// The project settings that a what-if can change.
+            private static let names: Set = [
+                "mode", "balance", "assignOffline", "scope", "seats", "openLimit", "newPerMinute",
+            ]
+            var settings: SettingChanges
             var members: [MemberBody]?
             var agents: [AgentLimits]?
+
+            init(from decoder: any Decoder) throws {
+                let body = try decoder.container(keyedBy: FieldKey.self)
+                settings = try SettingChanges(
+                    ProjectSettings.fields.filter { Self.names.contains($0.name) }, in: body)
+                members = try body.decodeIfPresent([MemberBody].self, forKey: "members")
+                agents = try body.decodeIfPresent([AgentLimits].self, forKey: "agents")
+            }
         }
         /// Limits of one member over all projects; 0: none.
         struct AgentLimits: Decodable {
@@ -48,22 +54,16 @@ extension API {
         func changes(for project: Project) throws(Problem) -> RuleChanges {
             var asked = RuleChanges()
             guard let changes else { return asked }
-            var body = ProjectBody()
-            body.mode = changes.mode
-            body.balance = changes.balance
-            body.scope = changes.scope
-            body.seats = changes.seats
-            body.openLimit = changes.openLimit
-            body.newPerMinute = changes.newPerMinute
             var settings = project.settings
-            try body.applyRules(to: &settings)
-            if changes.mode != nil { asked.mode = settings.mode }
-            if changes.balance != nil { asked.balance = settings.balance }
-            if changes.scope != nil { asked.scope = settings.scope }
-            if changes.seats != nil { asked.seats = settings.seats ?? 0 }
-            if changes.openLimit != nil { asked.openLimit = settings.openLimit }
-            if changes.newPerMinute != nil { asked.newPerMinute = settings.newPerMinute }
-            asked.assignOffline = changes.assignOffline.map(\.policy)
+            try changes.settings.apply(to: &settings)
+            let has = changes.settings.contains
+            if has("mode") { asked.mode = settings.mode }
+            if has("balance") { asked.balance = settings.balance }
+            if has("assignOffline") { asked.assignOffline = .some(settings.assignOffline) }
+            if has("scope") { asked.scope = settings.scope }
+            if has("seats") { asked.seats = settings.seats ?? 0 }
+            if has("openLimit") { asked.openLimit = settings.openLimit }
+            if has("newPerMinute") { asked.newPerMinute = settings.newPerMinute }
             asked.members = try changes.members?.members(before: project)
             try checkCount(changes.agents, "agents", most: maxMembers)
             for limits in changes.agents ?? [] {

@@ -23,59 +23,6 @@ extension Session.State {
     }
 }
 
-extension Mode {
-    var word: String {
-        switch self {
-        case .roundRobin: "roundRobin"
-        case .onlineFirst: "onlineFirst"
-        }
-    }
-    init?(word: String) {
-        guard let mode = Mode.allCases.first(where: { $0.word == word }) else { return nil }
-        self = mode
-    }
-}
-
-extension Balance {
-    var word: String {
-        switch self {
-        case .roundRobin: "roundRobin"
-        case .leastLoaded: "leastLoaded"
-        case .random: "random"
-        }
-    }
-    init?(word: String) {
-        guard let balance = Balance.allCases.first(where: { $0.word == word }) else { return nil }
-        self = balance
-    }
-}
-
-extension Scope {
-    var word: String {
-        switch self {
-        case .allAgents: "allAgents"
-        case .specifiedAgents: "specifiedAgents"
-        }
-    }
-    init?(word: String) {
-        guard let scope = Scope.allCases.first(where: { $0.word == word }) else { return nil }
-        self = scope
-    }
-}
-
-extension ClaimRule {
-    var word: String {
-        switch self {
-        case .any: "any"
-        case .head: "head"
-        }
-    }
-    init?(word: String) {
-        guard let rule = ClaimRule.allCases.first(where: { $0.word == word }) else { return nil }
-        self = rule
-    }
-}
-
 extension Decision.Cause {
     var word: String {
         switch self {

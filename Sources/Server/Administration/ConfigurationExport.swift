@@ -1,3 +1,4 @@
+import Routing
 import Wire
 
 /// The configuration of a cluster as a document: agents, projects with their members, pools and
@@ -55,15 +56,6 @@ struct ConfigurationExport {
     static let agentFields = [
         "login", "name", "isAdmin", "isActive", "openLimit", "newPerMinute",
     ]
-    /// A project's settings, each with what says the same as null.
-    static let projectFields: [(name: String, none: JSONValue)] = [
-        ("botUsername", ""), ("name", ""), ("mode", ""), ("balance", ""),
-        ("assignOffline", "default"), ("scope", ""), ("seats", 0), ("claim", ""),
-        ("claimOnly", false), ("openLimit", 0), ("newPerMinute", 0), ("hiddenGraceSeconds", -1),
-        ("reopenSeconds", 0), ("firstReplySeconds", 0), ("firstReplyMoves", 0), ("goneSeconds", 0),
-        ("autoCompleteSeconds", 0), ("messagesPerMinute", 0), ("clickRetentionDays", 0),
-        ("hours", ["zone": "", "week": [], "outside": "route"]),
-    ]
     private static let deskFields = [
         "tags", "cannedReplies", "welcome", "privacyNotice", "nobodyAvailable", "outOfHours",
     ]
@@ -73,9 +65,8 @@ struct ConfigurationExport {
     ) throws -> JSONValue {
         let id = project["id"]?.string ?? ""
         let bot = project["botUsername"]?.string ?? ""
-        var members = ConfigurationExport.projectFields.map {
-            project.member($0.name, none: $0.none)
-        }
+        var members = ["botUsername", "name"].map { project.member($0, none: "") }
+        members += ProjectSettings.fields.map { project.member($0.name, none: $0.requestNull) }
         let list = project["members"]?.elements ?? []
         members.append(.init("members", .array(list.map(exportedMember))))
         var pools: [JSONValue] = []
@@ -158,6 +149,19 @@ struct ConfigurationExport {
                 "logins", .array(agents.map { .text(Text(logins[$0.string ?? ""] ?? "")) })),
             .init("tags", rule?["tags"] ?? []),
         ])
+    }
+}
+
+extension SettingField {
+    /// What a request must send for the value that a response shows as null.
+    fileprivate var requestNull: JSONValue {
+        switch kind {
+        case .flag, .word, .seconds: .null
+        case .count, .optionalCount: 0
+        case .timeout(_, _, let never): .int(Int64(never))
+        case .assignOffline: "default"
+        case .hours: ["zone": "", "week": [], "outside": "route"]
+        }
     }
 }
 

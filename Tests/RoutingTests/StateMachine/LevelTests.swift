@@ -10,7 +10,7 @@ import Wire
     /// knew no levels wrote them.
     @Test func `At the first level every row is what it was before there were levels`() throws {
         let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .appendingPathComponent("Fixtures/level-1.log")
+            .deletingLastPathComponent().appendingPathComponent("Fixtures/level-1.log")
         var world = World()
         var count = 0
         for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {

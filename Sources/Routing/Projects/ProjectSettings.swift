@@ -1,0 +1,164 @@
+import Wire
+
+/// How the next agent is chosen.
+public enum Mode: UInt8, SettingChoice {
+    /// The next candidate after the cursor.
+    case roundRobin = 0
+    /// Among receiving candidates, by `Balance`.
+    case onlineFirst = 1
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .roundRobin: "roundRobin"
+        case .onlineFirst: "onlineFirst"
+        }
+    }
+}
+
+/// How *online first* chooses among candidates.
+public enum Balance: UInt8, SettingChoice {
+    /// In turn.
+    case roundRobin = 0
+    /// Fewest open sessions, tie by longest since the last assignment.
+    case leastLoaded = 1
+    /// A seeded draw from the log index.
+    case random = 2
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .roundRobin: "roundRobin"
+        case .leastLoaded: "leastLoaded"
+        case .random: "random"
+        }
+    }
+}
+
+/// Whether a session may go to somebody who is not receiving when nobody is.
+public enum AssignOffline: Hashable, Sendable {
+    /// It waits.
+    case never
+    /// After it has waited this many milliseconds.
+    case after(milliseconds: Int64)
+}
+
+/// Who of the list may be given sessions.
+public enum Scope: UInt8, SettingChoice {
+    /// Every member with *reply*.
+    case allAgents = 0
+    /// Only members with `isInScope`.
+    case specifiedAgents = 1
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .allAgents: "allAgents"
+        case .specifiedAgents: "specifiedAgents"
+        }
+    }
+}
+
+/// Which waiting session may be claimed.
+public enum ClaimRule: UInt8, SettingChoice {
+    /// Any.
+    case any = 0
+    /// The first that this agent could be given.
+    case head = 1
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .any: "any"
+        case .head: "head"
+        }
+    }
+}
+
+/// A project's settings. Secrets are sealed under the cluster's key before they get here.
+public struct ProjectSettings: Hashable, Sendable {
+    /// Name for people.
+    public var name: Text
+    /// The bot's username without `@`.
+    public var botUsername: Text
+    /// The bot token, sealed.
+    public var sealedToken: [UInt8]
+    /// The webhook secret, sealed.
+    public var sealedSecret: [UInt8]
+    /// How the next agent is chosen.
+    public var mode: Mode = .roundRobin
+    /// How *online first* chooses among candidates.
+    public var balance: Balance = .roundRobin
+    /// nil: the mode's default (round robin `never`, online first `after(0)`).
+    public var assignOffline: AssignOffline?
+    /// Who of the list may be given sessions.
+    public var scope: Scope = .allAgents
+    /// Seats; nil is no limit.
+    public var seats: UInt32?
+    /// Which waiting session may be claimed.
+    public var claim: ClaimRule = .any
+    /// Waiting sessions are only ever claimed, never assigned.
+    public var claimOnly = false
+    /// Tighter limit of open sessions per agent in this project; 0 is none.
+    public var openLimit: UInt32 = 0
+    /// Tighter limit of new sessions a minute per agent in this project; 0 is none.
+    public var newPerMinute: UInt32 = 0
+    /// How long a hidden page still counts as visible; nil is forever, 0 strict.
+    public var hiddenGraceMilliseconds: Int64? = 60_000
+    /// Within this time of completion a message reopens the same session.
+    public var reopenMilliseconds: Int64 = 86_400_000
+    /// What happens by itself.
+    public var timers = Timers()
+    /// When it is open; nil: always.
+    public var hours: Hours?
+    /// How many messages of one customer are taken in a minute; 0 is no limit.
+    public var messagesPerMinute: UInt32 = 0
+    /// How many days clicks on the project's links are kept; 0 is for ever.
+    public var clickRetentionDays: UInt32 = 0
+    /// Settings with defaults.
+    public init(
+        name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
+    ) {
+        self.name = name
+        self.botUsername = botUsername
+        self.sealedToken = sealedToken
+        self.sealedSecret = sealedSecret
+    }
+}
+
+extension ProjectSettings {
+    /// The settings that the API, the audit log, export and import handle, in the order shown. A
+    /// setting's default is the initial value of its property. The project's name and the bot's
+    /// name and secrets have their own checks and are not listed.
+    ///
+    /// Audit lines are replicated state, so a new entry must not appear in them at a released
+    /// feature level.
+    public static let fields: [SettingField] = [
+        SettingField("mode", .choice(\.mode)),
+        SettingField("balance", .choice(\.balance)),
+        SettingField("assignOffline", .assignOffline, omitsNull: true),
+        SettingField("scope", .choice(\.scope)),
+        SettingField("seats", .optionalCount(\.seats, max: 1_000_000), omitsNull: true),
+        SettingField("claim", .choice(\.claim)),
+        SettingField("claimOnly", .flag(\.claimOnly)),
+        SettingField("openLimit", .count(\.openLimit, max: 1_000_000)),
+        SettingField("newPerMinute", .count(\.newPerMinute, max: mostPerMinute)),
+        SettingField(
+            "hiddenGraceSeconds", .timeout(\.hiddenGraceMilliseconds, max: 86_400, never: -1),
+            omitsNull: true),
+        SettingField("reopenSeconds", .seconds(\.reopenMilliseconds, max: year)),
+        SettingField(
+            "firstReplySeconds", .timeout(\.timers.firstReplyMilliseconds, max: year, never: 0)),
+        SettingField("firstReplyMoves", .count(\.timers.firstReplyMoves, max: FieldLimits.moves)),
+        SettingField("goneSeconds", .timeout(\.timers.goneMilliseconds, max: year, never: 0)),
+        SettingField(
+            "autoCompleteSeconds", .timeout(\.timers.completeMilliseconds, max: year, never: 0)),
+        SettingField(
+            "messagesPerMinute", .count(\.messagesPerMinute, max: FieldLimits.messagesPerMinute)),
+        SettingField(
+            "clickRetentionDays",
+            .count(\.clickRetentionDays, max: longestClickRetentionDays, zeroIsNull: true)),
+        SettingField("hours", .hours),
+    ]
+    private static let year = 31_536_000
+}

@@ -1,0 +1,110 @@
+import Routing
+
+/// The name of a JSON field that is known only at run time.
+struct FieldKey: CodingKey, ExpressibleByStringLiteral {
+    let stringValue: String
+    var intValue: Int? { nil }
+
+    init(stringValue: String) { self.stringValue = stringValue }
+    init(stringLiteral: String) { stringValue = stringLiteral }
+    init?(intValue: Int) { nil }
+}
+
+extension API {
+    /// The project settings in a request body. Decoding checks types, and `apply` checks ranges.
+    struct SettingChanges: Sendable {
+        private typealias Change = @Sendable (inout ProjectSettings) throws(Problem) -> Void
+        private var changes: [(name: String, apply: Change)] = []
+
+        /// Reads those of `fields` that the body has. Null counts as absent.
+        init(_ fields: [SettingField], in body: KeyedDecodingContainer<FieldKey>) throws {
+            for field in fields {
+                let key = FieldKey(stringValue: field.name)
+                guard body.contains(key), try !body.decodeNil(forKey: key) else { continue }
+                changes.append((field.name, try Self.change(of: field, body, key)))
+            }
+        }
+
+        /// Whether the body has this setting.
+        func contains(_ name: String) -> Bool { changes.contains { $0.name == name } }
+
+        /// Stores the values, or throws for the first that is out of range.
+        func apply(to settings: inout ProjectSettings) throws(Problem) {
+            for change in changes { try change.apply(&settings) }
+        }
+
+        private static func change(
+            of field: SettingField, _ body: KeyedDecodingContainer<FieldKey>, _ key: FieldKey
+        ) throws -> Change {
+            func number(
+                _ range: ClosedRange<Int>,
+                _ store: @escaping @Sendable (Int, inout ProjectSettings) -> Void
+            ) throws -> Change {
+                let value = try body.decode(Int.self, forKey: key)
+                return { settings throws(Problem) in
+                    guard range.contains(value) else {
+                        let lower = range.lowerBound == .min ? "at most" : "from 0 to"
+                        throw .invalid(
+                            "The field \(field.name) must be \(lower) \(range.upperBound).")
+                    }
+                    store(value, &settings)
+                }
+            }
+            switch field.kind {
+            case .flag(let path):
+                let value = try body.decode(Bool.self, forKey: key)
+                return { $0[keyPath: path] = value }
+            case .word(let words, _, let set):
+                let word = try body.decode(String.self, forKey: key)
+                return { settings throws(Problem) in
+                    guard let index = words.firstIndex(of: word) else {
+                        throw .invalid(
+                            "The field \(field.name) has no value \"\(word)\".",
+                            hint: "Use one of: \(words.joined(separator: ", ")).")
+                    }
+                    set(index, &settings)
+                }
+            case .count(let path, let max, _):
+                return try number(0...Int(max)) { $1[keyPath: path] = UInt32($0) }
+            case .optionalCount(let path, let max):
+                return try number(0...Int(max)) { $1[keyPath: path] = $0 == 0 ? nil : UInt32($0) }
+            case .seconds(let path, let max):
+                return try number(0...max) { $1[keyPath: path] = Int64($0) * 1000 }
+            case .timeout(let path, let max, let never):
+                return try number(Int.min...max) {
+                    $1[keyPath: path] = $0 <= never ? nil : Int64($0) * 1000
+                }
+            case .assignOffline:
+                let policy = try body.decode(AssignOfflineBody.self, forKey: key).policy
+                return { $0.assignOffline = policy }
+            case .hours:
+                let hours = try body.decode(HoursBody.self, forKey: key)
+                return { settings throws(Problem) in settings.hours = try hours.hours() }
+            }
+        }
+    }
+}
+
+extension SettingField {
+    /// Adds the setting's value to a response.
+    func encode(
+        _ settings: ProjectSettings, into body: inout KeyedEncodingContainer<FieldKey>
+    ) throws {
+        func put(_ value: (some Encodable)?) throws {
+            guard value != nil || !omitsNull else { return }
+            try body.encode(value, forKey: FieldKey(stringValue: name))
+        }
+        switch kind {
+        case .flag(let path): try put(settings[keyPath: path])
+        case .word(_, let get, _): try put(get(settings))
+        case .count(let path, _, let zeroIsNull):
+            let value = settings[keyPath: path]
+            try put(value == 0 && zeroIsNull ? nil : value)
+        case .optionalCount(let path, _): try put(settings[keyPath: path])
+        case .seconds(let path, _): try put(settings[keyPath: path] / 1000)
+        case .timeout(let path, _, _): try put(settings[keyPath: path].map { $0 / 1000 })
+        case .assignOffline: try put(settings.assignOffline.map(API.AssignOfflineBody.init))
+        case .hours: try put(settings.hours.map(API.HoursBody.init))
+        }
+    }
+}
