@@ -1,5 +1,6 @@
 import Raft
 import Routing
+import Wire
 
 extension Replica {
     /// What the node must do now, in this order: start the write, send, store the rows, answer.

@@ -1,5 +1,6 @@
 import Raft
 import Routing
+import Wire
 
 extension Replica {
     /// Every bound and time of the replica, by name.

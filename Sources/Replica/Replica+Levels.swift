@@ -1,5 +1,6 @@
 import Raft
 import Routing
+import Wire
 
 /// The feature level: the leader raises it, once every member is known to apply it.
 extension Replica {

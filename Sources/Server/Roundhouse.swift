@@ -1,41 +1,24 @@
-import Crypto
 import Glibc
 import Raft
-import Replica
-import Routing
 import Storage
 import Transport
-import Wire
 
 /// The node as a program: opens the files, starts the loop, ends on a signal.
-public enum Roundhouse {
-    /// The release.
-    public static let version = "0.1.0"
-    /// The exit code of a release that is too old for its cluster: of sysexits.h, a protocol that
-    /// does not fit.
-    static let outdatedCode: Int32 = 76
-
-    /// Why a node could not start, in words for the operator.
-    public struct StartFailure: Error, CustomStringConvertible {
-        /// What happened, where, and what to do.
-        public var description: String
-        /// The process's exit code, of sysexits.h.
-        public var code: Int32
-    }
-
+extension Roundhouse {
     /// Runs a node until it is told to stop; gives the process's exit code.
     ///
-    /// - Parameter configurationFile: where the configuration was read, to read its log level and
-    ///   certificates again on SIGHUP; nil for a node that runs alone.
-    public static func serve(
-        _ configuration: NodeConfiguration, configurationFile: String?
+    /// `configurationFile` is read again on SIGHUP, for the log level; nil for a node that runs
+    /// alone. `makeDelegate` is called for each node that the process makes.
+    package static func serve(
+        _ configuration: NodeConfiguration, configurationFile: String?,
+        makeDelegate: @escaping NodeDelegateMaker
     ) throws(StartFailure) -> Int32 {
         // Every file that the node makes, SQLite's included, is its owner's alone.
         umask(0o077)
         let log = Log(node: configuration.node.rawValue, level: configuration.logLevel)
         defer { log.flush() }
         do {
-            let host = try NodeHost(configuration, log)
+            let host = try NodeHost(configuration, log, makeDelegate: makeDelegate)
             try watchSignals(host, configurationFile)
             host.start()
             host.loop.run()

@@ -72,7 +72,8 @@ extension Program {
                 description: "say `join --config FILE ADDRESS...` with peer addresses of members")
         }
         let configuration = try NodeConfiguration.read(file).joining(arguments.words)
-        return try Roundhouse.serve(configuration, configurationFile: file)
+        return try Roundhouse.serve(
+            configuration, configurationFile: file, makeDelegate: APIServer.init)
     }
 
     static func recover(_ words: ArraySlice<String>) throws -> Int32 {

@@ -101,7 +101,8 @@ enum Program {
         Allocator.tune()
         let file = arguments.options["config"]
         let configuration = try file.map(NodeConfiguration.read) ?? NodeConfiguration.alone()
-        return try Roundhouse.serve(configuration, configurationFile: file)
+        return try Roundhouse.serve(
+            configuration, configurationFile: file, makeDelegate: APIServer.init)
     }
 
     private static func status(_ words: ArraySlice<String>) throws -> Int32 {

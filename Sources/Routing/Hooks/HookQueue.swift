@@ -1,3 +1,5 @@
+import Wire
+
 /// The deliveries that wait for one hook, oldest first.
 ///
 /// Session events are stored apart from clicks and pings, so that a full queue can drop its oldest

@@ -5,34 +5,9 @@ import Routing
 import Transport
 import Wire
 
-/// Who asks: an agent whose sign-in is good, or an integration that acts for one.
-struct Caller {
-    var agent: AgentID
-    var isAdmin: Bool
-    /// SHA-256 of the cookie, or of the API token.
-    var tokenHash: [UInt8]
-    /// What the API token may be used for; nil for a sign-in.
-    var scopes: TokenScopes?
-    /// The API token; nil for a sign-in.
-    var token: APITokenID?
-
-    /// Whose private notes may be read here. An administrator makes tokens that act for anybody, so
-    /// none reads any.
-    var noteReader: AgentID? { scopes == nil ? agent : nil }
-
-    /// Whether a token's scopes allow a request; a sign-in may ask for anything.
-    func mayAsk(_ method: HTTPMethod, _ pattern: String) -> Bool {
-        guard let scopes else { return true }
-        if method == .get { return scopes.contains(.read) }
-        let isOfSessions = ["/api/v1/sessions/", "/api/v1/outbox/", "/api/v1/me/"]
-            .contains { pattern.hasPrefix($0) }
-        return scopes.contains(isOfSessions ? .sessions : .manage)
-    }
-}
-
 /// One API request of a signed-in agent: reads its parts, asks the cluster, answers.
 struct APICall {
-    let node: Node
+    let server: APIServer
     let exchange: Exchange
     let caller: Caller
     /// What the route's `*` stood for.
@@ -104,7 +79,7 @@ struct APICall {
     func respondNothing() { send(HTTPResponse(status: 204)) }
 
     /// Answers with what went wrong.
-    func respond(_ problem: Problem) { node.refuse(exchange, problem) }
+    func respond(_ problem: Problem) { server.refuse(exchange, problem) }
 
     /// Asks the cluster; a refusal is answered here, in the words of `refused` where it has some,
     /// and anything done goes to `done` with the id. `undone` is called where it is certain that
@@ -117,7 +92,7 @@ struct APICall {
             undone()
             respond(problem)
         }
-        if let refusal = node.refusalOfChanges { return refuse(refusal) }
+        if let refusal = server.node.refusalOfChanges { return refuse(refusal) }
         let key: RequestKey?
         var asked = command
         do throws(Problem) {
@@ -126,12 +101,14 @@ struct APICall {
         } catch {
             return refuse(error)
         }
-        let given = node.state.level < .second ? asked : asked.given(by: caller.token)
-        node.submit(given, key: key) { answer in
+        let given = server.state.level < .second ? asked : asked.given(by: caller.token)
+        server.node.submit(given, key: key) { answer in
             switch answer {
             case .applied(_, .done(let id)):
                 // One iteration may apply many commands whose responses are large.
-                node.loop.paced { node.isRetired ? respond(Problem.unknownOutcome) : done(id) }
+                server.loop.paced {
+                    server.node.isRetired ? respond(Problem.unknownOutcome) : done(id)
+                }
             case .applied(_, .duplicate): done(0)
             case .applied(_, .refused(let refusal)):
                 // A version in a body is another condition, which `refused` has words for.
@@ -162,7 +139,7 @@ struct APICall {
     /// What this very request was answered before under its key, as far as this node knows; nil:
     /// nothing, or it has no key.
     var earlierOutcome: Outcome? {
-        get throws(Problem) { try requestKey.flatMap { node.replica.outcome(of: $0) } }
+        get throws(Problem) { try requestKey.flatMap { server.node.outcome(of: $0) } }
     }
 
     /// The client's key, if it gave one: a hash of agent and name, and one of what is asked for.

@@ -5,8 +5,8 @@ import Wire
 
 extension API {
     /// A project as its managers see it. Secrets never leave the cluster.
-    struct ProjectView: Encodable {
-        struct MemberView: Encodable {
+    package struct ProjectView: Encodable {
+        package struct MemberView: Encodable {
             var agent: Named
             var permissions: [String]
             var inScope: Bool
@@ -17,13 +17,13 @@ extension API {
         var id: String
         var settings: ProjectSettings
         var hoursKnownUntil: String?
-        var members: [MemberView]
+        package var members: [MemberView]
         var webhookPath: String
         /// What If-Match takes for the settings, and for the list of members.
         var etag: String?
         var membersETag: String?
 
-        func encode(to encoder: any Encoder) throws {
+        package func encode(to encoder: any Encoder) throws {
             var fields = encoder.container(keyedBy: FieldKey.self)
             try fields.encode(id, forKey: "id")
             try fields.encode(settings.name.string, forKey: "name")
@@ -37,7 +37,7 @@ extension API {
             try fields.encodeIfPresent(membersETag, forKey: "membersETag")
         }
 
-        init(_ project: Project, in state: RoutingState, at time: LogTime) {
+        package init(_ project: Project, in state: RoutingState, at time: LogTime) {
             let stale = state.stalePages(in: project.id, at: time)
             id = "\(project.id)"
             settings = project.settings
@@ -105,14 +105,14 @@ extension API {
     }
 
     /// A project's fields to set; absent ones stay.
-    struct ProjectBody: Decodable {
-        var name: String?
-        var botUsername: String?
-        var token: String?
-        var webhookSecret: String?
+    package struct ProjectBody: Decodable {
+        package var name: String?
+        package var botUsername: String?
+        package var token: String?
+        package var webhookSecret: String?
         var changes: SettingChanges
 
-        init(from decoder: any Decoder) throws {
+        package init(from decoder: any Decoder) throws {
             let fields = try decoder.container(keyedBy: FieldKey.self)
             name = try fields.decodeIfPresent(String.self, forKey: "name")
             botUsername = try fields.decodeIfPresent(String.self, forKey: "botUsername")
@@ -121,7 +121,7 @@ extension API {
             changes = try SettingChanges(ProjectSettings.fields, in: fields)
         }
 
-        func apply(to settings: inout ProjectSettings, secrets: Secrets) throws(Problem) {
+        package func apply(to settings: inout ProjectSettings, secrets: Secrets) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
             if let botUsername { settings.botUsername = try checkedUsername(botUsername) }
             if let token {
@@ -141,7 +141,7 @@ extension API {
     }
 
     /// A place in a project's list.
-    struct MemberBody: Decodable {
+    package struct MemberBody: Decodable {
         var agent: String
         var permissions: [String]
         var inScope: Bool?
@@ -163,25 +163,25 @@ extension API {
     }
 
     /// An agent's fields.
-    struct AgentBody: Decodable {
-        var login: String?
-        var name: String?
-        var password: String?
-        var isAdmin: Bool?
-        var isActive: Bool?
-        var openLimit: Int?
-        var newPerMinute: Int?
+    package struct AgentBody: Decodable {
+        package var login: String?
+        package var name: String?
+        package var password: String?
+        package var isAdmin: Bool?
+        package var isActive: Bool?
+        package var openLimit: Int?
+        package var newPerMinute: Int?
         /// With `isActive: false`: who gets the sessions.
-        var handOver: String?
+        package var handOver: String?
 
-        var touchesOnlyOwnFields: Bool {
+        package var touchesOnlyOwnFields: Bool {
             login == nil && isAdmin == nil && isActive == nil && openLimit == nil
                 && newPerMinute == nil && handOver == nil
         }
     }
 
     /// A link as managers see it.
-    struct LinkView: Encodable {
+    package struct LinkView: Encodable {
         var id: String
         var code: String
         var url: String
@@ -202,7 +202,7 @@ extension API {
         var addresses: String
         var etag: String?
 
-        init(_ link: Link, base: String, in state: RoutingState) {
+        package init(_ link: Link, base: String, in state: RoutingState) {
             id = "\(link.id)"
             code = link.settings.code.string
             url = base + "/" + link.settings.code.string
@@ -226,10 +226,10 @@ extension API {
     }
 
     /// A link's fields to set; absent ones stay. `expires` empty: never; `pool` empty: none.
-    struct LinkBody: Decodable {
-        var code: String?
-        var name: String?
-        var project: String?
+    package struct LinkBody: Decodable {
+        package var code: String?
+        package var name: String?
+        package var project: String?
         var enabled: Bool?
         var expires: String?
         var open: String?
@@ -240,9 +240,9 @@ extension API {
         var rules: [LinkTermsBody.Rule]?
         var addresses: String?
         /// An edit's: the version that was seen.
-        var version: UInt64?
+        package var version: UInt64?
 
-        func apply(to terms: inout LinkTerms) throws(Problem) {
+        package func apply(to terms: inout LinkTerms) throws(Problem) {
             if let utm { terms.utm = try utm.values(before: terms.utm) }
             if let rules { terms.rules = try LinkTermsBody.checked(rules) }
             guard let addresses else { return }
@@ -252,7 +252,7 @@ extension API {
             terms.addresses = kept
         }
 
-        func apply(to settings: inout LinkSettings) throws(Problem) {
+        package func apply(to settings: inout LinkSettings) throws(Problem) {
             if let pool {
                 settings.pool = Int64(pool).map { PoolID($0) }
                 guard pool.isEmpty || settings.pool != nil else {
@@ -284,7 +284,7 @@ extension API {
 /// Checks of fields, each with the problem that names it.
 extension API {
     /// A text of so many bytes.
-    static func checked(
+    package static func checked(
         _ text: String?, _ field: String, _ bytes: ClosedRange<Int>
     ) throws(Problem) -> Text {
         guard let text, bytes.contains(text.utf8.count) else {
@@ -293,14 +293,14 @@ extension API {
         }
         return Text(text)
     }
-    static func checkedPassword(_ text: String?) throws(Problem) -> [UInt8] {
-        guard let text, (8...Node.maxPasswordBytes).contains(text.utf8.count) else {
+    package static func checkedPassword(_ text: String?) throws(Problem) -> [UInt8] {
+        guard let text, (8...Agreed.maxPasswordBytes).contains(text.utf8.count) else {
             throw .invalid(
-                "The field password must have 8 to \(Node.maxPasswordBytes) bytes.")
+                "The field password must have 8 to \(Agreed.maxPasswordBytes) bytes.")
         }
         return Array(text.utf8)
     }
-    static func checkedLimit(
+    package static func checkedLimit(
         _ number: Int?, _ field: String, through most: UInt32 = 1_000_000
     ) throws(Problem) -> UInt32? {
         guard let number else { return nil }
@@ -310,7 +310,7 @@ extension API {
         return UInt32(number)
     }
     /// New sessions a minute: the router remembers no more.
-    static func checkedRate(_ number: Int?) throws(Problem) -> UInt32? {
+    package static func checkedRate(_ number: Int?) throws(Problem) -> UInt32? {
         try checkedLimit(number, "newPerMinute", through: ProjectSettings.mostPerMinute)
     }
     static func checkedUsername(_ text: String) throws(Problem) -> Text {
@@ -336,7 +336,7 @@ extension API {
         "api", "assets", "telegram", "healthz", "readyz", "metrics", "status", "favicon.ico",
         "robots.txt", "index.html", "login", "admin", "console", "well-known",
     ]
-    static func checkedCode(_ text: String) throws(Problem) -> Text {
+    package static func checkedCode(_ text: String) throws(Problem) -> Text {
         guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy(isWordByte) else {
             throw .invalid("The field code must have 1 to 64 characters of A-Z a-z 0-9 _ -.")
         }
@@ -346,7 +346,7 @@ extension API {
         return Text(text)
     }
     /// A random code without characters that look alike.
-    static func newCode() -> Text {
+    package static func newCode() -> Text {
         let alphabet = Array("23456789abcdefghjkmnpqrstuvwxyz".utf8)
         // 8 of 31 characters; a collision is refused by the cluster. The bias of the remainder is
         // of no consequence, as codes are public.

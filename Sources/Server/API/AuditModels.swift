@@ -3,7 +3,7 @@ import Wire
 
 extension API {
     /// One line of the audit log.
-    struct AuditView: Encodable {
+    package struct AuditView: Encodable {
         struct Change: Encodable {
             var field: String
             @Null var before: String?
@@ -29,7 +29,7 @@ extension API {
         /// How many more fields were changed.
         var more: Int
 
-        init(_ index: Int64, _ line: AuditLine, in state: RoutingState) {
+        package init(_ index: Int64, _ line: AuditLine, in state: RoutingState) {
             self.index = "\(index)"
             at = line.at.text
             actor = line.actor.map(state.named)
@@ -50,13 +50,13 @@ extension API {
         }
 
         /// The header of the CSV export.
-        static let columns = [
+        package static let columns = [
             "index", "at", "actorId", "actor", "tokenId", "token", "act", "subjectId", "subject",
             "projectId", "project", "field", "before", "after", "secret",
         ]
 
         /// The line in the CSV export: one row for each changed field.
-        var rows: [[String]] {
+        package var rows: [[String]] {
             let start: [String] = [
                 index, at, actor?.id ?? "", actor?.name ?? "", token?.id ?? "", token?.name ?? "",
                 act, subject.id, subject.name, project?.id ?? "", project?.name ?? "",

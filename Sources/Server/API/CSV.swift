@@ -1,7 +1,7 @@
 /// Tables for spreadsheets (RFC 4180).
-enum CSV {
+package enum CSV {
     /// A table of these rows.
-    static func bytes(_ rows: [[String]]) -> [UInt8] {
+    package static func bytes(_ rows: [[String]]) -> [UInt8] {
         let lines = rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }
         return Array(lines.joined().utf8)
     }
@@ -11,7 +11,7 @@ enum CSV {
     /// A spreadsheet that splits at semicolons or tabs ignores our quotes, because they do not
     /// start one of its fields. It starts a new cell after each such separator and line break in
     /// the text, so a formula there gets an apostrophe too.
-    static func cell(_ text: String) -> String {
+    package static func cell(_ text: String) -> String {
         // By bytes: a quote followed by a combining mark is a different Character.
         let bytes = Array(text.utf8)
         var cell: [UInt8] = []

@@ -2,7 +2,7 @@ import Routing
 
 extension API {
     /// `GET /api/v1/projects/{id}/checkup`.
-    struct CheckupView: Encodable {
+    package struct CheckupView: Encodable {
         var index: String
         var project: String
         var at: String

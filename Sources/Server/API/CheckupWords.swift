@@ -1,16 +1,23 @@
 import Replica
 import Routing
-import Telegram
 import Wire
 
 /// A checkup in words: what was found, with names and figures, and what to do about it.
-struct CheckupWords {
-    let state: RoutingState
-    let project: ProjectID
-    let time: LogTime
+package struct CheckupWords {
+    package let state: RoutingState
+    package let project: ProjectID
+    package let time: LogTime
+
+    package init(state: RoutingState, project: ProjectID, time: LogTime) {
+        self.state = state
+        self.project = project
+        self.time = time
+    }
 
     /// The whole checkup.
-    func view(_ checkup: Checkup, clocks report: ClockReport, index: String) -> API.CheckupView {
+    package func view(_ checkup: Checkup, clocks report: ClockReport, index: String)
+        -> API.CheckupView
+    {
         let findings = ClockFinding.all(in: report)
         let verdict = findings.map(\.verdict).max() ?? .ok
         let evidence = findings.map { API.Evidence(verdict: $0.verdict.word, text: $0.text) }

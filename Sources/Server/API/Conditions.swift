@@ -2,6 +2,7 @@ import Foundation
 import HTTP
 import Raft
 import Routing
+import Transport
 import Wire
 
 // Conditions of requests (RFC 9110, section 13) on what is configured. An ETag is
@@ -11,14 +12,15 @@ import Wire
 extension APICall {
     /// Answers with a view of a setting and its ETag; without a body (304) where the client has it.
     func respond(_ value: some Encodable, setting: Setting, status: Int = 200) {
-        respond(json: JSON.encode(value), version: node.state.version(of: setting), status: status)
+        respond(
+            json: JSON.encode(value), version: server.state.version(of: setting), status: status)
     }
 
     /// The same for a view that takes too long to encode on the loop. The response to a change must
     /// not be refused, so the loop does encode it when the query thread's queue is full.
     func respond(large value: some Encodable & Sendable, setting: Setting) {
-        let version = node.state.version(of: setting)
-        let started = node.workers.queries.submit(on: node.loop) {
+        let version = server.state.version(of: setting)
+        let started = server.workers.queries.submit(on: server.loop) {
             JSON.encode(value)
         } completion: { body in
             respond(json: body, version: version, status: 200)
@@ -57,11 +59,11 @@ extension APICall {
     func conditional(_ command: Command) throws(Problem) -> Command {
         if let answered = command.answered { return try conditional(answered.session, command) }
         guard let setting = command.setting, let seen = try matching,
-            node.state.version(of: setting) != nil
+            server.state.version(of: setting) != nil
         else { return command }
         // Absent fields of a body were taken from what this node knows. If that is older than what
         // the client saw, the condition would hold and old values would come back.
-        if LogIndex(seen) > node.appliedIndex { throw .behind }
+        if LogIndex(seen) > server.appliedIndex { throw .behind }
         return .ifUnchanged(since: seen, command)
     }
 
@@ -70,8 +72,8 @@ extension APICall {
     private func conditional(
         _ session: SessionID, _ command: Command
     ) throws(Problem) -> Command {
-        let seen = try matching ?? node.state.session(session)?.version
-        guard node.state.level >= .second, let seen else { return command }
+        let seen = try matching ?? server.state.session(session)?.version
+        guard server.state.level >= .second, let seen else { return command }
         return .ifUnchanged(since: seen, command)
     }
 
@@ -93,16 +95,16 @@ extension APICall {
 
     /// Somebody changed a setting since the client looked: who, if the audit log knows.
     func changed(_ setting: Setting) -> Problem {
-        let last = node.state.lastChange(of: setting)
+        let last = server.state.lastChange(of: setting)
         let who = last.map { last in
-            last.by.map { node.state.named($0).name } ?? "An operator, or the cluster itself,"
+            last.by.map { server.state.named($0).name } ?? "An operator, or the cluster itself,"
         }
         var problem = Problem(
             412, "version_conflict", "Changed by somebody else meanwhile",
             detail: "\(who ?? "Somebody") changed this since you read it. Nothing was changed now.",
             hint: "Read it again and decide anew.")
-        problem.version = node.state.version(of: setting).map { Int64(clamping: $0) }
-        problem.changedBy = last?.by.map(node.state.named)
+        problem.version = server.state.version(of: setting).map { Int64(clamping: $0) }
+        problem.changedBy = last?.by.map(server.state.named)
         problem.changedAt = last?.at.text
         return problem
     }

@@ -1,8 +1,9 @@
 import Routing
+import Wire
 
 extension API {
     /// Everything that is kept of a project's customer, but for agents' private notes.
-    struct CustomerData: Encodable {
+    package struct CustomerData: Encodable {
         /// A link that led here, with the click where it is known.
         struct Led: Encodable {
             var link: Named
@@ -36,7 +37,7 @@ extension API {
 
 extension API {
     /// The erasure of a customer, and how far each node is with it.
-    struct ErasureView: Encodable {
+    package struct ErasureView: Encodable {
         struct OnNode: Encodable {
             var node: String
             /// Up to which log index nothing erased is in the node's files.
@@ -60,7 +61,9 @@ extension API {
         /// Whether it is finished, and done on every node.
         var done: Bool
 
-        init(_ erasure: Erasure, in state: RoutingState, index: String, nodes members: [UInt64]) {
+        package init(
+            _ erasure: Erasure, in state: RoutingState, index: String, nodes members: [UInt64]
+        ) {
             self.index = index
             id = "\(erasure.id)"
             let name = state.project(erasure.project)?.settings.name.string
@@ -85,7 +88,7 @@ extension API {
 
 extension API.CustomerData {
     /// What a scan found; nil: nothing.
-    init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
+    package init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
         guard !scan.sessions.isEmpty, let project = state.project(scan.project) else { return nil }
         self.index = index
         self.project = API.Named(id: "\(project.id)", name: project.settings.name.string)

@@ -4,13 +4,13 @@ import Wire
 
 /// Why a message to a customer failed, by the reason that is kept, and what to do about it. The
 /// codes are part of the API, so never renamed.
-struct DeliveryWords {
+package struct DeliveryWords {
     /// What the reason means.
     let kind: BotFailure.Kind
 
     /// The words for a reason that `DeliveryState.failed` has.
     init(reason: Text) {
-        kind = reason == Delivery.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
+        kind = reason == DeliveryWords.noToken ? .unauthorized : BotFailure.Kind(reason: reason)
     }
 
     /// The code of the failure.
@@ -44,7 +44,7 @@ struct DeliveryWords {
 
 extension BotFailure.Kind {
     /// What it says of the customer; nil: nothing.
-    var unreachable: Unreachable? {
+    package var unreachable: Unreachable? {
         switch self {
         case .blockedByUser: .blockedBot
         case .userDeactivated: .deactivated
@@ -59,7 +59,7 @@ extension BotFailure.Kind {
 
 extension Unreachable {
     /// The API's word.
-    var word: String {
+    package var word: String {
         switch self {
         case .blockedBot: "blockedBot"
         case .deactivated: "deactivated"
@@ -67,4 +67,9 @@ extension Unreachable {
         case .notAllowed: "notAllowed"
         }
     }
+}
+
+extension DeliveryWords {
+    /// Why a message fails without asking Telegram.
+    package static let noToken: Text = "the project has no bot token that this cluster can read"
 }

@@ -3,16 +3,21 @@ import Wire
 
 extension API {
     /// What a note or a remark is known by: the log index at which it was written.
-    struct Written: Encodable { var index: String }
+    package struct Written: Encodable {
+        package var index: String
+        package init(index: String) {
+            self.index = index
+        }
+    }
 
     /// A private note, as its author alone sees it.
-    struct NoteView: Encodable {
+    package struct NoteView: Encodable {
         var index: String
         var session: String
         var at: String
         var text: String
 
-        init(_ note: PrivateNote) {
+        package init(_ note: PrivateNote) {
             index = "\(note.index)"
             session = "\(note.session)"
             at = note.at.text
@@ -21,21 +26,26 @@ extension API {
     }
 
     /// `POST .../tags`.
-    struct TagsBody: Decodable {
+    package struct TagsBody: Decodable {
         /// A project's tags, and those of the session that the project no longer has.
-        static let maxTags = DeskBook.Limits.tags + DeskBook.Limits.tagsPerSession
-        var add: [String]?
-        var remove: [String]?
+        package static let maxTags = DeskBook.Limits.tags + DeskBook.Limits.tagsPerSession
+        package var add: [String]?
+        package var remove: [String]?
     }
 
     /// A canned reply, with its placeholders or with what stands for them.
-    struct Canned: Codable {
-        var name: String
-        var text: String
+    package struct Canned: Codable {
+        package var name: String
+        package var text: String
+
+        package init(name: String, text: String) {
+            self.name = name
+            self.text = text
+        }
     }
 
     /// What a project's desk says and files by.
-    struct DeskView: Encodable {
+    package struct DeskView: Encodable {
         var tags: [String]
         var cannedReplies: [Canned]
         var welcome: String
@@ -46,7 +56,7 @@ extension API {
         @Null var expectedWaitSeconds: Int64?
         var etag: String?
 
-        init(_ book: DeskBook, waitMilliseconds: Int64?, etag: String?) {
+        package init(_ book: DeskBook, waitMilliseconds: Int64?, etag: String?) {
             tags = book.tags.map(\.string)
             cannedReplies = book.canned.map {
                 Canned(name: $0.name.string, text: $0.text.string)
@@ -61,7 +71,7 @@ extension API {
     }
 
     /// Fields to set; absent ones stay.
-    struct DeskBody: Decodable {
+    package struct DeskBody: Decodable {
         var tags: [String]?
         var cannedReplies: [Canned]?
         var welcome: String?
@@ -69,7 +79,7 @@ extension API {
         var nobodyAvailable: String?
         var outOfHours: String?
 
-        func apply(to book: inout DeskBook) throws(Problem) {
+        package func apply(to book: inout DeskBook) throws(Problem) {
             try checkCount(tags, "tags", most: DeskBook.Limits.tags)
             try checkCount(cannedReplies, "cannedReplies", most: DeskBook.Limits.canned)
             if let tags { book.tags = tags.map { Text($0) } }

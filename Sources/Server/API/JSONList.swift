@@ -1,11 +1,11 @@
 /// Encodes a JSON object with one long list, a part at a time.
-struct JSONList {
+package struct JSONList {
     private var bytes: [UInt8]
     private let ending: [UInt8]
     private var isEmpty = true
 
     /// `envelope` is the object with an empty list in `field`.
-    init(_ envelope: some Encodable, field: String = "items") {
+    package init(_ envelope: some Encodable, field: String = "items") {
         let whole = JSON.encode(envelope)
         // No string can contain this sequence, because quotes in strings are escaped.
         let marker = Array("\"\(field)\":[]".utf8)
@@ -18,17 +18,17 @@ struct JSONList {
     }
 
     /// The size of the next part so far.
-    var byteCount: Int { bytes.count }
+    package var byteCount: Int { bytes.count }
 
     /// Adds an element to the list.
-    mutating func append(_ element: some Encodable) {
+    package mutating func append(_ element: some Encodable) {
         if !isEmpty { bytes.append(UInt8(ascii: ",")) }
         isEmpty = false
         bytes += JSON.encode(element)
     }
 
     /// Returns what was encoded since the last call; the last part closes the object.
-    mutating func takePart(isLast: Bool) -> [UInt8] {
+    package mutating func takePart(isLast: Bool) -> [UInt8] {
         defer { bytes = [] }
         return isLast ? bytes + ending : bytes
     }

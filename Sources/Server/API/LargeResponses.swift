@@ -1,5 +1,4 @@
 import HTTP
-import Wire
 
 /// Responses that are too large to build in one iteration of the loop, or to hold for every reader.
 extension APICall {
@@ -23,7 +22,7 @@ extension APICall {
         if response.body.count > HTTPFront.partBytes, lacksMemory {
             return respond(Problem.overloaded)
         }
-        node.addAnswerHeaders(&response)
+        server.addAnswerHeaders(&response)
         exchange.respond(response)
     }
 
@@ -37,11 +36,11 @@ extension APICall {
             return exchange.send(part, then: nil)
         }
         // The state of a retired node is empty, so the remaining parts would be wrong.
-        let proceed = { node.isRetired ? respond(Problem.ending) : next() }
+        let proceed = { server.node.isRetired ? respond(Problem.ending) : next() }
         guard !exchange.isStreaming else { return exchange.send(part, then: proceed) }
         guard !lacksMemory else { return respond(Problem.overloaded) }
         var response = HTTPResponse(status: 200, contentType: contentType, body: part)
-        node.addAnswerHeaders(&response)
+        server.addAnswerHeaders(&response)
         exchange.begin(response, then: proceed)
     }
 
@@ -59,7 +58,7 @@ extension APICall {
     func respond<Thing>(
         items things: [Thing], next: String?, view: @escaping (Thing) -> some Encodable
     ) {
-        let page = API.Page<String>(index: "\(node.appliedIndex)", items: [], next: next)
+        let page = API.Page<String>(index: "\(server.appliedIndex)", items: [], next: next)
         respond(page, with: things, view: view)
     }
 

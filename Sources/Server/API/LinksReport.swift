@@ -3,7 +3,7 @@ import Wire
 
 extension API {
     /// The links of a project side by side: how often each was clicked, and what became of it.
-    struct LinksReport: Encodable {
+    package struct LinksReport: Encodable {
         struct Item: Encodable {
             var link: String
             var name: String
@@ -28,7 +28,7 @@ extension API {
         /// The most clicked first, links that nobody clicked in their order.
         var items: [Item]
 
-        init(
+        package init(
             index: String, _ project: ProjectID, _ links: [Link], _ scan: ReportScan,
             uniqueHours: Int, keptSince: LogTime?
         ) {
@@ -83,7 +83,7 @@ extension API.LinkReport.Attribution {
 }
 
 extension API.LinkReport: ReportTables {
-    func rows(_ part: ReportPart) -> [[String]] {
+    package func rows(_ part: ReportPart) -> [[String]] {
         switch part {
         case .breakdown:
             [["value", "total", "human", "unique", "unidentified"]]
@@ -100,7 +100,7 @@ extension API.LinkReport: ReportTables {
 
 extension API.LinksReport: ReportTables {
     /// The breakdown has everything of each link; the other parts are those of all links.
-    func rows(_ part: ReportPart) -> [[String]] {
+    package func rows(_ part: ReportPart) -> [[String]] {
         switch part {
         case .breakdown:
             [

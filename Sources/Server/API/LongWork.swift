@@ -1,3 +1,4 @@
+import HTTP
 import Transport
 
 /// Work for a request that would stall the loop if it ran there in one piece.
@@ -7,10 +8,10 @@ extension APICall {
         _ work: @escaping @Sendable () -> Value,
         completion: @escaping (Value) throws(Problem) -> Void
     ) {
-        let started = node.workers.queries.submit(on: node.loop, work) { value in
-            node.loop.paced {
+        let started = server.workers.queries.submit(on: server.loop, work) { value in
+            server.loop.paced {
                 // The state of a retired node is empty: it would report that nothing exists.
-                guard !node.isRetired else { return respond(Problem.ending) }
+                guard !server.node.isRetired else { return respond(Problem.ending) }
                 do throws(Problem) { try completion(value) } catch { respond(error) }
             }
         }
@@ -41,8 +42,8 @@ extension APICall {
         let end = EventLoop.clock() + APICall.sliceNanoseconds
         while step() {
             guard EventLoop.clock() >= end else { continue }
-            return node.loop.inBackground {
-                guard !node.isRetired else { return respond(Problem.ending) }
+            return server.loop.inBackground {
+                guard !server.node.isRetired else { return respond(Problem.ending) }
                 inSlices(step, completion: completion)
             }
         }

@@ -3,7 +3,7 @@ import Wire
 
 extension API {
     /// How a stretch of a text looks: a MessageEntity of the Bot API, counted in UTF-16 units.
-    struct Entity: Codable {
+    package struct Entity: Codable {
         var type: String
         var offset: Int
         var length: Int
@@ -69,7 +69,7 @@ extension API.Entity {
 
 extension API.Entity {
     /// The entity as it is sent.
-    func checked() throws(Problem) -> TextEntity {
+    package func checked() throws(Problem) -> TextEntity {
         guard let kind = TextEntity.Kind(word: Text(type)) else {
             let kinds = TextEntity.Kind.allCases.filter { $0 != .url }.map(\.word.string)
             throw .invalid(
@@ -93,7 +93,7 @@ extension API.Reply {
     static let maxTextBytes = 65_536
 
     /// The text, once its size is right; and how it is to look.
-    func checked() throws(Problem) -> (text: Text, entities: [TextEntity]) {
+    package func checked() throws(Problem) -> (text: Text, entities: [TextEntity]) {
         guard (1...API.Reply.maxTextBytes).contains(text.utf8.count) else {
             throw .invalid("The field text must have 1 to \(API.Reply.maxTextBytes) bytes.")
         }

@@ -2,20 +2,25 @@ import Foundation
 
 /// The bodies of the API, as docs/API.md describes them. Identifiers are strings of digits, because
 /// JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
-enum API {
+package enum API {
     /// A person or thing by id and name.
-    struct Named: Codable, Hashable {
-        var id: String
-        var name: String
+    package struct Named: Codable, Hashable {
+        package var id: String
+        package var name: String
+
+        package init(id: String, name: String) {
+            self.id = id
+            self.name = name
+        }
     }
     /// An agent as others see it.
-    struct AgentSummary: Encodable {
+    package struct AgentSummary: Encodable {
         var id: String
         var name: String
         var presence: String
     }
     /// An agent as administrators see it.
-    struct AgentDetail: Encodable {
+    package struct AgentDetail: Encodable {
         var id: String
         var login: String
         var name: String
@@ -31,7 +36,7 @@ enum API {
         var etag: String?
     }
     /// `GET /api/v1/me`.
-    struct Me: Encodable {
+    package struct Me: Encodable {
         var agent: Own
         var projects: [OwnProject]
         var nodes: [String]
@@ -45,7 +50,7 @@ enum API {
             var away: Bool
             var presence: String
         }
-        struct OwnProject: Encodable {
+        package struct OwnProject: Encodable {
             var id: String
             var name: String
             var botUsername: String
@@ -87,11 +92,11 @@ enum API {
         var from: String
     }
     /// A session as lists show it.
-    struct Session: Encodable {
+    package struct Session: Encodable {
         var id: String
         var project: String
         var state: String
-        var version: Int64
+        package var version: Int64
         @Null var owner: Named?
         var customer: Customer
         /// The last and the first link that led to this session.
@@ -112,16 +117,16 @@ enum API {
         /// The customer's session before this one, whose history is shown together with it.
         @Null var previous: String?
         /// Only for one session: why its owner was chosen.
-        var decision: Decision?
+        package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
-        var blockers: [Candidate]?
+        package var blockers: [Candidate]?
         /// Only for one session that waits: the single changes that would release it.
-        var releases: [Release]?
+        package var releases: [Release]?
         /// Only with `releases`: false where not all changes were tried that might help.
-        var triedAll: Bool?
+        package var triedAll: Bool?
     }
     /// One change that would release a waiting session.
-    struct Release: Encodable {
+    package struct Release: Encodable {
         var code: String
         var text: String
         var agent: Named?
@@ -129,18 +134,18 @@ enum API {
         var until: String?
     }
     /// One reason with its figures.
-    struct Reason: Encodable {
-        var code: String
-        var text: String
+    package struct Reason: Encodable {
+        package var code: String
+        package var text: String
     }
     /// One agent in a decision.
-    struct Candidate: Encodable {
+    package struct Candidate: Encodable {
         var agent: Named
         var reasons: [Reason]
         var chosen: Bool
     }
     /// Why a session went to an agent, or to none.
-    struct Decision: Encodable {
+    package struct Decision: Encodable {
         var index: String
         var at: String
         var cause: String
@@ -155,14 +160,14 @@ enum API {
         var candidates: [Candidate]
     }
     /// Something that happened in a session.
-    struct Item: Encodable {
+    package struct Item: Encodable {
         var ordinal: String
         var at: String
-        var kind: String
-        var from: String
-        var agent: Named?
-        var to: Named?
-        var text: String?
+        package var kind: String
+        package var from: String
+        package var agent: Named?
+        package var to: Named?
+        package var text: String?
         var messageKind: String?
         /// How the text looks; absent: as it is.
         var entities: [Entity]?
@@ -171,7 +176,7 @@ enum API {
         /// Parts of one album have this in common.
         var album: String?
         /// The ordinal of the message that it answers, where that is known.
-        var replyTo: String?
+        package var replyTo: String?
         /// Telegram's number of the message that a customer's message answers.
         var replyToNumber: String?
         /// The place, or the person, that it consists of.
@@ -182,10 +187,10 @@ enum API {
         /// The file in it; see `GET /api/v1/sessions/{id}/messages/{ordinal}/file`.
         var file: File?
         /// `opened` or `reopened` when this message did that to the session.
-        var opening: String?
+        package var opening: String?
         /// The link that led here with this message.
         var source: String?
-        var delivery: String?
+        package var delivery: String?
         /// Why it failed or is uncertain, in Telegram's words or ours.
         var failure: String?
         /// What a failure means, and what to do; see `DeliveryWords`.
@@ -193,7 +198,7 @@ enum API {
         var advice: String?
         var outbox: String?
         /// The ordinal of the message that was changed or deleted, where that is known.
-        var of: String?
+        package var of: String?
         /// Telegram's number of the message that a customer changed.
         var ofNumber: String?
         /// True when the text was changed before it went.
@@ -206,60 +211,73 @@ enum API {
         var removed: [String]?
         /// What the project's rules say of the text of the item before, or of one not taken.
         var moderation: ModerationMark?
-        var decision: Decision?
+        package var decision: Decision?
     }
     /// A list with the key of its next page, if there is one.
-    struct Page<Element: Encodable>: Encodable {
-        var index: String
-        var items: [Element]
-        @Null var next: String?
+    package struct Page<Element: Encodable>: Encodable {
+        package var index: String
+        package var items: [Element]
+        @Null package var next: String?
+
+        package init(index: String, items: [Element], next: String?) {
+            self.index = index
+            self.items = items
+            self.next = next
+        }
     }
     /// A page of a session's history.
-    struct HistoryPage: Encodable {
-        var index: String
-        var items: [Item]
-        @Null var next: String?
+    package struct HistoryPage: Encodable {
+        package var index: String
+        package var items: [Item]
+        @Null package var next: String?
         /// The customer's session before the one that was read; see `API.Session.previous`.
-        @Null var previous: String?
+        @Null package var previous: String?
+
+        package init(index: String, items: [Item], next: String?, previous: String?) {
+            self.index = index
+            self.items = items
+            self.next = next
+            self.previous = previous
+        }
     }
     /// `POST /api/v1/sign-in`.
-    struct SignIn: Decodable {
-        var login: String
-        var password: String
+    package struct SignIn: Decodable {
+        package var login: String
+        package var password: String
     }
     /// `POST .../reply`; a remark and a note have the text alone.
-    struct Reply: Decodable {
-        var text: String
+    package struct Reply: Decodable {
+        package var text: String
         var entities: [Entity]?
-        var confirm: Bool?
+        package var confirm: Bool?
         /// Of a reply alone: the ordinal of the message that it answers.
-        var replyTo: String?
+        package var replyTo: String?
     }
     /// A change that carries the version it saw.
-    struct Versioned: Decodable { var version: Int64? }
+    package struct Versioned: Decodable { package var version: Int64? }
     /// `POST .../transfer`.
-    struct Transfer: Decodable {
-        var version: Int64?
-        var to: String
-        var remark: String?
-        var confirm: Bool?
+    package struct Transfer: Decodable {
+        package var version: Int64?
+        package var to: String
+        package var remark: String?
+        package var confirm: Bool?
     }
     /// `POST .../customers/{user}/block`.
-    struct Block: Decodable {
-        var blocked: Bool
+    package struct Block: Decodable {
+        package var blocked: Bool
         /// Of the open session that the caller saw, if any.
-        var version: Int64?
+        package var version: Int64?
     }
     /// `PUT /api/v1/me/presence`.
-    struct Presence: Decodable { var away: Bool }
+    package struct Presence: Decodable { package var away: Bool }
 }
 
 /// An optional that is written as `null`, where a synthesized encoder would leave the key out.
 @propertyWrapper
-struct Null<Value: Encodable>: Encodable {
-    var wrappedValue: Value?
-    init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }
-    func encode(to encoder: any Encoder) throws {
+package struct Null<Value: Encodable>: Encodable {
+    package var wrappedValue: Value?
+    package init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.singleValueContainer()
         if let wrappedValue {
             try container.encode(wrappedValue)

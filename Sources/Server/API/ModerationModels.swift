@@ -27,13 +27,13 @@ extension API {
     }
 
     /// What a project does not want said.
-    struct ModerationView: Encodable {
+    package struct ModerationView: Encodable {
         /// The log index of the last change; "0": there never was one.
         var version: String
         var rules: [ModerationRule]
         var etag: String?
 
-        init(_ moderation: Moderation, etag: String?) {
+        package init(_ moderation: Moderation, etag: String?) {
             version = "\(moderation.version)"
             rules = moderation.rules.map(ModerationRule.init)
             self.etag = etag
@@ -41,10 +41,10 @@ extension API {
     }
 
     /// `PUT .../moderation`.
-    struct ModerationBody: Decodable {
+    package struct ModerationBody: Decodable {
         var rules: [ModerationRule]
 
-        func checked() throws(Problem) -> [Routing.ModerationRule] {
+        package func checked() throws(Problem) -> [Routing.ModerationRule] {
             guard rules.count <= Moderation.limit else {
                 throw .invalid("A project may have \(Moderation.limit) rules at most.")
             }

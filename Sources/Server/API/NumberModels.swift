@@ -1,8 +1,9 @@
 import Routing
+import Wire
 
 extension API {
     /// What managers measure a project and its agents by.
-    struct Numbers: Encodable {
+    package struct Numbers: Encodable {
         /// Lengths of time, in seconds.
         struct Lengths: Encodable {
             var count: Int
@@ -90,7 +91,7 @@ extension API {
 
 extension API.Numbers {
     /// What a scan found, with what is now.
-    init(index: String, _ scan: NumbersScan, in state: RoutingState) {
+    package init(index: String, _ scan: NumbersScan, in state: RoutingState) {
         let numbers = scan.numbers
         let project = state.project(numbers.project)!
         self.index = index
@@ -128,7 +129,7 @@ extension API.Numbers {
     }
 
     /// The project and each agent as a table.
-    var csv: [UInt8] {
+    package var csv: [UInt8] {
         let columns = [
             "kind", "id", "name", "sessions", "inTime", "judged", "successRate", "offline",
             "assignmentMedian", "assignmentP90", "firstReplyMedian", "firstReplyP90",

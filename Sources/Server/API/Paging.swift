@@ -1,4 +1,3 @@
-import HTTP
 import Routing
 import Wire
 

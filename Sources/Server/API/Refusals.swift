@@ -1,4 +1,4 @@
-import Replica
+import HTTP
 import Routing
 import Wire
 
@@ -15,10 +15,10 @@ extension APICall {
                 hint: "Choose another one.")
         case .ownedBy(let owner):
             var problem = Problem(
-                node.state.agent(owner) == nil ? 409 : 403, "owned", "Somebody else has it",
-                detail: "\(node.state.named(owner).name) has this session.",
+                server.state.agent(owner) == nil ? 409 : 403, "owned", "Somebody else has it",
+                detail: "\(server.state.named(owner).name) has this session.",
                 hint: "Ask them to transfer it, or a manager to assign it.")
-            problem.owner = node.state.named(owner)
+            problem.owner = server.state.named(owner)
             return problem
         case .versionConflict(let owner, let version):
             return conflict(owner: owner, version: version)
@@ -60,12 +60,12 @@ extension APICall {
     }
 
     private func conflict(owner: AgentID?, version: UInt64) -> Problem {
-        let who = owner.map { "\(node.state.named($0).name) has it now." } ?? "Nobody has it now."
+        let who = owner.map { "\(server.state.named($0).name) has it now." } ?? "Nobody has it now."
         let isByTag = exchange.request.header("If-Match") != nil
         var problem = Problem(
             isByTag ? 412 : 409, "version_conflict", "The session changed meanwhile", detail: who,
             hint: "Look at its new state and decide again.")
-        problem.owner = owner.map(node.state.named)
+        problem.owner = owner.map(server.state.named)
         problem.version = Int64(clamping: version)
         return problem
     }
@@ -76,7 +76,7 @@ extension APICall {
         _ reasons: Reasons, against receiver: (session: SessionID, agent: AgentID)?
     ) -> [API.Reason] {
         guard let receiver else { return reasons.views }
-        let members = node.state.blockers(receiver.session, at: node.logTime)
+        let members = server.state.blockers(receiver.session, at: server.logTime)
         let seen = members.first { $0.agent == receiver.agent }?.reasonViews ?? []
         return reasons.views.map { general in seen.first { $0.code == general.code } ?? general }
     }

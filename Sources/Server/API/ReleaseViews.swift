@@ -1,9 +1,8 @@
 import Routing
-import Wire
 
 extension RoutingState {
     /// A change that would release a session, in words: "if Wei's limit were 4".
-    func view(_ release: Release) -> API.Release {
+    package func view(_ release: Release) -> API.Release {
         func of(_ agent: AgentID, _ code: String, _ rest: String, _ limit: UInt32? = nil)
             -> API.Release
         {

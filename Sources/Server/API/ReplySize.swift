@@ -2,13 +2,13 @@ import Routing
 import Wire
 
 /// Bounds what an agent's text grows to when it is split into messages.
-enum ReplySize {
+package enum ReplySize {
     /// A long entity's URL is stored with every message that the entity spans. This bounds the
     /// bytes of these copies.
     static let maxRepeatedBytes = 32 << 10
 
     /// Throws if the entities would repeat too many bytes.
-    static func check(_ text: Text, _ entities: [TextEntity]) throws(Problem) {
+    package static func check(_ text: Text, _ entities: [TextEntity]) throws(Problem) {
         let units = entities.isEmpty ? 0 : text.utf16Units
         // A message holds at most two UTF-16 units per code point.
         let repeated = entities.filter { $0.fits(units) }.reduce(0) {

@@ -3,7 +3,7 @@ import Wire
 
 extension API {
     /// How often a link was clicked, and what became of it.
-    struct LinkReport: Encodable {
+    package struct LinkReport: Encodable {
         struct Clicks: Encodable {
             var total: Int
             var human: Int
@@ -65,7 +65,7 @@ extension API {
         @Null var by: String?
         var items: [Item]
 
-        init(
+        package init(
             index: String, _ id: LinkID, _ scan: ReportScan, uniqueHours: Int,
             keptSince: LogTime?
         ) {
@@ -88,7 +88,7 @@ extension API {
     }
 
     /// One click with what it tells.
-    struct ClickView: Encodable {
+    package struct ClickView: Encodable {
         struct UTM: Encodable {
             var source: String
             var medium: String
@@ -110,7 +110,7 @@ extension API {
         /// Hexadecimal; null when the visitor or the first feature level left none.
         @Null var fingerprint: String?
 
-        init(_ click: Click) {
+        package init(_ click: Click) {
             let agent = UserAgent(click.userAgent)
             at = click.at.text
             node = "\(click.node)"

@@ -3,7 +3,7 @@ import Wire
 
 extension API {
     /// Some of a project's members, named or by their tags.
-    struct MemberRuleBody: Codable {
+    package struct MemberRuleBody: Codable {
         var agents: [String]?
         var tags: [String]?
 
@@ -12,7 +12,7 @@ extension API {
             tags = rule.tags.map(\.string)
         }
 
-        func rule() throws(Problem) -> MemberRule {
+        package func rule() throws(Problem) -> MemberRule {
             try API.checkCount(agents, "agents", most: API.maxMembers)
             var rule = MemberRule(tags: try API.checkedTags(tags ?? []))
             for agent in agents ?? [] {
@@ -26,7 +26,7 @@ extension API {
     }
 
     /// A named pool.
-    struct PoolView: Encodable {
+    package struct PoolView: Encodable {
         var id: String
         var project: String
         var name: String
@@ -37,7 +37,7 @@ extension API {
         var members: [Named]
         var etag: String?
 
-        init(_ pool: Pool, members: [Named], in state: RoutingState) {
+        package init(_ pool: Pool, members: [Named], in state: RoutingState) {
             id = "\(pool.id)"
             project = "\(pool.project)"
             name = pool.settings.name.string
@@ -50,12 +50,12 @@ extension API {
     }
 
     /// A pool's fields to set; absent ones stay. `untilSeconds` below 0: never.
-    struct PoolBody: Decodable {
-        var name: String?
-        var only: MemberRuleBody?
+    package struct PoolBody: Decodable {
+        package var name: String?
+        package var only: MemberRuleBody?
         var untilSeconds: Int?
 
-        func apply(to settings: inout PoolSettings) throws(Problem) {
+        package func apply(to settings: inout PoolSettings) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
             if let only { settings.only = try only.rule() }
             guard let untilSeconds else { return }
@@ -71,12 +71,13 @@ extension API {
     static let longestWaitSeconds = 604_800
 
     /// The most members of a project, and so the most agents in a list.
-    static let maxMembers = 1000
+    package static let maxMembers = 1000
     /// The most distinct tags in a list.
     static let maxTags = 64
 
     /// Checks the length of a list, before any work on its elements.
-    static func checkCount(_ list: [some Any]?, _ field: String, most: Int) throws(Problem) {
+    package static func checkCount(_ list: [some Any]?, _ field: String, most: Int) throws(Problem)
+    {
         guard let list, list.count > most else { return }
         throw .invalid("The field \(field) has \(list.count) elements; the limit is \(most).")
     }
@@ -113,7 +114,7 @@ extension API {
 
 extension [API.MemberBody] {
     /// The checked members; those without `tags` keep the tags that they have in the project.
-    func members(before project: Project) throws(Problem) -> [Member] {
+    package func members(before project: Project) throws(Problem) -> [Member] {
         try API.checkCount(self, "members", most: API.maxMembers)
         return try map { member throws(Problem) in try member.member(before: project) }
     }

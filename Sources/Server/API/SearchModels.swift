@@ -1,5 +1,4 @@
 import Routing
-import Storage
 import Wire
 
 extension API {

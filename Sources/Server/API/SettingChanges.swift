@@ -1,23 +1,23 @@
 import Routing
 
 /// The name of a JSON field that is known only at run time.
-struct FieldKey: CodingKey, ExpressibleByStringLiteral {
-    let stringValue: String
-    var intValue: Int? { nil }
+package struct FieldKey: CodingKey, ExpressibleByStringLiteral {
+    package let stringValue: String
+    package var intValue: Int? { nil }
 
-    init(stringValue: String) { self.stringValue = stringValue }
-    init(stringLiteral: String) { stringValue = stringLiteral }
-    init?(intValue: Int) { nil }
+    package init(stringValue: String) { self.stringValue = stringValue }
+    package init(stringLiteral: String) { stringValue = stringLiteral }
+    package init?(intValue: Int) { nil }
 }
 
 extension API {
     /// The project settings in a request body. Decoding checks types, and `apply` checks ranges.
-    struct SettingChanges: Sendable {
+    package struct SettingChanges: Sendable {
         private typealias Change = @Sendable (inout ProjectSettings) throws(Problem) -> Void
         private var changes: [(name: String, apply: Change)] = []
 
         /// Reads those of `fields` that the body has. Null counts as absent.
-        init(_ fields: [SettingField], in body: KeyedDecodingContainer<FieldKey>) throws {
+        package init(_ fields: [SettingField], in body: KeyedDecodingContainer<FieldKey>) throws {
             for field in fields {
                 let key = FieldKey(stringValue: field.name)
                 guard body.contains(key), try !body.decodeNil(forKey: key) else { continue }
@@ -26,10 +26,10 @@ extension API {
         }
 
         /// Whether the body has this setting.
-        func contains(_ name: String) -> Bool { changes.contains { $0.name == name } }
+        package func contains(_ name: String) -> Bool { changes.contains { $0.name == name } }
 
         /// Stores the values, or throws for the first that is out of range.
-        func apply(to settings: inout ProjectSettings) throws(Problem) {
+        package func apply(to settings: inout ProjectSettings) throws(Problem) {
             for change in changes { try change.apply(&settings) }
         }
 

@@ -4,7 +4,7 @@ import Wire
 /// The routing state as the API shows it to one agent.
 extension RoutingState {
     /// An agent by id and name; agents are never deleted, so the name is always there.
-    func named(_ id: AgentID) -> API.Named {
+    package func named(_ id: AgentID) -> API.Named {
         API.Named(id: "\(id)", name: agent(id)?.name.string ?? "agent \(id)")
     }
 
@@ -14,16 +14,16 @@ extension RoutingState {
     }
 
     /// An agent as colleagues see it.
-    func summary(_ id: AgentID, presence: Presence) -> API.AgentSummary {
+    package func summary(_ id: AgentID, presence: Presence) -> API.AgentSummary {
         API.AgentSummary(
             id: "\(id)", name: agent(id)?.name.string ?? "agent \(id)", presence: presence.word)
     }
 
     /// What If-Match takes for a setting, without its quotes; nil: nothing before level 2.
-    func etag(of setting: Setting) -> String? { version(of: setting).map { "\($0)" } }
+    package func etag(of setting: Setting) -> String? { version(of: setting).map { "\($0)" } }
 
     /// An agent's account as a manager or an administrator sees it.
-    func detail(_ agent: Agent, for viewer: AgentID, at time: LogTime) -> API.AgentDetail {
+    package func detail(_ agent: Agent, for viewer: AgentID, at time: LogTime) -> API.AgentDetail {
         API.AgentDetail(
             id: "\(agent.id)", login: agent.login.string, name: agent.name.string,
             isAdmin: agent.isAdmin, isActive: agent.isActive, away: agent.isAway,
@@ -35,7 +35,7 @@ extension RoutingState {
     }
 
     /// Who is signed in. The caller fills in the projects, which may be many and large.
-    func me(_ id: AgentID, node: String, nodes: [String], index: String, at time: LogTime)
+    package func me(_ id: AgentID, node: String, nodes: [String], index: String, at time: LogTime)
         -> API.Me?
     {
         guard let agent = agent(id) else { return nil }
@@ -49,7 +49,9 @@ extension RoutingState {
     }
 
     /// A project as an agent has it who sees it.
-    func view(_ project: Project, for viewer: AgentID, at time: LogTime) -> API.Me.OwnProject {
+    package func view(_ project: Project, for viewer: AgentID, at time: LogTime)
+        -> API.Me.OwnProject
+    {
         API.Me.OwnProject(
             id: "\(project.id)", name: project.settings.name.string,
             botUsername: project.settings.botUsername.string, mode: project.settings.mode.word,
@@ -61,7 +63,7 @@ extension RoutingState {
     }
 
     /// A session as lists show it to an agent.
-    func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
+    package func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
         API.Session(
             id: "\(session.id)", project: "\(session.project)", state: session.state.word,
             version: Int64(clamping: session.version), owner: session.owner.map(named),
@@ -101,12 +103,12 @@ extension RoutingState {
 
     /// The name of the link that a customer came by. Customers can bring any link's token, and the
     /// name of another project's link is not this project's to see.
-    func linkName(of touch: Touch) -> String? {
+    package func linkName(of touch: Touch) -> String? {
         touch.via == .foreignToken ? nil : link(touch.link)?.settings.name.string
     }
 
     /// A decision with every candidate's reasons in words.
-    func view(_ decision: Decision, index: Int64, at time: LogTime) -> API.Decision {
+    package func view(_ decision: Decision, index: Int64, at time: LogTime) -> API.Decision {
         API.Decision(
             index: "\(index)", at: time.text, cause: decision.cause.word,
             mode: decision.mode.word, pool: decision.pool.map(named),
@@ -116,14 +118,14 @@ extension RoutingState {
     }
 
     /// One member of a decision.
-    func view(_ candidate: Candidate, chosen: AgentID?) -> API.Candidate {
+    package func view(_ candidate: Candidate, chosen: AgentID?) -> API.Candidate {
         API.Candidate(
             agent: named(candidate.agent), reasons: candidate.reasonViews,
             chosen: candidate.agent == chosen)
     }
 
     /// Something that happened in a session.
-    func view(_ item: HistoryItem, ordinal: Int64) -> API.Item {
+    package func view(_ item: HistoryItem, ordinal: Int64) -> API.Item {
         var view = API.Item(
             ordinal: "\(ordinal)", at: item.at.text, kind: "", from: "system",
             decision: item.decision.map { self.view($0, index: item.index, at: item.at) })

@@ -1,9 +1,9 @@
 import Routing
-import Wire
+import Storage
 
 extension API {
     /// What is asked of a what-if.
-    struct WhatIfBody: Decodable {
+    package struct WhatIfBody: Decodable {
         /// Rules and limits that are other than they were; absent ones stay.
         struct Changes: Decodable {
             /// The project settings that a what-if can change.
@@ -33,7 +33,7 @@ extension API {
         var changes: Changes?
 
         /// The stretch, up to now at the latest.
-        func span(now: LogTime) throws(Problem) -> Range<LogTime> {
+        package func span(now: LogTime) throws(Problem) -> Range<LogTime> {
             let start = try moment(from, "from")
             var end = now
             if let to { end = min(try moment(to, "to"), now) }
@@ -51,7 +51,7 @@ extension API {
         }
 
         /// The changes for a project, checked as those of its settings are.
-        func changes(for project: Project) throws(Problem) -> RuleChanges {
+        package func changes(for project: Project) throws(Problem) -> RuleChanges {
             var asked = RuleChanges()
             guard let changes else { return asked }
             var settings = project.settings
@@ -81,7 +81,7 @@ extension API {
     }
 
     /// What a stretch of the log would have looked like.
-    struct WhatIfView: Encodable {
+    package struct WhatIfView: Encodable {
         struct Share: Encodable {
             var agent: Named
             var assigned: Int
@@ -142,7 +142,7 @@ extension API.WhatIfView.Figures {
 }
 
 extension API.WhatIfView {
-    init(
+    package init(
         _ result: WhatIfRun.Result, _ span: Range<LogTime>, index: String,
         named: (AgentID) -> API.Named
     ) {

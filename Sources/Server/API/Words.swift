@@ -14,7 +14,7 @@ extension Presence {
 }
 
 extension Session.State {
-    var word: String {
+    package var word: String {
         switch self {
         case .unassigned: "unassigned"
         case .assigned: "assigned"
@@ -24,7 +24,7 @@ extension Session.State {
 }
 
 extension Decision.Cause {
-    var word: String {
+    package var word: String {
         switch self {
         case .new: "new"
         case .reopen: "reopen"
@@ -59,7 +59,7 @@ extension Permissions {
 
 extension DeliveryState {
     /// The state, and what went wrong.
-    var words: (state: String, failure: String?) {
+    package var words: (state: String, failure: String?) {
         switch self {
         case .queued: ("queued", nil)
         case .sending: ("sending", nil)
@@ -73,7 +73,7 @@ extension DeliveryState {
 
 extension LogTime {
     /// RFC 3339 in UTC.
-    var text: String { RFC3339.text(milliseconds: milliseconds) }
+    package var text: String { RFC3339.text(milliseconds: milliseconds) }
 }
 
 extension Reasons {
@@ -92,14 +92,14 @@ extension Reasons {
         (.neverSignedIn, "neverSignedIn", "has never signed in"),
     ]
     /// Each reason by code and in general words.
-    var views: [API.Reason] {
+    package var views: [API.Reason] {
         Reasons.names.filter { contains($0.0) }.map { API.Reason(code: $0.1, text: $0.2) }
     }
 }
 
 extension Candidate {
     /// Each reason by code, in words with its figures.
-    var reasonViews: [API.Reason] {
+    package var reasonViews: [API.Reason] {
         reasons.views.map { reason in
             var reason = reason
             switch reason.code {
@@ -123,4 +123,32 @@ extension Candidate {
         }
     }
     private func until(_ time: LogTime?) -> String { time.map { ", until \($0.text)" } ?? "" }
+}
+
+extension TextEntity.Kind {
+    /// The Bot API's word, which is also this API's.
+    package var word: Text {
+        switch self {
+        case .bold: "bold"
+        case .italic: "italic"
+        case .underline: "underline"
+        case .strikethrough: "strikethrough"
+        case .spoiler: "spoiler"
+        case .code: "code"
+        case .pre: "pre"
+        case .blockquote: "blockquote"
+        case .textLink: "text_link"
+        case .url: "url"
+        }
+    }
+
+    /// The kind of a word of the Bot API, if it is one that is kept.
+    package init?(word: Text) {
+        if word == "expandable_blockquote" {
+            self = .blockquote
+            return
+        }
+        guard let kind = Self.allCases.first(where: { $0.word == word }) else { return nil }
+        self = kind
+    }
 }

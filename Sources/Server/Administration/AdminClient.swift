@@ -135,7 +135,7 @@ final class AdminClient {
         headers.append("Accept", "application/json")
         if let type { headers.append("Content-Type", type) }
         if let proof { headers.append(proof.name, proof.value) }
-        if seen > 0 { headers.append(Node.atLeastHeader, "\(seen)") }
+        if seen > 0 { headers.append(Agreed.atLeastHeader, "\(seen)") }
         let request = HTTPRequest(
             method: method, target: url.path + path, headers: headers, body: body)
         let response = try answer(to: request, within: limit)

@@ -1,3 +1,4 @@
+import HTTP
 import Wire
 
 /// What is kept of customers, and forgetting them.

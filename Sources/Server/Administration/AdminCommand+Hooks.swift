@@ -1,3 +1,4 @@
+import HTTP
 import Wire
 
 /// Hooks: where a project's events are posted to.

@@ -1,4 +1,5 @@
 import Glibc
+import HTTP
 import Wire
 
 /// Sessions, and why they are where they are.

@@ -1,5 +1,6 @@
 import Crypto
 import Foundation
+import HTTP
 import Wire
 
 /// Projects, agents and links.

@@ -1,3 +1,4 @@
+import HTTP
 import Wire
 
 /// How a time would have looked under other rules: figures side by side.

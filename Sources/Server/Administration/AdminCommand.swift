@@ -1,5 +1,4 @@
 import Foundation
-import HTTP
 import Wire
 
 /// `roundhouse project`, `agent`, `link`, `hook`, `session`, `customer`, `decision`, `checkup`,

@@ -1,11 +1,18 @@
 import Wire
 
 /// What an administrator's command prints: tables for people, the API's documents for programs.
-struct AdminOutput {
+package struct AdminOutput {
     /// Whether programs read it.
-    var isJSON: Bool
+    package var isJSON: Bool
     /// Takes each line.
-    var print: (String) -> Void = { Swift.print(Terminal.escaped($0)) }
+    var print: (String) -> Void
+
+    package init(
+        isJSON: Bool, print: @escaping (String) -> Void = { Swift.print(Terminal.escaped($0)) }
+    ) {
+        self.isJSON = isJSON
+        self.print = print
+    }
 
     /// A column of a table: its head, and where the value is in a document.
     struct Column {
@@ -26,7 +33,7 @@ struct AdminOutput {
     }
 
     /// One thing: its fields one below the other, or its document.
-    func show(_ value: JSONValue) {
+    package func show(_ value: JSONValue) {
         guard !isJSON, let members = value.members else { return json(value) }
         var table = TextTable(heads: ["FIELD", "VALUE"])
         table.rows = members.map { [$0.name.string, TextTable.cell($0.value)] }

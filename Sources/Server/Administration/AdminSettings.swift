@@ -1,5 +1,4 @@
 import Foundation
-import Wire
 
 /// Which node an administrator's command asks, and as whom: from options, else from the
 /// environment. Secrets come from the environment or from files, never from the command line, where

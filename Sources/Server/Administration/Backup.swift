@@ -1,8 +1,6 @@
-import Crypto
 import Foundation
 import Raft
 import Replica
-import Routing
 import Storage
 import Wire
 

@@ -1,4 +1,5 @@
 import Glibc
+import Raft
 import Replica
 import Routing
 import Storage

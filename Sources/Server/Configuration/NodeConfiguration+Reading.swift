@@ -1,6 +1,5 @@
 import Foundation
 import Raft
-import Routing
 import Transport
 import Wire
 
@@ -119,7 +118,7 @@ extension NodeConfiguration.PublicListener {
         url = try section.text("url")
         if let url {
             guard ServiceURL(url) != nil, !url.hasSuffix("/"),
-                url.utf8.count <= PeerHandshake.maxURLBytes
+                url.utf8.count <= Agreed.maxURLBytes
             else {
                 throw section.problem(
                     "url", "must be an http or https URL without a final slash")

@@ -1,8 +1,5 @@
 import Crypto
 import Raft
-import Replica
-import Routing
-import Storage
 import Transport
 import Wire
 
@@ -103,7 +100,9 @@ public struct NodeLimits: Sendable, Hashable {
     /// `connectionsPerAddress`: those of one client address; nil: derived from `connections`.
     public var connectionsPerAddress: Int?
     /// The limit in force.
-    var connectionsOfOneAddress: Int { connectionsPerAddress ?? max(256, connections * 3 / 4) }
+    package var connectionsOfOneAddress: Int {
+        connectionsPerAddress ?? max(256, connections * 3 / 4)
+    }
     /// `headBytes`: request line and headers.
     public var headBytes = 16 << 10
     /// `bodyBytes`: body of an API request.
@@ -125,7 +124,7 @@ public struct NodeLimits: Sendable, Hashable {
     /// `consolesPerAccount`: console connections of one account on one node.
     public var consolesPerAccount = 32
     /// The limit in force: one account never gets more than half of `consoles`, or two.
-    var consolesOfOneAccount: Int { min(consolesPerAccount, max(2, consoles / 2)) }
+    package var consolesOfOneAccount: Int { min(consolesPerAccount, max(2, consoles / 2)) }
     /// `consoleQueueBytes`: unread bytes of one console before it is told to refresh.
     public var consoleQueueBytes = 1 << 20
     /// `stateRows`: rows waiting for state.db before ingress answers 503.
@@ -165,28 +164,11 @@ public struct NodeLimits: Sendable, Hashable {
     /// The defaults.
     public init() {}
 
-    /// The timeouts of consensus and the guard of log time.
-    var replica: Replica.Limits {
-        var limits = Replica.Limits()
-        limits.raft.electionTimeout = .milliseconds(electionTimeoutMilliseconds)
-        limits.raft.heartbeatInterval = limits.raft.electionTimeout / 5
-        limits.clockJump = .seconds(clockJumpHours * 3600)
-        return limits
-    }
-
-    /// What the routing journal keeps.
-    var journal: JournalKeeper.Limits {
-        var limits = JournalKeeper.Limits()
-        limits.retentionMilliseconds = Int64(journalDays) * 86_400_000
-        limits.bytes = Int64(journalMiB) << 20
-        return limits
-    }
-
     /// How new passwords are hashed.
-    var scrypt: Scrypt { Scrypt(cost: 1 << UInt64(passwordCost)) }
+    package var scrypt: Scrypt { Scrypt(cost: 1 << UInt64(passwordCost)) }
 
     /// `diskReserveMiB` in bytes.
-    var diskReserveBytes: UInt64 { UInt64(diskReserveMiB) << 20 }
+    package var diskReserveBytes: UInt64 { UInt64(diskReserveMiB) << 20 }
 }
 
 /// What is wrong with a configuration, where, and what would be right.
@@ -197,6 +179,12 @@ public struct ConfigurationError: Error, Hashable, CustomStringConvertible {
     public var path: String
     /// What is wrong and what would be right.
     public var detail: String
+
+    package init(file: String, path: String, detail: String) {
+        self.file = file
+        self.path = path
+        self.detail = detail
+    }
 
     /// All of it in a line.
     public var description: String {

@@ -6,11 +6,11 @@ import Wire
 /// Calls to the Bot API. Loop's thread only.
 ///
 /// A token is part of a call's path and goes nowhere else: not into a log, not into an error.
-final class BotClient {
+package final class BotClient {
     /// Why there is no answer, in words for people.
     typealias Failure = ServiceClient.Failure
     /// Told once per call.
-    typealias Completion = ServiceClient.Completion
+    package typealias Completion = ServiceClient.Completion
 
     private let service: ServiceClient
 
@@ -32,10 +32,9 @@ final class BotClient {
     func sibling(
         maxConnections: Int, answerBytes: Int, answer: Duration = .seconds(30)
     ) -> BotClient {
-        BotClient(
-            service.sibling(
-                limits: ServiceClient.Limits(
-                    answer: answer, answerBytes: answerBytes, connections: maxConnections)))
+        var limits = ServiceClient.Limits(connections: maxConnections)
+        (limits.answer, limits.answerBytes) = (answer, answerBytes)
+        return BotClient(service.sibling(limits: limits))
     }
 
     /// Sends a file with the bot of this token; `form` is the upload's body with this boundary.
@@ -54,7 +53,7 @@ final class BotClient {
 
     /// Calls a method of the bot with this token; `begin` is asked when the call is about to be
     /// written, which is later where all connections are busy, whether it is still wanted.
-    func call(
+    package func call(
         _ method: BotMethod, token: Text, begin: (() -> Bool)? = nil,
         completion: @escaping Completion
     ) {

@@ -1,13 +1,12 @@
 import HTTP
 import Telegram
-import Transport
 import Wire
 
 /// Brings files of messages from Telegram to this node, for those who may read them. Nothing is
 /// kept, here or on disk. Loop's thread only.
 ///
 /// It has connections of its own: a large file on its way holds up no message.
-final class BotFiles {
+package final class BotFiles {
     /// Bounds of the work.
     enum Limits {
         /// Bytes of a file: `getFile` of the Bot API gives bots no larger ones.
@@ -22,7 +21,7 @@ final class BotFiles {
         static let reasonBytes = 300
     }
     /// Why there is no file.
-    enum Failure: Error {
+    package enum Failure: Error {
         /// More than is taken on at once.
         case busy
         /// Larger than a bot may have.
@@ -33,7 +32,7 @@ final class BotFiles {
         case refused(String)
     }
     /// Told once per file, on a later turn or this one.
-    typealias Completion = (Result<[UInt8], Failure>) -> Void
+    package typealias Completion = (Result<[UInt8], Failure>) -> Void
 
     private let client: BotClient
     private var underWay = 0
@@ -45,7 +44,7 @@ final class BotFiles {
     }
 
     /// Brings the file with this id of the bot with this token.
-    func fetch(_ id: Text, token: Text, completion: @escaping Completion) {
+    package func fetch(_ id: Text, token: Text, completion: @escaping Completion) {
         guard underWay < Limits.files else { return completion(.failure(.busy)) }
         underWay += 1
         client.call(.getFile(id: id), token: token) { [weak self] result in

@@ -9,7 +9,7 @@ import Wire
 ///
 /// A project is asked about once at a time, whoever wants to know, so that a Telegram that does not
 /// answer takes no more than two connections of a project from the sender.
-final class BotInquiries {
+package final class BotInquiries {
     /// Bounds of the questions.
     enum Limits {
         /// Who asks is answered after this long, with what is known by then.
@@ -18,7 +18,7 @@ final class BotInquiries {
         static let reasonBytes = 300
     }
     /// What Telegram said of the bot and of the webhook.
-    typealias Answers = (
+    package typealias Answers = (
         bot: CheckupEvidence.Answer<Text>, webhook: CheckupEvidence.Answer<CheckupEvidence.Webhook>
     )
 
@@ -43,7 +43,8 @@ final class BotInquiries {
     }
 
     /// Asks about a project's bot; the completion is called once, on a later turn.
-    func ask(about project: ProjectID, token: Text, completion: @escaping (Answers) -> Void) {
+    package func ask(about project: ProjectID, token: Text, completion: @escaping (Answers) -> Void)
+    {
         if let inquiry = inquiries[project] {
             guard !inquiry.askers.isEmpty else {
                 // The calls of an inquiry that ran out of patience are still under way.
@@ -128,7 +129,7 @@ final class BotInquiries {
 
 extension LogTime {
     /// A moment by Telegram's clock, in seconds; one beyond all calendars is cut to what they have.
-    init(telegram seconds: Int64) {
+    package init(telegram seconds: Int64) {
         self.init(milliseconds: min(max(seconds, 0), 1 << 37) * 1000)
     }
 }

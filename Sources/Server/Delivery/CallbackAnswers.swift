@@ -7,7 +7,7 @@ import Wire
 ///
 /// The node that took the press does it once, after the press is in the log; nothing is kept of it
 /// and nothing is repeated: an app that gets no answer gives up waiting by itself.
-final class CallbackAnswers {
+package final class CallbackAnswers {
     /// Bounds of what is told.
     enum Limits {
         /// Calls under way or waiting; presses beyond get no answer.
@@ -29,7 +29,7 @@ final class CallbackAnswers {
     }
 
     /// Answers a press of the bot with this token; tells whether Telegram took it.
-    func answer(_ id: Text, token: Text, completion: @escaping (Bool) -> Void) {
+    package func answer(_ id: Text, token: Text, completion: @escaping (Bool) -> Void) {
         guard underWay < Limits.underWay, id.utf8.count <= Limits.idBytes else {
             return completion(false)
         }

@@ -31,9 +31,6 @@ final class Delivery {
         static let recordAgain: Duration = .milliseconds(500)
     }
 
-    /// Why a message fails without asking Telegram.
-    static let noToken: Text = "the project has no bot token that this cluster can read"
-
     private unowned let node: Node
     let client: BotClient
     private var underWay: Set<OutboxID> = []
@@ -174,7 +171,7 @@ final class Delivery {
             let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
         else {
             pace.gaveUp(message.address)
-            return finish(message, epoch, .failed(reason: Delivery.noToken, unreachable: nil))
+            return finish(message, epoch, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
         unwritten[message.id] = (message, epoch)
         var isBegun = false

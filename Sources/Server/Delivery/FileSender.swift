@@ -1,5 +1,5 @@
 import Crypto
-import HTTP
+import Raft
 import Replica
 import Routing
 import Telegram
@@ -9,7 +9,7 @@ import Wire
 /// Has the files that agents send through this node until they are delivered, and makes the call to
 /// the Bot API once the leader has committed that a file's turn has come; see decision 28. In
 /// memory alone: what another incarnation of this node had is gone. Loop's thread only.
-final class FileSender {
+package final class FileSender {
     /// Bounds of the work.
     enum Limits {
         /// Calls under way; each has a second copy of its file.
@@ -50,7 +50,7 @@ final class FileSender {
     }
 
     /// The memory for files.
-    let room = UploadRoom()
+    package let room = UploadRoom()
     private unowned let node: Node
     private var held: [UInt64: Held] = [:]
     private var keys: [OutboxID: UInt64] = [:]
@@ -80,7 +80,7 @@ final class FileSender {
     // MARK: Keeping
 
     /// Keeps a file; gives what it is called here.
-    func keep(_ bytes: [UInt8], _ share: UploadShare) -> UInt64 {
+    package func keep(_ bytes: [UInt8], _ share: UploadShare) -> UInt64 {
         var key = SecureRandom.uint64()
         while held[key] != nil { key = SecureRandom.uint64() }
         held[key] = Held(bytes: bytes, share: share, idleSince: node.loop.now)
@@ -88,7 +88,7 @@ final class FileSender {
     }
 
     /// A file is not needed unless a message names it.
-    func release(_ key: UInt64) {
+    package func release(_ key: UInt64) {
         if held[key]?.message == nil { held[key] = nil }
     }
 
@@ -231,7 +231,7 @@ final class FileSender {
         guard let project = node.state.project(message.project),
             let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
         else {
-            return finish(turn, message, .failed(reason: Delivery.noToken, unreachable: nil))
+            return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
         let upload = BotUpload(
             chat: message.chat.rawValue, kind: file.kind == .photo ? .photo : .document,

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 import Routing
 import Transport
 import Wire

@@ -1,10 +1,8 @@
-import Wire
-
 /// What a file is, by its first bytes: what a sender says of it is not believed, and only what no
 /// browser runs is named.
-enum FileType {
+package enum FileType {
     /// The media type to serve these bytes under.
-    static func of(_ bytes: [UInt8]) -> String {
+    package static func of(_ bytes: [UInt8]) -> String {
         for (start, type) in starts where bytes.starts(with: start) { return type }
         let later = bytes.dropFirst(4)
         if later.starts(with: Array("ftyp".utf8)) {
@@ -17,7 +15,7 @@ enum FileType {
     }
 
     /// For everything else: browsers offer to save it.
-    static let unknown = "application/octet-stream"
+    package static let unknown = "application/octet-stream"
 
     private static let starts: [([UInt8], String)] = [
         ([0xff, 0xd8, 0xff], "image/jpeg"),

@@ -1,5 +1,5 @@
-import HTTP
 import Raft
+import Replica
 import Routing
 import Telegram
 import Transport
@@ -13,7 +13,7 @@ import Wire
 /// leader alone acts. Telegram is asked about a project once for each node that goes, and again
 /// after a failure, with pauses that double. A move that was begun is brought to an end, whoever
 /// leads by then and though the node is back: Telegram may have taken the old webhook away.
-final class FrontDoorWatch {
+package final class FrontDoorWatch {
     /// Bounds of the watch.
     enum Limits {
         /// How often it looks which nodes are there.
@@ -61,7 +61,7 @@ final class FrontDoorWatch {
     }
 
     /// Who has which public URL, and who is there, as far as this node can tell.
-    var view: FrontDoorView {
+    package var view: FrontDoorView {
         let configuration = node.replica.status.configuration
         let own = node.configuration.node
         let others = configuration.voters.filter { $0 != own && node.peers.isUp($0) }
@@ -142,7 +142,7 @@ final class FrontDoorWatch {
             return failed(id, "the bot's token does not open with this node's cluster key")
         }
         underWay.insert(id)
-        node.askWebhookInfo(token) { [weak self] result in
+        node.webhooks.askWebhookInfo(token) { [weak self] result in
             guard let self else { return }
             underWay.remove(id)
             guard node.officeEpoch == epoch else { return }
@@ -189,7 +189,7 @@ final class FrontDoorWatch {
     private func register(_ id: ProjectID, _ point: WebhookPoint) {
         guard node.officeEpoch != nil, let project = node.state.project(id) else { return }
         underWay.insert(id)
-        node.register(project, at: point.url) { [weak self] result in
+        node.webhooks.register(project, at: point.url) { [weak self] result in
             guard let self else { return }
             underWay.remove(id)
             switch result {

@@ -3,7 +3,7 @@ import Routing
 import Wire
 
 /// What is posted to a hook.
-struct HookPost: Encodable {
+package struct HookPost: Encodable {
     /// The one that something is about, with its name now.
     struct Data: Encodable {
         struct Session: Encodable {
@@ -37,7 +37,7 @@ struct HookPost: Encodable {
     var data: Data
 
     /// A delivery to a hook in words. Names are those of now, all else is the event's own.
-    init(_ delivery: HookDelivery, to hook: Hook, in state: RoutingState) {
+    package init(_ delivery: HookDelivery, to hook: Hook, in state: RoutingState) {
         id = hook.name(of: delivery)
         event = delivery.what.word
         at = delivery.at.text
@@ -70,7 +70,7 @@ struct HookPost: Encodable {
 
     /// What `Roundhouse-Signature` says of a body that is sent at a moment, in seconds since 1970:
     /// HMAC-SHA-256 of moment, a dot and the body, under the secret as the manager was shown it.
-    static func signature(of body: [UInt8], secret: Text, at seconds: Int64) -> String {
+    package static func signature(of body: [UInt8], secret: Text, at seconds: Int64) -> String {
         let code = HMACSHA256.mac(key: secret.utf8, Array("\(seconds).".utf8) + body)
         return "t=\(seconds),v1=\(Hex.string(code))"
     }
@@ -78,12 +78,12 @@ struct HookPost: Encodable {
 
 extension Hook {
     /// What a delivery is called outside, for good.
-    func name(of delivery: HookDelivery) -> String { "\(id)-\(delivery.sequence)" }
+    package func name(of delivery: HookDelivery) -> String { "\(id)-\(delivery.sequence)" }
 }
 
 extension HookDelivery.What {
     /// The API's word: part of the API, so never renamed.
-    var word: String {
+    package var word: String {
         switch self {
         case .assigned: "session.assigned"
         case .completed: "session.completed"
@@ -99,9 +99,9 @@ extension HookEvents {
         (.clicked, "link.clicked"),
     ]
     /// The API's words.
-    var words: [String] { HookEvents.names.filter { contains($0.0) }.map(\.1) }
+    package var words: [String] { HookEvents.names.filter { contains($0.0) }.map(\.1) }
     /// nil: one of them is no event.
-    init?(words: [String]) {
+    package init?(words: [String]) {
         self = []
         for word in words {
             guard let event = HookEvents.names.first(where: { $0.1 == word })?.0 else {

@@ -2,7 +2,7 @@ import Foundation
 import Transport
 
 /// Where a hook's events go: a server, and what follows its name word for word.
-struct HookURL: Hashable {
+package struct HookURL: Hashable {
     /// The server.
     var service: ServiceURL
     /// Path and query, as they go into the request.
@@ -10,7 +10,7 @@ struct HookURL: Hashable {
 
     /// Reads `http[s]://host[:port][/path][?query]`; nil for anything else, such as one with a
     /// user's name, a fragment, or characters that are not ASCII.
-    init?(_ text: String) {
+    package init?(_ text: String) {
         guard text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f }), !text.contains("#"),
             !text.contains("\\"), let scheme = text.range(of: "://")
         else { return nil }
@@ -23,7 +23,7 @@ struct HookURL: Hashable {
 
     /// Whether the host is written as an address that is not one of the public internet, or as a
     /// name of this machine. Other names are looked at when they are looked up.
-    var isPrivate: Bool {
+    package var isPrivate: Bool {
         let host = service.host.lowercased()
         if host == "localhost" || host.hasSuffix(".localhost") { return true }
         guard let address = SocketAddress(ip: service.host, port: service.port) else {

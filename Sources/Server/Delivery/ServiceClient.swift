@@ -1,38 +1,39 @@
 import HTTP
 import Transport
-import Wire
 
 /// Requests to one server over a few kept connections, one at a time on each. Loop's thread only.
 ///
 /// With `https` the chain and the host's name are verified.
-final class ServiceClient {
+package final class ServiceClient {
     /// Bounds of a client.
-    struct Limits {
+    package struct Limits {
         /// Requests that wait for a connection before further ones are refused.
         var waiting = 10_000
         /// Until connected, TLS included.
-        var connect: Duration = .seconds(10)
+        package var connect: Duration = .seconds(10)
         /// From a request to the end of its answer.
-        var answer: Duration = .seconds(30)
+        package var answer: Duration = .seconds(30)
         /// An unused connection is closed after this.
-        var idle: Duration = .seconds(20)
+        package var idle: Duration = .seconds(20)
         /// Bytes of an answer.
-        var answerBytes = 4 << 20
+        package var answerBytes = 4 << 20
         /// Whether an answer counts once its head is here, when the rest is too long or too late.
-        var isHeadEnough = false
+        package var isHeadEnough = false
         /// Connections at a time.
-        var connections: Int
+        package var connections: Int
+
+        package init(connections: Int) { self.connections = connections }
     }
 
     /// Why there is no answer, in words for people.
-    enum Failure: Error, Hashable {
+    package enum Failure: Error, Hashable {
         /// The request certainly did not reach the server.
         case notSent(String)
         /// The request was sent; whether it was carried out is not known.
         case lost(String)
     }
     /// Told once per request.
-    typealias Completion = (Result<HTTPResponse, Failure>) -> Void
+    package typealias Completion = (Result<HTTPResponse, Failure>) -> Void
 
     private struct Call {
         var request: HTTPRequest
@@ -42,7 +43,7 @@ final class ServiceClient {
     }
 
     private let loop: EventLoop
-    let url: ServiceURL
+    package let url: ServiceURL
     /// What the server is called in messages.
     private let name: String
     private let tls: TLSClientContext?
@@ -55,7 +56,7 @@ final class ServiceClient {
 
     /// A client of the server at `url`; `tls` is needed when it is `https`. It talks only to
     /// addresses that `permits` says yes to.
-    init(
+    package init(
         loop: EventLoop, url: ServiceURL, name: String, tls: TLSClientContext?,
         resolver: Resolver, limits: Limits,
         permits: @escaping (SocketAddress) -> Bool = { _ in true }
@@ -70,7 +71,7 @@ final class ServiceClient {
     }
 
     /// A client of the same server, with connections and limits of its own.
-    func sibling(limits: Limits) -> ServiceClient {
+    package func sibling(limits: Limits) -> ServiceClient {
         ServiceClient(
             loop: loop, url: url, name: name, tls: tls, resolver: resolver, limits: limits,
             permits: permits)
@@ -78,7 +79,7 @@ final class ServiceClient {
 
     /// Sends a request; the caller gives `Host`. `begin` is asked once it has a connection and is
     /// about to be written, which may be later, or never; after a no it is not sent.
-    func send(
+    package func send(
         _ request: HTTPRequest, begin: (() -> Bool)? = nil, completion: @escaping Completion
     ) {
         let call = Call(request: request, begin: begin, completion: completion)

@@ -1,22 +1,22 @@
 /// The parts of an `http` or `https` base URL that a client needs.
-struct ServiceURL: Hashable, Sendable {
+package struct ServiceURL: Hashable, Sendable {
     /// Whether it is `https`.
-    var isSecure: Bool
+    package var isSecure: Bool
     /// The host as it goes into `Host` and into the certificate check, without brackets.
-    var host: String
+    package var host: String
     /// The port, written or the scheme's own.
-    var port: UInt16
+    package var port: UInt16
     /// The path before the method, without a final slash; may be empty.
-    var path: String
+    package var path: String
 
     /// What `Host` says.
-    var authority: String {
+    package var authority: String {
         let name = host.contains(":") ? "[\(host)]" : host
         return port == (isSecure ? 443 : 80) ? name : "\(name):\(port)"
     }
 
     /// Reads `scheme://host[:port][/path]`; nil for anything else (userinfo, query, fragment).
-    init?(_ text: String) {
+    package init?(_ text: String) {
         var rest = Substring(text)
         if rest.hasPrefix("https://") {
             isSecure = true

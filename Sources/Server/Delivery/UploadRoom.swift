@@ -1,7 +1,7 @@
 import Routing
 
 /// The memory that a node gives to agents' files: what comes in, and what waits for its turn.
-final class UploadRoom {
+package final class UploadRoom {
     /// Bounds of the room.
     enum Limits {
         /// Bytes of files that come in or wait at one node.
@@ -23,7 +23,7 @@ final class UploadRoom {
     var files: Int { fileQuota.used }
 
     /// Sets room for a file aside, until the share is let go of; nil: there is none.
-    func share(of bytes: Int, for agent: AgentID) -> UploadShare? {
+    package func share(of bytes: Int, for agent: AgentID) -> UploadShare? {
         guard let file = fileQuota.take(for: .account(agent)),
             let memory = byteQuota.take(bytes, for: .account(agent))
         else { return nil }
@@ -33,9 +33,9 @@ final class UploadRoom {
 
 /// Room for one file, given back when nobody has the share any more: also when the connection
 /// that it came over ends.
-final class UploadShare {
+package final class UploadShare {
     /// How many bytes.
-    let bytes: Int
+    package let bytes: Int
     private let tickets: [Quota.Ticket]
 
     fileprivate init(_ bytes: Int, _ tickets: [Quota.Ticket]) {

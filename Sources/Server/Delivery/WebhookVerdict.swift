@@ -15,7 +15,7 @@ enum WebhookVerdict: Hashable {
 }
 
 /// Who has which public URL, and which nodes are there: what a verdict is reached from.
-struct FrontDoorView {
+package struct FrontDoorView {
     /// A node with a public URL.
     struct Entrance: Hashable {
         var node: NodeID
@@ -29,10 +29,10 @@ struct FrontDoorView {
     var living: [NodeID]
 
     /// Where a project's updates go at a base URL.
-    static func path(of project: ProjectID) -> String { "/telegram/\(project)" }
+    package static func path(of project: ProjectID) -> String { "/telegram/\(project)" }
 
     /// The nodes whose own URL this is; several behind one balancer have the same.
-    func owners(of url: Text, project: ProjectID) -> [NodeID] {
+    package func owners(of url: Text, project: ProjectID) -> [NodeID] {
         let path = FrontDoorView.path(of: project)
         return entrances.filter { $0.url.string + path == url.string }.map(\.node)
     }

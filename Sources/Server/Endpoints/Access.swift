@@ -2,7 +2,7 @@ import Routing
 
 /// Who may use the operations for managers. A refusal never depends on whether something exists
 /// that the caller may not see.
-extension Node {
+extension APIServer {
     func mayManage(_ caller: Caller, _ project: ProjectID) -> Bool {
         caller.isAdmin || state.permissions(of: caller.agent, in: project).contains(.manage)
     }

@@ -1,62 +1,64 @@
 import Crypto
+import HTTP
 import Routing
 import Telegram
+import Transport
 import Wire
 
 /// Projects and agents, for administrators and for managers of a project.
-extension Node {
+extension APIServer {
     func addAdminRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects", &routes) { node, call throws(Problem) in
-            let visible = node.state.projects.filter { node.mayManage(call.caller, $0.id) }
-            try call.respondPage(visible, id: { $0.id.rawValue }, view: node.projectView)
+        api(.get, "/api/v1/projects", &routes) { server, call throws(Problem) in
+            let visible = server.state.projects.filter { server.mayManage(call.caller, $0.id) }
+            try call.respondPage(visible, id: { $0.id.rawValue }, view: server.projectView)
         }
-        api(.post, "/api/v1/projects", &routes) { node, call throws(Problem) in
-            try node.createProject(call)
+        api(.post, "/api/v1/projects", &routes) { server, call throws(Problem) in
+            try server.createProject(call)
         }
-        api(.get, "/api/v1/projects/*", &routes) { node, call throws(Problem) in
-            node.respondProject(try node.managedProject(call).id, call)
+        api(.get, "/api/v1/projects/*", &routes) { server, call throws(Problem) in
+            server.respondProject(try server.managedProject(call).id, call)
         }
-        api(.put, "/api/v1/projects/*", &routes) { node, call throws(Problem) in
-            try node.updateProject(call)
+        api(.put, "/api/v1/projects/*", &routes) { server, call throws(Problem) in
+            try server.updateProject(call)
         }
-        api(.get, "/api/v1/projects/*/members", &routes) { node, call throws(Problem) in
-            let project = try node.managedProject(call)
-            call.respond(node.projectView(project).members, of: project, .members)
+        api(.get, "/api/v1/projects/*/members", &routes) { server, call throws(Problem) in
+            let project = try server.managedProject(call)
+            call.respond(server.projectView(project).members, of: project, .members)
         }
-        api(.put, "/api/v1/projects/*/members", &routes) { node, call throws(Problem) in
-            try node.setMembers(call)
+        api(.put, "/api/v1/projects/*/members", &routes) { server, call throws(Problem) in
+            try server.setMembers(call)
         }
-        api(.get, "/api/v1/projects/*/webhook", &routes) { node, call throws(Problem) in
-            try node.showWebhook(call)
+        api(.get, "/api/v1/projects/*/webhook", &routes) { server, call throws(Problem) in
+            try server.showWebhook(call)
         }
-        api(.post, "/api/v1/projects/*/webhook", &routes) { node, call throws(Problem) in
-            try node.setWebhook(call)
+        api(.post, "/api/v1/projects/*/webhook", &routes) { server, call throws(Problem) in
+            try server.setWebhook(call)
         }
-        api(.get, "/api/v1/cluster", &routes) { node, call throws(Problem) in
+        api(.get, "/api/v1/cluster", &routes) { server, call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
-            call.respond(node.statusView)
+            call.respond(server.node.statusView)
         }
-        api(.get, "/api/v1/agents", &routes) { node, call throws(Problem) in
-            guard node.managesAnything(call.caller) else { throw .forbidden }
-            let time = node.logTime
-            try call.respondPage(node.state.agents, id: { $0.id.rawValue }) {
-                node.state.detail($0, for: call.caller.agent, at: time)
+        api(.get, "/api/v1/agents", &routes) { server, call throws(Problem) in
+            guard server.managesAnything(call.caller) else { throw .forbidden }
+            let time = server.logTime
+            try call.respondPage(server.state.agents, id: { $0.id.rawValue }) {
+                server.state.detail($0, for: call.caller.agent, at: time)
             }
         }
-        api(.post, "/api/v1/agents", &routes) { node, call throws(Problem) in
-            try node.createAgent(call)
+        api(.post, "/api/v1/agents", &routes) { server, call throws(Problem) in
+            try server.createAgent(call)
         }
-        api(.get, "/api/v1/agents/*", &routes) { node, call throws(Problem) in
-            guard node.managesAnything(call.caller) else { throw .forbidden }
+        api(.get, "/api/v1/agents/*", &routes) { server, call throws(Problem) in
+            guard server.managesAnything(call.caller) else { throw .forbidden }
             let id = try call.id(0, as: AgentID.self)
-            guard node.state.agent(id) != nil else { throw .notFound }
-            node.respondAgent(id, call)
+            guard server.state.agent(id) != nil else { throw .notFound }
+            server.respondAgent(id, call)
         }
-        api(.put, "/api/v1/agents/*", &routes) { node, call throws(Problem) in
-            try node.updateAgent(call)
+        api(.put, "/api/v1/agents/*", &routes) { server, call throws(Problem) in
+            try server.updateAgent(call)
         }
-        api(.post, "/api/v1/agents/*/offline", &routes) { node, call throws(Problem) in
-            try node.forceOffline(call)
+        api(.post, "/api/v1/agents/*/offline", &routes) { server, call throws(Problem) in
+            try server.forceOffline(call)
         }
     }
 
@@ -99,7 +101,7 @@ extension Node {
         try body.apply(to: &settings, secrets: secrets)
         let command = Command.updateProject(project.id, by: call.caller.agent, settings)
         call.submit(command) { [self] _ in
-            if let project = state.project(project.id) { hours.resolve(project) }
+            if let project = state.project(project.id) { services.hours.resolve(project) }
             respondProject(project.id, call)
         }
     }

@@ -4,7 +4,7 @@ import Storage
 import Wire
 
 /// The audit log: who changed what of the configuration, newest first.
-extension Node {
+extension APIServer {
     /// Bounds of what is shown of the audit log.
     enum AuditLimits {
         /// Lines on a page.
@@ -12,8 +12,8 @@ extension Node {
     }
 
     func addAuditRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/audit", &routes) { node, call throws(Problem) in
-            try node.listAudit(call)
+        api(.get, "/api/v1/audit", &routes) { server, call throws(Problem) in
+            try server.listAudit(call)
         }
     }
 

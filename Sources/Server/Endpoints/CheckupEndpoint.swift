@@ -1,11 +1,12 @@
+import HTTP
 import Routing
 import Wire
 
 /// `GET /api/v1/projects/{id}/checkup`: the ten checks of a project, for its managers.
-extension Node {
+extension APIServer {
     func addCheckupRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/checkup", &routes) { node, call throws(Problem) in
-            try node.checkup(call)
+        api(.get, "/api/v1/projects/*/checkup", &routes) { server, call throws(Problem) in
+            try server.checkup(call)
         }
     }
 
@@ -14,7 +15,7 @@ extension Node {
         guard let token = secrets.open(project.settings.sealedToken, for: .botToken) else {
             return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
         }
-        botInquiries.ask(about: project.id, token: token) { [weak self] answers in
+        services.botInquiries.ask(about: project.id, token: token) { [weak self] answers in
             guard let self else { return call.respond(Problem.overloaded) }
             respondCheckup(project.id, answers, call)
         }
@@ -25,7 +26,7 @@ extension Node {
     ) {
         // The log knows the public URLs of nodes that are gone, too: a webhook there is ours.
         let addresses =
-            [configuration.publicListener.baseURL] + peers.urls
+            [configuration.publicListener.baseURL] + node.peerURLs
             + state.nodeURLs.map { $0.url.string }
         let time = logTime
         var evidence = CheckupEvidence(
@@ -35,6 +36,6 @@ extension Node {
             return call.respond(Problem.notFound)
         }
         let words = CheckupWords(state: state, project: project, time: time)
-        call.respond(words.view(checkup, clocks: replica.clockReport, index: "\(appliedIndex)"))
+        call.respond(words.view(checkup, clocks: node.clockReport, index: "\(appliedIndex)"))
     }
 }

@@ -6,7 +6,7 @@ import Wire
 ///
 /// The clicks of all links share one table. A page is read in steps on the query thread until it is
 /// full or the table ends, so neither its size nor its cursor depends on other links' clicks.
-extension Node {
+extension APIServer {
     /// Most clicks on a page.
     private static let maxPageClicks = 500
 
@@ -18,7 +18,7 @@ extension Node {
 
     func listClicks(_ call: APICall) throws(Problem) {
         let link = try managedLink(call).id
-        let limit = try call.number("limit", default: 100, in: 1...Node.maxPageClicks)
+        let limit = try call.number("limit", default: 100, in: 1...APIServer.maxPageClicks)
         let start = try call.parameter("cursor").map(clickCursor)
         try call.hold(quotas.scans)
         fill(ClickPage(position: start), on: link, limit: limit, call)

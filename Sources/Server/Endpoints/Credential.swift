@@ -13,8 +13,8 @@ enum Credential {
     /// Nil where there is none, or none of a form that a node gives out.
     init?(_ exchange: Exchange) {
         let header = exchange.request.header("Authorization")?.string ?? ""
-        if header.lowercased().hasPrefix(Node.bearerScheme) {
-            let scheme = Node.bearerScheme + Node.tokenPrefix
+        if header.lowercased().hasPrefix(APIServer.bearerScheme) {
+            let scheme = APIServer.bearerScheme + APIServer.tokenPrefix
             guard header.lowercased().hasPrefix(scheme),
                 let hash = Self.hash(Array(header.utf8.dropFirst(scheme.utf8.count)))
             else { return nil }
@@ -38,7 +38,7 @@ extension Exchange {
     var cookieName: Text { isSecure ? "__Host-roundhouse" : "roundhouse" }
 }
 
-extension Node {
+extension APIServer {
     /// Who sent a request, by this node's state; nil without a good sign-in or API token.
     func caller(_ exchange: Exchange) -> Caller? { Credential(exchange).flatMap(caller) }
 

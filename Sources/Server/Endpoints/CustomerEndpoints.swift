@@ -1,27 +1,29 @@
 import HTTP
+import Raft
 import Routing
 import Storage
+import Wire
 
 /// What is kept of a customer, for the customer who asks for it, or who asks to be forgotten.
-extension Node {
+extension APIServer {
     func addCustomerRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/customers/*", &routes) { node, call throws(Problem) in
-            try node.exportCustomer(call)
+        api(.get, "/api/v1/projects/*/customers/*", &routes) { server, call throws(Problem) in
+            try server.exportCustomer(call)
         }
-        api(.delete, "/api/v1/projects/*/customers/*", &routes) { node, call throws(Problem) in
-            try node.eraseCustomer(call)
+        api(.delete, "/api/v1/projects/*/customers/*", &routes) { server, call throws(Problem) in
+            try server.eraseCustomer(call)
         }
-        api(.get, "/api/v1/projects/*/erasures", &routes) { node, call throws(Problem) in
-            let project = try node.managedProject(call).id
-            let erasures = node.state.erasureList.filter { $0.project == project }
-            try call.respondPage(erasures, id: { $0.id.rawValue }, view: node.view)
+        api(.get, "/api/v1/projects/*/erasures", &routes) { server, call throws(Problem) in
+            let project = try server.managedProject(call).id
+            let erasures = server.state.erasureList.filter { $0.project == project }
+            try call.respondPage(erasures, id: { $0.id.rawValue }, view: server.view)
         }
-        api(.get, "/api/v1/projects/*/erasures/*", &routes) { node, call throws(Problem) in
-            let project = try node.managedProject(call).id
-            guard let erasure = node.state.erasure(try call.id(1, as: ErasureID.self)),
+        api(.get, "/api/v1/projects/*/erasures/*", &routes) { server, call throws(Problem) in
+            let project = try server.managedProject(call).id
+            guard let erasure = server.state.erasure(try call.id(1, as: ErasureID.self)),
                 erasure.project == project
             else { throw .notFound }
-            call.respond(node.view(erasure))
+            call.respond(server.view(erasure))
         }
     }
 
@@ -66,7 +68,7 @@ extension Node {
     private func view(_ erasure: Erasure) -> API.ErasureView {
         API.ErasureView(
             erasure, in: state, index: "\(appliedIndex)",
-            nodes: replica.status.configuration.members.map(\.rawValue))
+            nodes: node.members.map(\.rawValue))
     }
 
     private func readOn(_ call: APICall, _ scan: CustomerScan) {

@@ -5,48 +5,48 @@ import Wire
 
 /// What agents write about sessions for themselves and each other, and what a project's desk says
 /// and files by.
-extension Node {
+extension APIServer {
     func addDeskRoutes(_ routes: inout Router) {
-        api(.post, "/api/v1/sessions/*/notes", &routes) { node, call throws(Problem) in
-            try node.addNote(call)
+        api(.post, "/api/v1/sessions/*/notes", &routes) { server, call throws(Problem) in
+            try server.addNote(call)
         }
-        api(.get, "/api/v1/notes", &routes) { node, call throws(Problem) in
-            try node.listNotes(call)
+        api(.get, "/api/v1/notes", &routes) { server, call throws(Problem) in
+            try server.listNotes(call)
         }
-        api(.post, "/api/v1/sessions/*/remarks", &routes) { node, call throws(Problem) in
-            let session = try node.visibleSession(call)
+        api(.post, "/api/v1/sessions/*/remarks", &routes) { server, call throws(Problem) in
+            let session = try server.visibleSession(call)
             let text = try call.noteText
             call.submit(.addRemark(session, by: call.caller.agent, text: text)) { index in
                 call.respond(API.Written(index: "\(index)"), status: 201)
             }
         }
-        api(.post, "/api/v1/sessions/*/tags", &routes) { node, call throws(Problem) in
-            let session = try node.visibleSession(call)
+        api(.post, "/api/v1/sessions/*/tags", &routes) { server, call throws(Problem) in
+            let session = try server.visibleSession(call)
             let body = try call.body(API.TagsBody.self)
             try API.checkCount(body.add, "add", most: API.TagsBody.maxTags)
             try API.checkCount(body.remove, "remove", most: API.TagsBody.maxTags)
             let command = Command.setTags(
                 session, by: call.caller.agent, add: (body.add ?? []).map { Text($0) },
                 remove: (body.remove ?? []).map { Text($0) })
-            call.submit(command) { _ in node.respondSession(session, call) }
+            call.submit(command) { _ in server.respondSession(session, call) }
         }
-        api(.get, "/api/v1/sessions/*/canned", &routes) { node, call throws(Problem) in
-            let session = try node.visibleSession(call)
-            let (replies, placeholders) = node.state.cannedReplies(
+        api(.get, "/api/v1/sessions/*/canned", &routes) { server, call throws(Problem) in
+            let session = try server.visibleSession(call)
+            let (replies, placeholders) = server.state.cannedReplies(
                 for: session, by: call.caller.agent)
             call.respond(items: replies, next: nil) {
                 API.Canned(name: $0.name.string, text: $0.text.filled(placeholders).string)
             }
         }
-        api(.get, "/api/v1/projects/*/desk", &routes) { node, call throws(Problem) in
-            node.respondDesk(try node.managedProject(call).id, call)
+        api(.get, "/api/v1/projects/*/desk", &routes) { server, call throws(Problem) in
+            server.respondDesk(try server.managedProject(call).id, call)
         }
-        api(.put, "/api/v1/projects/*/desk", &routes) { node, call throws(Problem) in
-            let id = try node.managedProject(call).id
-            var book = node.state.deskBook(of: id)
+        api(.put, "/api/v1/projects/*/desk", &routes) { server, call throws(Problem) in
+            let id = try server.managedProject(call).id
+            var book = server.state.deskBook(of: id)
             try call.body(API.DeskBody.self).apply(to: &book)
             call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
-                node.respondDesk(id, call)
+                server.respondDesk(id, call)
             }
         }
     }
@@ -71,7 +71,7 @@ extension Node {
 
     /// The caller's own notes, newest first, also on sessions that went out of their sight.
     private func listNotes(_ call: APICall) throws(Problem) {
-        let limit = try call.number("limit", default: 50, in: 1...Node.maxPageItems)
+        let limit = try call.number("limit", default: 50, in: 1...APIServer.maxPageItems)
         let before = try call.number("cursor", default: Int.max, in: 1...Int.max)
         guard let author = call.caller.noteReader else { throw .needsScope }
         read(call) { reader throws(StorageError) in

@@ -5,10 +5,10 @@ import Wire
 
 /// `GET /api/v1/sessions/{id}/messages/{ordinal}/file`: the file in a message, from Telegram
 /// through this node, for whoever sees the session. The bot's token stays here.
-extension Node {
+extension APIServer {
     func addFileRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/sessions/*/messages/*/file", &routes) { node, call throws(Problem) in
-            try node.file(call)
+        api(.get, "/api/v1/sessions/*/messages/*/file", &routes) { server, call throws(Problem) in
+            try server.file(call)
         }
     }
 
@@ -41,9 +41,9 @@ extension Node {
     ) {
         guard let project = (state.session(session)?.project).flatMap({ state.project($0) }),
             let token = secrets.open(project.settings.sealedToken, for: .botToken)
-        else { return call.respond(Problem.fileRefused(Delivery.noToken.string)) }
+        else { return call.respond(Problem.fileRefused(DeliveryWords.noToken.string)) }
         guard !call.exchange.isFrontFull else { return call.respond(Problem.overloaded) }
-        botFiles.fetch(wanted.id, token: token) { [weak self] result in
+        services.botFiles.fetch(wanted.id, token: token) { [weak self] result in
             guard let self else { return call.respond(Problem.overloaded) }
             // The session may have gone out of sight while the file was on its way.
             guard state.canRead(call.caller.agent, session, from: from) else {
@@ -72,7 +72,7 @@ extension Node {
         response.headers.append("Cache-Control", "private, max-age=300")
         response.headers.append("Vary", "Cookie, Authorization")
         response.headers.append("Roundhouse-Index", "\(appliedIndex)")
-        if publicTLS != nil {
+        if services.usesTLS {
             response.headers.append("Strict-Transport-Security", "max-age=31536000")
         }
         call.exchange.respond(response)

@@ -1,45 +1,46 @@
 import Crypto
+import HTTP
 import Routing
 import Wire
 
 /// Hooks: where a project's events are posted to, for its managers.
-extension Node {
+extension APIServer {
     /// What every secret of a hook begins with, so that people and scanners know one.
     static let hookSecretPrefix = "rhs_"
 
     func addHookRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/hooks", &routes) { node, call throws(Problem) in
-            let hooks = node.state.hooks(of: try node.managedProject(call).id)
-            try call.respondPage(hooks, id: { $0.id.rawValue }) { node.hookView($0) }
+        api(.get, "/api/v1/projects/*/hooks", &routes) { server, call throws(Problem) in
+            let hooks = server.state.hooks(of: try server.managedProject(call).id)
+            try call.respondPage(hooks, id: { $0.id.rawValue }) { server.hookView($0) }
         }
-        api(.post, "/api/v1/projects/*/hooks", &routes) { node, call throws(Problem) in
-            try node.createHook(call)
+        api(.post, "/api/v1/projects/*/hooks", &routes) { server, call throws(Problem) in
+            try server.createHook(call)
         }
-        api(.get, "/api/v1/hooks/*", &routes) { node, call throws(Problem) in
-            node.respond(try node.managedHook(call), call)
+        api(.get, "/api/v1/hooks/*", &routes) { server, call throws(Problem) in
+            server.respond(try server.managedHook(call), call)
         }
-        api(.put, "/api/v1/hooks/*", &routes) { node, call throws(Problem) in
-            let hook = try node.managedHook(call)
+        api(.put, "/api/v1/hooks/*", &routes) { server, call throws(Problem) in
+            let hook = try server.managedHook(call)
             var settings = hook.settings
-            try node.apply(try call.body(API.HookBody.self), to: &settings)
-            node.update(hook.id, settings, secret: nil, call)
+            try server.apply(try call.body(API.HookBody.self), to: &settings)
+            server.update(hook.id, settings, secret: nil, call)
         }
-        api(.delete, "/api/v1/hooks/*", &routes) { node, call throws(Problem) in
-            let id = try node.managedHook(call).id
+        api(.delete, "/api/v1/hooks/*", &routes) { server, call throws(Problem) in
+            let id = try server.managedHook(call).id
             call.submit(.removeHook(id, by: call.caller.agent)) { _ in call.respondNothing() }
         }
-        api(.post, "/api/v1/hooks/*/secret", &routes) { node, call throws(Problem) in
-            let hook = try node.managedHook(call)
-            node.update(hook.id, hook.settings, secret: Node.newHookSecret(), call)
+        api(.post, "/api/v1/hooks/*/secret", &routes) { server, call throws(Problem) in
+            let hook = try server.managedHook(call)
+            server.update(hook.id, hook.settings, secret: APIServer.newHookSecret(), call)
         }
-        api(.post, "/api/v1/hooks/*/ping", &routes) { node, call throws(Problem) in
-            try node.ping(call)
+        api(.post, "/api/v1/hooks/*/ping", &routes) { server, call throws(Problem) in
+            try server.ping(call)
         }
-        api(.get, "/api/v1/hooks/*/deliveries", &routes) { node, call throws(Problem) in
-            try node.listDeliveries(call)
+        api(.get, "/api/v1/hooks/*/deliveries", &routes) { server, call throws(Problem) in
+            try server.listDeliveries(call)
         }
-        api(.delete, "/api/v1/hooks/*/deliveries/*", &routes) { node, call throws(Problem) in
-            try node.passOver(call)
+        api(.delete, "/api/v1/hooks/*/deliveries/*", &routes) { server, call throws(Problem) in
+            try server.passOver(call)
         }
     }
 
@@ -72,7 +73,7 @@ extension Node {
         guard body.events != nil else { throw .invalid("The field events is missing.") }
         var settings = HookSettings(url: "", events: [])
         try apply(body, to: &settings)
-        let secret = Node.newHookSecret()
+        let secret = APIServer.newHookSecret()
         let sealed = secrets.seal(Text(secret), for: .hookSecret)
         let command = Command.createHook(
             by: call.caller.agent, project, settings, sealedSecret: sealed)

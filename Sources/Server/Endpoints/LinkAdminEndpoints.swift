@@ -3,25 +3,25 @@ import Routing
 import Wire
 
 /// Magic links, for managers of their projects.
-extension Node {
+extension APIServer {
     func addLinkRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/links", &routes) { node, call throws(Problem) in
-            let visible = node.state.links.filter {
-                node.mayManage(call.caller, $0.settings.project)
+        api(.get, "/api/v1/links", &routes) { server, call throws(Problem) in
+            let visible = server.state.links.filter {
+                server.mayManage(call.caller, $0.settings.project)
             }
-            try call.respondPage(visible, id: { $0.id.rawValue }, view: node.linkView)
+            try call.respondPage(visible, id: { $0.id.rawValue }, view: server.linkView)
         }
-        api(.post, "/api/v1/links", &routes) { node, call throws(Problem) in
-            try node.createLink(call)
+        api(.post, "/api/v1/links", &routes) { server, call throws(Problem) in
+            try server.createLink(call)
         }
-        api(.get, "/api/v1/links/*", &routes) { node, call throws(Problem) in
-            node.respondLink(try node.managedLink(call).id, call)
+        api(.get, "/api/v1/links/*", &routes) { server, call throws(Problem) in
+            server.respondLink(try server.managedLink(call).id, call)
         }
-        api(.put, "/api/v1/links/*", &routes) { node, call throws(Problem) in
-            try node.updateLink(call)
+        api(.put, "/api/v1/links/*", &routes) { server, call throws(Problem) in
+            try server.updateLink(call)
         }
-        api(.get, "/api/v1/links/*/qr.svg", &routes) { node, call throws(Problem) in
-            try node.drawLink(call)
+        api(.get, "/api/v1/links/*/qr.svg", &routes) { server, call throws(Problem) in
+            try server.drawLink(call)
         }
     }
 
@@ -51,7 +51,7 @@ extension Node {
             terms == LinkTerms()
             ? .createLink(by: call.caller.agent, settings)
             : .makeLink(by: call.caller.agent, settings, terms)
-        call.submit(command, refused: { Node.linkProblem($0, call.caller) }) { [self] id in
+        call.submit(command, refused: { APIServer.linkProblem($0, call.caller) }) { [self] id in
             guard let link = state.link(LinkID(id)) else { return call.respond(Problem.notFound) }
             call.respond(linkView(link), status: 201)
         }
@@ -80,7 +80,7 @@ extension Node {
             ? .updateLink(link.id, by: call.caller.agent, settings)
             : .editLink(
                 link.id, by: call.caller.agent, version: body.version, settings, terms)
-        call.submit(command, refused: { Node.linkProblem($0, call.caller) }) { [self] _ in
+        call.submit(command, refused: { APIServer.linkProblem($0, call.caller) }) { [self] _ in
             respondLink(link.id, call)
         }
     }

@@ -1,6 +1,9 @@
+import Crypto
 import HTTP
+import Raft
 import Routing
 import Telegram
+import Transport
 import Wire
 
 /// A link that can be clicked, with everything of the answer that is the same for each click.
@@ -45,7 +48,7 @@ struct PreparedLink {
 
 /// `GET /{code}`: a click on a magic link. Answered by this node alone, also without a leader: the
 /// click is kept in the spool and the visitor is sent to the bot with a token.
-extension Node {
+extension APIServer {
     /// Links prepared before all are forgotten. They are forgotten as well whenever any changes.
     static let maxPreparedLinks = 4096
 
@@ -64,27 +67,27 @@ extension Node {
     /// Answers a click on the link with this code.
     func click(_ exchange: Exchange, code: Text) {
         guard let link = state.link(code: code) else {
-            return exchange.respond(Node.linkPage(404, "This link does not exist."))
+            return exchange.respond(APIServer.linkPage(404, "This link does not exist."))
         }
         guard link.settings.isEnabled, let project = state.project(link.settings.project) else {
-            return exchange.respond(Node.linkPage(410, "This link is switched off."))
+            return exchange.respond(APIServer.linkPage(410, "This link is switched off."))
         }
         if let expires = link.settings.expires, expires <= clickTime {
-            return exchange.respond(Node.linkPage(410, "This link has expired."))
+            return exchange.respond(APIServer.linkPage(410, "This link has expired."))
         }
         let prepared = PreparedLink(
             id: link.id, project: project.id, pool: link.settings.pool,
             expires: link.settings.expires,
-            redirect: Node.redirect(to: project, opensApp: link.settings.opensApp),
+            redirect: APIServer.redirect(to: project, opensApp: link.settings.opensApp),
             rules: link.terms.rules.compactMap { rule in
                 state.project(rule.project).map {
                     (
                         rule: rule,
-                        redirect: Node.redirect(to: $0, opensApp: link.settings.opensApp)
+                        redirect: APIServer.redirect(to: $0, opensApp: link.settings.opensApp)
                     )
                 }
             }, terms: link.terms)
-        if preparedLinks.count >= Node.maxPreparedLinks { preparedLinks = [:] }
+        if preparedLinks.count >= APIServer.maxPreparedLinks { preparedLinks = [:] }
         preparedLinks[exchange.request.path] = prepared
         keepClick(exchange, on: prepared)
     }
@@ -104,7 +107,7 @@ extension Node {
     }
 
     private func keepClick(_ exchange: Exchange, on link: PreparedLink) {
-        let now = clusterTime
+        let now = node.clusterTime
         let request = exchange.request
         func kept(_ name: String) -> Text {
             let bytes = request.headers.withField(named: name) { value in
@@ -116,7 +119,8 @@ extension Node {
         let isPrivate = request.header("Sec-GPC") == "1"
         let address = exchange.clientAddress
         var click = Click(
-            key: clicks.nextKey(), link: link.id, at: now, node: configuration.node.rawValue,
+            key: services.clicks.nextKey(), link: link.id, at: now,
+            node: configuration.node.rawValue,
             flag: clickFlags.flag(of: request),
             address: isPrivate ? "" : VisitorAddress.kept(address, link.terms.addresses),
             userAgent: kept("User-Agent"), referrer: kept("Referer"),
@@ -134,7 +138,7 @@ extension Node {
         }
         let led = link.rule(for: query)
         let token = token(for: click, on: link, led?.rule, language(of: request, led?.rule))
-        clicks.keep(
+        services.clicks.keep(
             click,
             .init(
                 answering: exchange.answering, redirect: led?.redirect ?? link.redirect,
@@ -181,10 +185,10 @@ extension Node {
     }
 
     /// Answers the visitors whose clicks were kept, or could not be.
-    func answerClicks(_ visitors: [ClickIntake.Visitor], areSafe: Bool) {
+    package func answerClicks(_ visitors: [ClickIntake.Visitor], areSafe: Bool) {
         metrics.countRequest(route: "/*", status: areSafe ? 302 : 503, by: visitors.count)
         guard areSafe else {
-            let page = Node.linkPage(
+            let page = APIServer.linkPage(
                 503, "The link can't be opened now. Try again in a moment.")
             for visitor in visitors { visitor.answering.respond(page) }
             return

@@ -1,23 +1,25 @@
+import HTTP
 import Routing
 import Storage
 import Telegram
+import Transport
 import Wire
 
 /// What agents do with messages that they wrote: change and delete them.
-extension Node {
+extension APIServer {
     func addMessageRoutes(_ routes: inout Router) {
-        api(.put, "/api/v1/sessions/*/messages/*", &routes) { node, call throws(Problem) in
+        api(.put, "/api/v1/sessions/*/messages/*", &routes) { server, call throws(Problem) in
             let body = try call.body(API.Reply.self)
             let (text, entities) = try body.checked()
             let change = WantedRevision(
                 .text(text, entities), isConfirmed: body.confirm ?? false)
-            try node.revise(change, call)
+            try server.revise(change, call)
         }
-        api(.delete, "/api/v1/sessions/*/messages/*", &routes) { node, call throws(Problem) in
-            try node.revise(WantedRevision(.deletion), call)
+        api(.delete, "/api/v1/sessions/*/messages/*", &routes) { server, call throws(Problem) in
+            try server.revise(WantedRevision(.deletion), call)
         }
-        api(.post, "/api/v1/sessions/*/typing", &routes) { node, call throws(Problem) in
-            try node.tellTyping(call)
+        api(.post, "/api/v1/sessions/*/typing", &routes) { server, call throws(Problem) in
+            try server.tellTyping(call)
         }
     }
 
@@ -35,7 +37,7 @@ extension Node {
         else { return }
         let method = BotMethod.sendChatAction(chat: session.user.rawValue, action: "typing")
         // It is over in five seconds, whatever became of it.
-        typingClient.call(method, token: token) { _ in }
+        services.typingClient.call(method, token: token) { _ in }
     }
 
     /// What is to become of a message.

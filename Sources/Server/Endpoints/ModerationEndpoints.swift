@@ -4,17 +4,17 @@ import Wire
 
 /// What a project does not want said: its rules, and what they say of a text that this node takes
 /// in.
-extension Node {
+extension APIServer {
     func addModerationRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/moderation", &routes) { node, call throws(Problem) in
-            let id = try node.managedProject(call).id
-            node.respondModeration(id, call)
+        api(.get, "/api/v1/projects/*/moderation", &routes) { server, call throws(Problem) in
+            let id = try server.managedProject(call).id
+            server.respondModeration(id, call)
         }
-        api(.put, "/api/v1/projects/*/moderation", &routes) { node, call throws(Problem) in
-            let id = try node.managedProject(call).id
+        api(.put, "/api/v1/projects/*/moderation", &routes) { server, call throws(Problem) in
+            let id = try server.managedProject(call).id
             let rules = try call.body(API.ModerationBody.self).checked()
             call.submit(.setModeration(id, by: call.caller.agent, rules)) { _ in
-                node.respondModeration(id, call)
+                server.respondModeration(id, call)
             }
         }
     }
@@ -98,7 +98,7 @@ extension Node {
             whenCurrent(call.exchange) { [self] result in
                 switch result {
                 case .failure(let problem): call.respond(problem)
-                case .success where replica.state.hasAnswered(key): send()
+                case .success where node.hasAnswered(key): send()
                 case .success: call.respond(problem)
                 }
             }

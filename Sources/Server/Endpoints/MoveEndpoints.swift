@@ -1,15 +1,16 @@
 import Crypto
 import HTTP
+import Replica
 import Routing
 import Wire
 
 /// A console that loses its node goes on at another one; where that is another host for the
 /// browser, the cookie does not follow. So the page fetches a ticket while its node lives, and
 /// shows it where it arrives.
-extension Node {
+extension APIServer {
     func addMoveRoutes(_ routes: inout Router) {
-        api(.post, "/api/v1/me/move", &routes) { node, call throws(Problem) in
-            try node.giveTicket(call)
+        api(.post, "/api/v1/me/move", &routes) { server, call throws(Problem) in
+            try server.giveTicket(call)
         }
         routes.add(.post, "/api/v1/sign-in/move") { [unowned self] exchange, _ in
             whenNewEnough(exchange) { [unowned self] result in
@@ -35,7 +36,7 @@ extension Node {
         call.respond(
             API.MoveTicketView(
                 ticket: ticket.text(key: HMACKey(secrets.moveKey)),
-                seconds: MoveTicket.milliseconds / 1000, nodes: peers.urls))
+                seconds: MoveTicket.milliseconds / 1000, nodes: node.peerURLs))
     }
 
     /// Whether an origin is where browsers reach a node, as the nodes' configurations have it. What
@@ -43,7 +44,7 @@ extension Node {
     /// of their own, which sign others in as them.
     private func isConsole(_ origin: Text) -> Bool {
         guard let asked = ServiceURL(origin.string)?.origin else { return false }
-        let nodes = [configuration.publicListener.baseURL] + peers.urls
+        let nodes = [configuration.publicListener.baseURL] + node.peerURLs
         return nodes.contains { ServiceURL($0)?.origin == asked }
     }
 
@@ -64,7 +65,7 @@ extension Node {
             guard caller.agent == ticket.agent, caller.scopes == nil else { throw .notSignedIn }
             return respondSignedIn(caller.agent, nil, exchange)
         }
-        if let refusalOfChanges { throw refusalOfChanges }
+        if let refusal = node.refusalOfChanges { throw refusal }
         // The ticket's sign-in may be news from another node.
         whenCurrent(exchange) { [self] result in
             if case .failure(let problem) = result { return refuse(exchange, problem) }
@@ -78,7 +79,7 @@ extension Node {
         }
         let token = SecureRandom.bytes(32)
         let command = Command.moveSignIn(from: ticket.tokenHash, to: SHA256.hash(token))
-        submit(command) { [self] answer in
+        node.submit(command) { [self] answer in
             switch answer {
             case .applied(_, .done(let id)): respondSignedIn(AgentID(id), token, exchange)
             case .applied: refuse(exchange, .notSignedIn)

@@ -4,13 +4,13 @@ import Storage
 import Wire
 
 /// Numbers for managers: read from the rows of state.db, in steps on the query thread.
-extension Node {
+extension APIServer {
     /// The span when none is asked for.
     static let numbersHours: Int64 = 24
 
     func addNumberRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/numbers", &routes) { node, call throws(Problem) in
-            try node.countNumbers(call)
+        api(.get, "/api/v1/projects/*/numbers", &routes) { server, call throws(Problem) in
+            try server.countNumbers(call)
         }
     }
 
@@ -19,7 +19,7 @@ extension Node {
         let now = logTime
         let isCSV = try call.wantsCSV
         let to = try call.moment("to") ?? now.milliseconds
-        let from = try call.moment("from") ?? to - Node.numbersHours * 3_600_000
+        let from = try call.moment("from") ?? to - APIServer.numbersHours * 3_600_000
         guard from < to else { throw .invalid("The parameter from must be before to.") }
         let span = LogTime(milliseconds: from)..<LogTime(milliseconds: to)
         var onlineSince: [AgentID: LogTime] = [:]

@@ -3,63 +3,17 @@ import HTTP
 import Raft
 import Replica
 import Routing
+import Storage
 import Transport
 import Wire
 
 /// What operators may change, on the operations listener: members, who leads, the feature level,
 /// and a password. Each request proves the cluster's key, see `OperatorGate`.
-extension Node {
-    /// How long a change of members or a hand-over may take.
-    static let operatorPatience: Duration = .seconds(10)
+extension APIServer {
     /// How long a node that is asked for its own removal passes on clicks first, in nanoseconds,
     /// and how often it looks.
     private static let drainPatience: Int64 = 4_000_000_000
     private static let drainLook: Duration = .milliseconds(50)
-
-    /// The body of `POST /members`.
-    struct MembersRequest: Codable {
-        /// A new member.
-        struct Addition: Codable {
-            var node: UInt64
-            var peer: String
-        }
-        var add: Addition?
-        var remove: UInt64?
-    }
-    /// The body of `POST /transfer`.
-    struct TransferRequest: Codable {
-        var to: UInt64?
-    }
-    /// The body of `POST /level`; without a level the highest that the node asked applies.
-    struct LevelRequest: Codable {
-        var to: UInt32?
-    }
-    /// The body of `POST /password`. The tool hashes: the password itself passes no wire.
-    struct PasswordRequest: Codable {
-        var login: String
-        var passwordHash: String
-    }
-    /// What a finished `POST /password` says.
-    struct PasswordAnswer: Codable {
-        var login: String
-        var isAdmin: Bool
-        var index: UInt64
-    }
-    /// What a finished `POST /level` says.
-    struct LevelAnswer: Codable {
-        var level: UInt32
-        var index: UInt64
-    }
-    /// The response to `POST /clock`.
-    struct ClockAnswer: Codable {
-        var logTime: String
-        var index: UInt64
-    }
-    /// What a finished request says: which member it was about, or which one leads now.
-    struct OperatorAnswer: Codable {
-        var node: UInt64
-        var index: UInt64
-    }
 
     /// `GET /challenge`: what the next request must be proved with.
     func respondChallenge(_ exchange: Exchange) {
@@ -114,14 +68,12 @@ extension Node {
         }
         log.info("members are to change", ["change": .text("\(change)")])
         let proceed = { [self] in
-            ask(within: Node.operatorPatience) { replica, request, deadline in
-                replica.membershipRequested(change, request: request, deadline: deadline)
-            } completion: { answer in
+            node.perform(.changeMembers(change)) { answer in
                 self.finish(exchange, answer)
             }
         }
         guard case .remove(configuration.node) = change else { return proceed() }
-        passOnClicks(until: loop.now + Node.drainPatience) { isDone in
+        passOnClicks(until: loop.now + APIServer.drainPatience) { isDone in
             if isDone { proceed() } else { exchange.respond(Problem.clicksWaiting.response) }
         }
     }
@@ -130,7 +82,7 @@ extension Node {
     private func passOnClicks(until end: Int64, completion: @escaping (Bool) -> Void) {
         guard stores.spool.count > 0 else { return completion(true) }
         guard loop.now < end else { return completion(false) }
-        _ = loop.schedule(after: Node.drainLook) { [weak self] in
+        _ = loop.schedule(after: APIServer.drainLook) { [weak self] in
             self?.passOnClicks(until: end, completion: completion)
         }
     }
@@ -139,9 +91,7 @@ extension Node {
         let body = try JSON.decode(TransferRequest.self, from: exchange.request.body)
         let target = body.to.map { NodeID($0) }
         log.info("leadership is to go", ["to": .text(target.map { "node \($0)" } ?? "any node")])
-        ask(within: Node.operatorPatience) { replica, request, deadline in
-            replica.transferRequested(to: target, request: request, deadline: deadline)
-        } completion: { [self] answer in
+        node.perform(.transferLeadership(to: target)) { [self] answer in
             finish(exchange, answer)
         }
     }
@@ -150,9 +100,7 @@ extension Node {
         let body = try JSON.decode(LevelRequest.self, from: exchange.request.body)
         let level = body.to.map { FeatureLevel($0) } ?? configuration.newestLevel
         log.info("the feature level is to be raised", ["to": .text("\(level)")])
-        ask(within: Node.operatorPatience) { replica, request, deadline in
-            replica.raiseRequested(to: level, request: request, deadline: deadline)
-        } completion: { [self] answer in
+        node.perform(.raiseLevel(to: level)) { [self] answer in
             finish(exchange, answer) { index, id in
                 JSON.encode(LevelAnswer(level: UInt32(clamping: id), index: index))
             }
@@ -161,9 +109,7 @@ extension Node {
 
     private func syncClock(_ exchange: Exchange) {
         log.info("an operator requested a clock sync", ["logTime": .text(logTime.text)])
-        ask(within: Node.operatorPatience) { replica, request, deadline in
-            replica.clockSyncRequested(request: request, deadline: deadline)
-        } completion: { [self] answer in
+        node.perform(.syncClock) { [self] answer in
             finish(exchange, answer) { index, time in
                 JSON.encode(ClockAnswer(logTime: LogTime(milliseconds: time).text, index: index))
             }
@@ -178,11 +124,11 @@ extension Node {
             throw .invalid("The field passwordHash is no hash of this release's tool.")
         }
         guard let agent = state.agent(login: Text(body.login)) else { throw .unknownLogin }
-        if isOutOfRoom { throw outOfRoom }
+        if let problem = node.outOfRoom { throw problem }
         log.info("a password is to be reset by an operator", ["login": .text(body.login)])
         var change = AgentChange()
         change.passwordHash = Text(body.passwordHash)
-        submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in
+        node.submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in
             finish(exchange, answer) { index, _ in
                 JSON.encode(
                     PasswordAnswer(
@@ -210,11 +156,6 @@ extension Node {
 }
 
 extension Problem {
-    static let notProved = Problem(
-        401, "not_proved", "Not permitted",
-        detail: "The request does not prove the cluster's key, or its challenge is used up.",
-        hint: "Use `roundhouse members` or `transfer` with a configuration whose key file is right."
-    )
     fileprivate static let clicksWaiting = Problem(
         409, "clicks_waiting", "Clicks are not passed on yet",
         detail: "This node has clicks that are not in the log, and they would be lost with it.",

@@ -1,25 +1,25 @@
+import HTTP
 import Routing
-import Wire
 
 /// Named pools of a project, for its managers.
-extension Node {
+extension APIServer {
     func addPoolRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/projects/*/pools", &routes) { node, call throws(Problem) in
-            let project = try node.managedProject(call)
-            let pools = node.state.pools(of: project.id)
-            try call.respondPage(pools, id: { $0.id.rawValue }, view: node.poolView)
+        api(.get, "/api/v1/projects/*/pools", &routes) { server, call throws(Problem) in
+            let project = try server.managedProject(call)
+            let pools = server.state.pools(of: project.id)
+            try call.respondPage(pools, id: { $0.id.rawValue }, view: server.poolView)
         }
-        api(.post, "/api/v1/projects/*/pools", &routes) { node, call throws(Problem) in
-            try node.createPool(call)
+        api(.post, "/api/v1/projects/*/pools", &routes) { server, call throws(Problem) in
+            try server.createPool(call)
         }
-        api(.get, "/api/v1/pools/*", &routes) { node, call throws(Problem) in
-            node.respondPool(try node.managedPool(call).id, status: 200, call)
+        api(.get, "/api/v1/pools/*", &routes) { server, call throws(Problem) in
+            server.respondPool(try server.managedPool(call).id, status: 200, call)
         }
-        api(.put, "/api/v1/pools/*", &routes) { node, call throws(Problem) in
-            try node.updatePool(call)
+        api(.put, "/api/v1/pools/*", &routes) { server, call throws(Problem) in
+            try server.updatePool(call)
         }
-        api(.delete, "/api/v1/pools/*", &routes) { node, call throws(Problem) in
-            let pool = try node.managedPool(call)
+        api(.delete, "/api/v1/pools/*", &routes) { server, call throws(Problem) in
+            let pool = try server.managedPool(call)
             call.submit(.removePool(pool.id, by: call.caller.agent)) { _ in call.respondNothing() }
         }
     }

@@ -82,7 +82,7 @@ extension HistoryItem {
     }
 }
 
-extension Node {
+extension APIServer {
     /// An agent's reply to one of the messages of the session.
     func answer(
         _ target: String, in id: SessionID, _ body: API.Reply, _ call: APICall

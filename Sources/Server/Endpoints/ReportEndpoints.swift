@@ -5,7 +5,7 @@ import Wire
 
 /// Reports on links, for managers of their projects: what is in state.db, read in steps on the
 /// query thread.
-extension Node {
+extension APIServer {
     /// Bounds of reports.
     enum ReportLimits {
         /// The longest window of unique clicks, in hours.
@@ -13,14 +13,14 @@ extension Node {
     }
 
     func addReportRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/links/*/report", &routes) { node, call throws(Problem) in
-            try node.reportLink(call)
+        api(.get, "/api/v1/links/*/report", &routes) { server, call throws(Problem) in
+            try server.reportLink(call)
         }
-        api(.get, "/api/v1/projects/*/links/report", &routes) { node, call throws(Problem) in
-            try node.compareLinks(call)
+        api(.get, "/api/v1/projects/*/links/report", &routes) { server, call throws(Problem) in
+            try server.compareLinks(call)
         }
-        api(.get, "/api/v1/links/*/clicks", &routes) { node, call throws(Problem) in
-            try node.listClicks(call)
+        api(.get, "/api/v1/links/*/clicks", &routes) { server, call throws(Problem) in
+            try server.listClicks(call)
         }
     }
 
@@ -130,7 +130,7 @@ struct LinkQuestion {
             return property
         }
         uniqueHours = try call.number(
-            "uniqueHours", default: 24, in: 1...Node.ReportLimits.uniqueHours)
+            "uniqueHours", default: 24, in: 1...APIServer.ReportLimits.uniqueHours)
         let part = try call.parameter("what").map { word throws(Problem) in
             guard let part = ReportPart(rawValue: word) else {
                 let words = ReportPart.allCases.map(\.rawValue).joined(separator: ", ")
@@ -140,22 +140,4 @@ struct LinkQuestion {
         }
         table = try call.wantsCSV ? part ?? .breakdown : nil
     }
-}
-
-/// A part of a report on links, as a table.
-enum ReportPart: String, CaseIterable {
-    /// Clicks by value, or links side by side.
-    case breakdown
-    /// All clicks.
-    case totals
-    /// From click to completed.
-    case funnel
-    /// Whom it led here first, and last.
-    case attribution
-}
-
-/// A report that can be had as tables.
-protocol ReportTables {
-    /// A part of it: the head, then the rows. Cells are as they are, not yet made safe.
-    func rows(_ part: ReportPart) -> [[String]]
 }

@@ -1,7 +1,6 @@
 import Console
 import HTTP
 import Raft
-import Routing
 import Storage
 import Transport
 import Wire
@@ -15,12 +14,12 @@ enum BodyType {
 }
 
 /// The route table and what every endpoint shares.
-extension Node {
+extension APIServer {
     /// Every route of the public listener but the two hot ones, webhooks and magic links.
     func addRoutes() {
         routes.add(.post, "/api/v1/sign-in") { [unowned self] exchange, _ in signIn(exchange) }
-        api(.post, "/api/v1/sign-out", &routes) { node, call throws(Problem) in
-            try node.signOut(call)
+        api(.post, "/api/v1/sign-out", &routes) { server, call throws(Problem) in
+            try server.signOut(call)
         }
         addMoveRoutes(&routes)
         routes.add(.get, "/api/v1/live") { [unowned self] exchange, _ in openLive(exchange) }
@@ -57,14 +56,14 @@ extension Node {
     func api(
         _ method: HTTPMethod, _ pattern: String, _ routes: inout Router,
         takes type: BodyType = .json,
-        _ body: @escaping (Node, APICall) throws(Problem) -> Void
+        _ body: @escaping (APIServer, APICall) throws(Problem) -> Void
     ) {
         routes.add(method, pattern) { [unowned self] exchange, parts in
             whenNewEnough(exchange, about: parts.first) { [unowned self] result in
                 if case .failure(let problem) = result { return refuse(exchange, problem) }
                 guard let caller = caller(exchange) else { return refuse(exchange, .notSignedIn) }
                 guard caller.mayAsk(method, pattern) else { return refuse(exchange, .needsScope) }
-                let call = APICall(node: self, exchange: exchange, caller: caller, parts: parts)
+                let call = APICall(server: self, exchange: exchange, caller: caller, parts: parts)
                 do throws(Problem) {
                     if method != .get { try refuseCrossSite(exchange, takes: type) }
                     try call.hold(quotas.requests)
@@ -77,19 +76,12 @@ extension Node {
         }
     }
 
-    /// From now on this node answers what comes to the listeners.
-    func takeOverFronts() {
-        host.publicFront.onRequest = { [unowned self] exchange in route(exchange) }
-        host.publicFront.onLargeBody = { [unowned self] body in consider(body) }
-        host.operationsFront.onRequest = { [unowned self] exchange in routeOperations(exchange) }
-    }
-
-    private func route(_ exchange: Exchange) {
+    package func route(_ exchange: Exchange) {
         let request = exchange.request
-        guard isVoter || !needsWholeState(request) else {
+        guard node.isVoter || !needsWholeState(request) else {
             return refuse(exchange, .joining)
         }
-        if request.hasPathPrefix(Node.webhookPrefix) { return webhook(exchange) }
+        if request.hasPathPrefix(APIServer.webhookPrefix) { return webhook(exchange) }
         if !preparedLinks.isEmpty, clickPrepared(exchange) { return }
         let segments = request.pathSegments.filter { !$0.isEmpty }
         let method = request.method == .head ? HTTPMethod.get : request.method
@@ -165,7 +157,7 @@ extension Node {
     /// What browsers are told about every page and answer of the console.
     func addSecurityHeaders(_ response: inout HTTPResponse) {
         response.headers.append(
-            "Content-Security-Policy", Asset.contentSecurityPolicy(asking: peers.urls))
+            "Content-Security-Policy", Asset.contentSecurityPolicy(asking: node.peerURLs))
         response.headers.append("X-Content-Type-Options", "nosniff")
         response.headers.append("Referrer-Policy", "no-referrer")
         if configuration.publicListener.baseURL.hasPrefix("https://") {
@@ -188,7 +180,7 @@ extension Node {
 
     private func openLive(_ exchange: Exchange, for caller: Caller) {
         guard caller.scopes == nil else { return refuse(exchange, .needsScope) }
-        guard live.count < configuration.limits.consoles, !isStopping,
+        guard services.live.count < configuration.limits.consoles, !node.isStopping,
             quotas.requests.take(for: .account(caller.agent)) != nil
         else {
             return refuse(exchange, .overloaded)
@@ -204,8 +196,9 @@ extension Node {
             let after = exchange.request.queryItem("after").flatMap { UInt64($0.string) }
             let hidden = exchange.request.queryItem("hidden").map { UInt32($0.string) ?? 0 }
             guard let (connection, first) = exchange.upgrade(response) else { return }
-            live.open(
-                connection, first: first, caller: caller, after: after.map { LogIndex($0) },
+            services.live.open(
+                connection, first: first, caller: caller, requests: quotas.requests,
+                after: after.map { LogIndex($0) },
                 hiddenSeconds: hidden, ticket: ticket)
         } catch {
             exchange.respond(error.response)
@@ -223,11 +216,11 @@ extension Node {
     ) {
         let ticket = LoopBound((call, completion), loop: loop)
         stores.state.flush(through: appliedIndex) { [loop, weak self] isWritten in
-            let node = self
+            let server = self
             loop.post {
                 let (call, completion) = ticket.take()
-                guard isWritten, let node else { return call.respond(Problem.overloaded) }
-                node.query(call, body, completion)
+                guard isWritten, let server else { return call.respond(Problem.overloaded) }
+                server.query(call, body, completion)
             }
         }
     }
@@ -248,8 +241,10 @@ extension Node {
             case .success(let value): completion(value)
             case .failure(let error):
                 log.error("state.db can't be read", ["reason": .text(error.description)])
-                if error.kind == .corrupt || error.kind == .inputOutput { repair.begin(error) }
-                call.respond(repair.isUnderWay ? Problem.repairing : .unreadable)
+                if error.kind == .corrupt || error.kind == .inputOutput {
+                    services.repair.begin(error)
+                }
+                call.respond(services.repair.isUnderWay ? Problem.repairing : .unreadable)
             }
         }
     }

@@ -1,10 +1,13 @@
+import HTTP
+import Raft
 import Routing
 import Storage
+import Transport
 import Wire
 
 /// Finding sessions by what was said in them and by what they are. Who asks finds what the lists
 /// would show them, and nothing else.
-extension Node {
+extension APIServer {
     /// Bounds of the work of one request; what is left follows with the next page. Only what the
     /// caller may see counts towards a page: a short page or a cursor would reveal the rest.
     enum SearchLimits {
@@ -21,12 +24,12 @@ extension Node {
     }
 
     func addSearchRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/search", &routes) { node, call throws(Problem) in
-            try node.search(call)
+        api(.get, "/api/v1/search", &routes) { server, call throws(Problem) in
+            try server.search(call)
         }
-        api(.post, "/api/v1/search/rebuild", &routes) { node, call throws(Problem) in
+        api(.post, "/api/v1/search/rebuild", &routes) { server, call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
-            node.rebuildSearch(call)
+            server.rebuildSearch(call)
         }
     }
 
@@ -44,7 +47,7 @@ extension Node {
 
     private func search(_ call: APICall) throws(Problem) {
         let filter = try SearchFilter(call)
-        let limit = try call.number("limit", default: 50, in: 1...Node.maxPageItems)
+        let limit = try call.number("limit", default: 50, in: 1...APIServer.maxPageItems)
         let before = Int64(try call.number("cursor", default: Int.max, in: 1...Int.max))
         guard let text = call.parameter("text"), !text.isEmpty else {
             return findSessions(filter, before: SessionID(before), limit: limit, call)
@@ -134,7 +137,7 @@ extension Node {
                 return .failure(error)
             }
         } completion: { [self] result in
-            guard !isRetired else { return search.call.respond(Problem.ending) }
+            guard !node.isRetired else { return search.call.respond(Problem.ending) }
             switch result {
             case .failure(let error):
                 log.warning("search fails", ["reason": .text(error.description)])

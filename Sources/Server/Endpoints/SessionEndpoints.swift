@@ -1,35 +1,36 @@
+import HTTP
 import Routing
 import Storage
 import Wire
 
 /// What agents do with sessions: look, answer, claim, hand on, complete.
-extension Node {
+extension APIServer {
     /// Most items on a page of a list.
     static let maxPageItems = 200
     /// A page of a history ends early once its rows have this size.
     private static let maxHistoryBytes = 32 << 20
 
     func addSessionRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/me", &routes) { node, call throws(Problem) in try node.me(call) }
-        api(.put, "/api/v1/me/presence", &routes) { node, call throws(Problem) in
+        api(.get, "/api/v1/me", &routes) { server, call throws(Problem) in try server.me(call) }
+        api(.put, "/api/v1/me/presence", &routes) { server, call throws(Problem) in
             let body = try call.body(API.Presence.self)
-            call.submit(.setAway(call.caller.agent, body.away)) { _ in node.respondMe(call) }
+            call.submit(.setAway(call.caller.agent, body.away)) { _ in server.respondMe(call) }
         }
-        api(.get, "/api/v1/sessions", &routes) { node, call throws(Problem) in
-            try node.listSessions(call)
+        api(.get, "/api/v1/sessions", &routes) { server, call throws(Problem) in
+            try server.listSessions(call)
         }
-        api(.get, "/api/v1/sessions/*", &routes) { node, call throws(Problem) in
-            node.respondWhole(try node.visibleSession(call), call)
+        api(.get, "/api/v1/sessions/*", &routes) { server, call throws(Problem) in
+            server.respondWhole(try server.visibleSession(call), call)
         }
-        api(.get, "/api/v1/sessions/*/history", &routes) { node, call throws(Problem) in
-            try node.history(call)
+        api(.get, "/api/v1/sessions/*/history", &routes) { server, call throws(Problem) in
+            try server.history(call)
         }
-        api(.post, "/api/v1/sessions/*/reply", &routes) { node, call throws(Problem) in
-            try node.reply(call)
+        api(.post, "/api/v1/sessions/*/reply", &routes) { server, call throws(Problem) in
+            try server.reply(call)
         }
         change(
             "claim", &routes,
-            finding: { node, call throws(Problem) in try node.contestedSession(call) }
+            finding: { server, call throws(Problem) in try server.contestedSession(call) }
         ) {
             .claim($0, by: $1, version: $2)
         }
@@ -37,11 +38,12 @@ extension Node {
         change("give-back", &routes) { .giveBack($0, by: $1, version: $2) }
         change("complete", &routes) { .complete($0, by: $1, version: $2) }
         change("reopen", &routes) { .reopen($0, by: $1, version: $2) }
-        api(.post, "/api/v1/sessions/*/transfer", &routes) { node, call throws(Problem) in
-            try node.transfer(call)
+        api(.post, "/api/v1/sessions/*/transfer", &routes) { server, call throws(Problem) in
+            try server.transfer(call)
         }
-        api(.post, "/api/v1/projects/*/customers/*/block", &routes) { node, call throws(Problem) in
-            let project = try node.visibleProject(call).id
+        api(.post, "/api/v1/projects/*/customers/*/block", &routes) {
+            server, call throws(Problem) in
+            let project = try server.visibleProject(call).id
             let user = try call.id(1, as: TelegramID.self)
             let body = try call.body(API.Block.self)
             let version = try body.version.map { version throws(Problem) in
@@ -51,7 +53,7 @@ extension Node {
                 user, of: project, by: call.caller.agent, body.blocked, version: version)
             call.submit(command) { _ in call.respondNothing() }
         }
-        api(.post, "/api/v1/outbox/*/resend", &routes) { node, call throws(Problem) in
+        api(.post, "/api/v1/outbox/*/resend", &routes) { server, call throws(Problem) in
             let id = try call.id(0, as: OutboxID.self)
             call.submit(.resend(id, by: call.caller.agent)) { _ in call.respondNothing() }
         }
@@ -60,16 +62,16 @@ extension Node {
     /// A route of a change that only carries the version it saw.
     private func change(
         _ verb: String, _ routes: inout Router,
-        finding session: @escaping (Node, APICall) throws(Problem) -> SessionID = {
-            node, call throws(Problem) in try node.visibleSession(call)
+        finding session: @escaping (APIServer, APICall) throws(Problem) -> SessionID = {
+            server, call throws(Problem) in try server.visibleSession(call)
         },
         _ command: @escaping (SessionID, AgentID, UInt64) -> Command
     ) {
-        api(.post, "/api/v1/sessions/*/\(verb)", &routes) { node, call throws(Problem) in
-            let session = try session(node, call)
+        api(.post, "/api/v1/sessions/*/\(verb)", &routes) { server, call throws(Problem) in
+            let session = try session(server, call)
             let version = try call.version(try call.body(API.Versioned.self).version)
             call.submit(command(session, call.caller.agent, version)) { _ in
-                node.respondSession(session, call)
+                server.respondSession(session, call)
             }
         }
     }
@@ -80,7 +82,7 @@ extension Node {
         guard
             let me = state.me(
                 call.caller.agent, node: "\(configuration.node)",
-                nodes: [configuration.publicListener.baseURL] + peers.urls,
+                nodes: [configuration.publicListener.baseURL] + node.peerURLs,
                 index: "\(appliedIndex)",
                 at: logTime)
         else { return call.respond(Problem.notSignedIn) }
@@ -193,7 +195,7 @@ extension Node {
     }
 
     private func listSessions(_ call: APICall) throws(Problem) {
-        let limit = try call.number("limit", default: 50, in: 1...Node.maxPageItems)
+        let limit = try call.number("limit", default: 50, in: 1...APIServer.maxPageItems)
         let agent = call.caller.agent
         var projects = state.projects(seenBy: agent)
         if let text = call.parameter("project") {
@@ -259,7 +261,7 @@ extension Node {
             } else if after.map({ activity < $0 }) ?? true {
                 best.append(activity)
             }
-            if best.count > 2 * Node.maxPageItems { keepOnePage() }
+            if best.count > 2 * APIServer.maxPageItems { keepOnePage() }
             return true
         } completion: { [self] in
             keepOnePage()
@@ -279,7 +281,7 @@ extension Node {
 
     private func history(_ call: APICall) throws(Problem) {
         let (id, _) = try readableSession(call)
-        let limit = try call.number("limit", default: 50, in: 1...Node.maxPageItems)
+        let limit = try call.number("limit", default: 50, in: 1...APIServer.maxPageItems)
         let before = Int64(
             try call.number("before", default: .max, in: 1...Int.max))
         let last = before == .max ? Int64.max : before - 1
@@ -290,7 +292,7 @@ extension Node {
             let rows = try reader.rows(
                 .history, major: id.rawValue, minorIn: 0...last, descending: true, limit: limit)
             var read: [(item: HistoryItem, ordinal: Int64, note: PrivateNote?)] = []
-            var size = AnswerSize(most: Node.maxHistoryBytes)
+            var size = AnswerSize(most: APIServer.maxHistoryBytes)
             for row in rows where !size.isFull {
                 size.add(row.value)
                 guard let item = try? HistoryItem(value: row.value) else { continue }

@@ -1,17 +1,17 @@
 import Crypto
 import HTTP
+import Replica
 import Routing
+import Transport
 import Wire
 
 /// Signing in and out. Passwords are checked with scrypt away from the loop, a few at a time; the
 /// cookie is 256 random bits of which only the hash is stored, on every node.
-extension Node {
+extension APIServer {
     /// A sign-in ends after this long without use.
     static let signInIdle: Int64 = 12 * 3_600_000
     /// A sign-in ends after this long in any case.
     static let signInAbsolute: Int64 = 7 * 24 * 3_600_000
-    /// Longest password taken; a longer one is refused before it is hashed.
-    static let maxPasswordBytes = 1024
     /// Longest login tried: above that of any account. Whoever tries is remembered under it.
     static let maxLoginBytes = 256
 
@@ -24,14 +24,14 @@ extension Node {
         } catch {
             return refuse(exchange, error)
         }
-        guard body.login.utf8.count <= Node.maxLoginBytes else {
+        guard body.login.utf8.count <= APIServer.maxLoginBytes else {
             metrics.count(.signInsRefused)
-            return refuse(exchange, Node.wrongPassword)
+            return refuse(exchange, APIServer.wrongPassword)
         }
         // The account, its password or its known networks may be news from another node.
         whenCurrent(exchange) { [self] result in
             if case .failure(let problem) = result {
-                return refuse(exchange, refusalOfChanges ?? problem)
+                return refuse(exchange, node.refusalOfChanges ?? problem)
             }
             queuePasswordCheck(body, exchange)
         }
@@ -74,7 +74,7 @@ extension Node {
     private func passesGate(_ attempt: PasswordGate.Attempt, _ exchange: Exchange) -> Bool {
         if passwordGate.verdict(on: attempt, now: loop.now) != .refused { return true }
         metrics.count(.signInsRefused)
-        refuse(exchange, Node.tooManySignIns)
+        refuse(exchange, APIServer.tooManySignIns)
         return false
     }
 
@@ -85,14 +85,14 @@ extension Node {
         passwordGate.begin(attempt)
         let agent = state.agent(login: attempt.login)
         // An unknown login costs the same time as a wrong password.
-        let encoded = agent?.passwordHash.string ?? decoyHash
+        let encoded = agent?.passwordHash.string ?? services.decoyHash
         let started = workers.passwords.submit(on: loop) { () -> Bool in
-            password.count <= Node.maxPasswordBytes
+            password.count <= Agreed.maxPasswordBytes
                 && Scrypt.verify(password: password, encoded: encoded)
         } completion: { [self] isRight in
             defer { finished() }
             // The state of a retired node is empty: it would call every password wrong.
-            guard !isRetired else { return refuse(exchange, .ending) }
+            guard !node.isRetired else { return refuse(exchange, .ending) }
             // The password may be another by now: the old one opens nothing more.
             guard isRight, let agent, let now = state.agent(agent.id), now.isActive,
                 now.passwordHash == agent.passwordHash
@@ -105,7 +105,7 @@ extension Node {
                         "login": .text(attempt.login.string),
                         "address": .text(exchange.clientAddress.string),
                     ])
-                return refuse(exchange, Node.wrongPassword)
+                return refuse(exchange, APIServer.wrongPassword)
             }
             passwordGate.end(attempt, isRight: true, now: loop.now)
             admit(agent, from: networkHash(of: attempt), exchange)
@@ -117,18 +117,18 @@ extension Node {
     }
 
     private func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
-        if let refusalOfChanges { return refuse(exchange, refusalOfChanges) }
+        if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
         let isReplicated = state.level >= .third
         if !isReplicated { passwordGate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
         let command = Command.signIn(
-            agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: Node.signInIdle,
-            absoluteMilliseconds: Node.signInAbsolute, network: isReplicated ? network : nil)
-        submit(command) { [self] answer in
+            agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: APIServer.signInIdle,
+            absoluteMilliseconds: APIServer.signInAbsolute, network: isReplicated ? network : nil)
+        node.submit(command) { [self] answer in
             switch answer {
             case .applied(_, .done): respondSignedIn(agent.id, token, exchange)
             // The account was deactivated a moment ago.
-            case .applied: refuse(exchange, Node.wrongPassword)
+            case .applied: refuse(exchange, APIServer.wrongPassword)
             case .refused(.noRoom): refuse(exchange, .disksFull)
             // Should it be done yet, nobody has its cookie.
             case .refused, .unknown, .readable: refuse(exchange, .noQuorum)
@@ -144,7 +144,7 @@ extension Node {
             body: JSON.encode(Answer(agent: state.named(agent))))
         if let token {
             var cookie = "\(exchange.cookieName)=\(Base64URL.string(token)); Path=/; HttpOnly"
-            cookie += "; SameSite=Strict; Max-Age=\(Node.signInAbsolute / 1000)"
+            cookie += "; SameSite=Strict; Max-Age=\(APIServer.signInAbsolute / 1000)"
             // A proxy may end TLS in front of this node: then the page's origin alone tells.
             let origin = exchange.request.header("Origin")?.string ?? ""
             if exchange.isSecure || origin.hasPrefix("https://") { cookie += "; Secure" }

@@ -1,27 +1,28 @@
 import Crypto
+import HTTP
 import Routing
 import Wire
 
 /// API tokens for integrations. Only a signed-in administrator makes, lists and revokes them; the
 /// cluster keeps their hashes alone.
-extension Node {
+extension APIServer {
     /// What every token begins with, so that people and scanners know one when they see it.
     static let tokenPrefix = "rh_"
     /// How `Authorization` says that a token follows, in lower case.
     static let bearerScheme = "bearer "
 
     func addTokenRoutes(_ routes: inout Router) {
-        api(.get, "/api/v1/tokens", &routes) { node, call throws(Problem) in
-            try node.requireAdministrator(call)
-            try call.respondPage(node.state.apiTokens, id: { $0.id.rawValue }) {
-                node.tokenView($0)
+        api(.get, "/api/v1/tokens", &routes) { server, call throws(Problem) in
+            try server.requireAdministrator(call)
+            try call.respondPage(server.state.apiTokens, id: { $0.id.rawValue }) {
+                server.tokenView($0)
             }
         }
-        api(.post, "/api/v1/tokens", &routes) { node, call throws(Problem) in
-            try node.createToken(call)
+        api(.post, "/api/v1/tokens", &routes) { server, call throws(Problem) in
+            try server.createToken(call)
         }
-        api(.delete, "/api/v1/tokens/*", &routes) { node, call throws(Problem) in
-            try node.requireAdministrator(call)
+        api(.delete, "/api/v1/tokens/*", &routes) { server, call throws(Problem) in
+            try server.requireAdministrator(call)
             let id = try call.id(0, as: APITokenID.self)
             call.submit(.revokeToken(id, by: call.caller.agent)) { _ in call.respondNothing() }
         }
@@ -60,7 +61,7 @@ extension Node {
             var view = tokenView(token)
             // A repetition under a key made no second token, and the first one's text is gone.
             if token.tokenHash == hash {
-                view.token = Node.tokenPrefix + Base64URL.string(secret)
+                view.token = APIServer.tokenPrefix + Base64URL.string(secret)
             }
             call.respond(view, status: 201)
         }

@@ -1,24 +1,26 @@
 import Crypto
 import HTTP
+import Raft
 import Routing
 import Telegram
 import Wire
 
 /// `POST /api/v1/sessions/{id}/files`: a photo or document for the session's customer. The body is
 /// the file itself. This node keeps it until it is delivered; see decision 28.
-extension Node {
+extension APIServer {
     func addUploadRoutes(_ routes: inout Router) {
-        api(.post, Node.uploadPattern, &routes, takes: .anything) { node, call throws(Problem) in
+        api(.post, APIServer.uploadPattern, &routes, takes: .anything) {
+            server, call throws(Problem) in
             let bytes = call.exchange.request.body
             guard bytes.count > APICall.hashedBodyBytes,
                 call.exchange.request.header(APICall.keyHeader) != nil
-            else { return try node.sendFile(call) }
+            else { return try server.sendFile(call) }
             call.offLoop {
                 SHA256.hash(bytes)
             } completion: { hash throws(Problem) in
                 var hashed = call
                 hashed.bodyHash = hash
-                try node.sendFile(hashed)
+                try server.sendFile(hashed)
             }
         }
     }
@@ -26,21 +28,21 @@ extension Node {
     private static let uploadPattern = "/api/v1/sessions/*/files"
 
     /// Decides before a large body is read: only a file of who may send it here is.
-    func consider(_ body: LargeBody) {
+    package func consider(_ body: LargeBody) {
         let request = body.head.request
         let segments = request.pathSegments.filter { !$0.isEmpty }
         guard request.method == .post, segments.count == 5,
             Array(segments.prefix(3)) == ["api", "v1", "sessions"], segments[4] == "files"
         else { return body.refuse(HTTPFront.tooLarge) }
-        guard isVoter else { return refuse(body, .joining) }
+        guard node.isVoter else { return refuse(body, .joining) }
         whenNewEnough(body.head, about: segments[3]) { [self] result in
             do throws(Problem) {
                 try result.get()
                 guard let caller = caller(body.head) else { throw .notSignedIn }
-                guard caller.mayAsk(.post, Node.uploadPattern) else { throw .needsScope }
+                guard caller.mayAsk(.post, APIServer.uploadPattern) else { throw .needsScope }
                 try refuseCrossSite(body.head, takes: .anything)
                 let call = APICall(
-                    node: self, exchange: body.head, caller: caller, parts: [segments[3]])
+                    server: self, exchange: body.head, caller: caller, parts: [segments[3]])
                 body.take(holding: try room(for: WantedUpload(call), body.byteCount, call))
             } catch {
                 refuse(body, error)
@@ -108,13 +110,14 @@ extension Node {
     private func room(
         for wanted: WantedUpload, _ byteCount: Int, _ call: APICall
     ) throws(Problem) -> UploadShare {
-        if isOutOfRoom { throw outOfRoom }
+        if let problem = node.outOfRoom { throw problem }
         guard state.level >= .second else { throw .needsLevel }
         let id = try call.id(0, as: SessionID.self)
         try checkSender(of: id, call)
         guard byteCount > 0 else { throw .invalid("The body is empty; it is the file itself.") }
         guard byteCount <= wanted.kind.maxBytes else { throw .tooLarge(wanted.kind) }
-        guard let share = fileSender.room.share(of: byteCount, for: call.caller.agent) else {
+        guard let share = services.fileSender.room.share(of: byteCount, for: call.caller.agent)
+        else {
             throw .noRoomForFiles
         }
         return share
@@ -155,19 +158,19 @@ extension Node {
         try submitText(
             wanted.caption, wanted.entities, in: id, isConfirmed: wanted.isConfirmed, call
         ) { [self] verdict in
-            let key = fileSender.keep(bytes, share)
+            let key = services.fileSender.keep(bytes, share)
             kept = key
             let offer = FileOffer(
                 kind: wanted.kind, name: wanted.name, mimeType: wanted.mimeType,
                 size: Int64(bytes.count), holder: configuration.node.rawValue,
-                incarnation: incarnation, key: key)
+                incarnation: services.incarnation, key: key)
             return .replyWithFile(
                 id, by: agent, caption: wanted.caption, wanted.entities, verdict, offer)
         } undone: { [self] in
-            if let kept { fileSender.release(kept) }
+            if let kept { services.fileSender.release(kept) }
         } done: { [self] outbox in
             // The answer to an earlier request under the same key is about an earlier file.
-            if let kept { fileSender.release(kept) }
+            if let kept { services.fileSender.release(kept) }
             call.respond(Answer(outbox: "\(outbox)"), status: 201)
         }
     }

@@ -2,9 +2,9 @@ import Routing
 import Wire
 
 /// What is kept of a visitor's address.
-enum VisitorAddress {
+package enum VisitorAddress {
     /// The address, its network, or nothing. What can't be read as an address has no network.
-    static func kept(_ address: Text, _ terms: LinkTerms.Addresses) -> Text {
+    package static func kept(_ address: Text, _ terms: LinkTerms.Addresses) -> Text {
         switch terms {
         case .whole: address
         case .truncated: Text(network(of: address.utf8) ?? [])

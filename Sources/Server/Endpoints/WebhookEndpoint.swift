@@ -3,6 +3,7 @@ import HTTP
 import Replica
 import Routing
 import Telegram
+import Transport
 import Wire
 
 /// `POST /telegram/{project}`: an update from Telegram.
@@ -12,7 +13,7 @@ import Wire
 /// node; or that it never will be, since the router refuses it or no entry can hold it, which the
 /// node's log says. 503: it may or may not be committed; Telegram sends it again and the second is
 /// known by its update id.
-extension Node {
+extension APIServer {
     static let webhookPrefix = Array("/telegram/".utf8)
     private static let accepted = HTTPResponse(status: 200)
 
@@ -29,12 +30,12 @@ extension Node {
         } catch {
             return finishWebhook(answering, error.response, started)
         }
-        guard !isOutOfRoom else {
+        if let problem = node.outOfRoom {
             metrics.count(.updatesRefused)
-            return finishWebhook(answering, Node.unavailable(outOfRoom.sentence), started)
+            return finishWebhook(answering, APIServer.unavailable(problem.sentence), started)
         }
-        guard !isOverloaded, !isStopping else {
-            return finishWebhook(answering, Node.unavailable("busy"), started)
+        guard !node.isOverloaded, !node.isStopping else {
+            return finishWebhook(answering, APIServer.unavailable("busy"), started)
         }
         var inbound = InboundUpdate(
             project: project, updateID: update.id, content: content(of: update, in: project))
@@ -42,32 +43,32 @@ extension Node {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
         let (id, sequel, isTruncated) = (update.id, Sequel(of: update), update.isTruncated)
-        submit(.update(inbound)) { [self] answer in
+        node.submit(.update(inbound)) { [self] answer in
             switch answer {
             case .applied(_, .done):
                 metrics.count(.updatesAccepted)
                 if isTruncated { reportTruncated(id, of: project) }
-                finishWebhook(answering, Node.accepted, started)
+                finishWebhook(answering, APIServer.accepted, started)
                 if let sequel { follow(sequel, of: project) }
             case .applied(_, .duplicate):
                 metrics.count(.updatesDuplicate)
-                finishWebhook(answering, Node.accepted, started)
+                finishWebhook(answering, APIServer.accepted, started)
             case .applied(_, .refused(let refusal)):
                 sayNotTaken(id, of: project, "\(refusal)")
-                finishWebhook(answering, Node.accepted, started)
+                finishWebhook(answering, APIServer.accepted, started)
             case .refused(.tooLarge):
                 metrics.count(.updatesTooLarge)
                 sayNotTaken(id, of: project, "it is longer than an entry of the log may be")
-                finishWebhook(answering, Node.accepted, started)
+                finishWebhook(answering, APIServer.accepted, started)
             case .refused(.noRoom):
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, Node.unavailable(Problem.disksFull.sentence), started)
+                finishWebhook(answering, APIServer.unavailable(Problem.disksFull.sentence), started)
             case .refused(let why):
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, Node.unavailable("\(why)"), started)
+                finishWebhook(answering, APIServer.unavailable("\(why)"), started)
             case .unknown, .readable:
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, Node.unavailable("no answer in time"), started)
+                finishWebhook(answering, APIServer.unavailable("no answer in time"), started)
             }
         }
     }
@@ -96,7 +97,7 @@ extension Node {
             guard let settings = state.project(project)?.settings,
                 let token = secrets.open(settings.sealedToken, for: .botToken)
             else { return metrics.count(.callbacksUnanswered) }
-            callbackAnswers.answer(query, token: token) { [weak self] isTaken in
+            services.callbackAnswers.answer(query, token: token) { [weak self] isTaken in
                 self?.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)
             }
         }
@@ -114,7 +115,7 @@ extension Node {
     private func webhookProject(_ request: HTTPRequest) throws(WebhookRefusal) -> ProjectID {
         guard request.method == .post else { throw .init(405, "Telegram posts its updates\n") }
         var number: Int64 = 0
-        let digits = request.path.dropFirst(Node.webhookPrefix.count)
+        let digits = request.path.dropFirst(APIServer.webhookPrefix.count)
         for byte in digits {
             guard byte >= 0x30, byte <= 0x39, number < 1 << 56 else {
                 throw .init(404, "there is no such project\n")

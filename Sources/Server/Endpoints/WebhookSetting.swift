@@ -1,11 +1,10 @@
-import HTTP
 import Raft
 import Routing
 import Telegram
 import Wire
 
 /// `/api/v1/projects/{id}/webhook`: where Telegram delivers a project's updates.
-extension Node {
+extension APIServer {
     private static let maxWebhookURLBytes = 1024
     private struct Body: Decodable { var url: String? }
     private struct Done: Encodable {
@@ -17,8 +16,8 @@ extension Node {
     func setWebhook(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
         var base = try call.body(Body.self).url ?? configuration.publicListener.baseURL
-        guard base.utf8.count <= Node.maxWebhookURLBytes else {
-            throw .invalid("The field url must have at most \(Node.maxWebhookURLBytes) bytes.")
+        guard base.utf8.count <= APIServer.maxWebhookURLBytes else {
+            throw .invalid("The field url must have at most \(APIServer.maxWebhookURLBytes) bytes.")
         }
         // Browsers copy an address with a slash at its end.
         while base.hasSuffix("/") { base.removeLast() }
@@ -27,18 +26,18 @@ extension Node {
         }
         let path = FrontDoorView.path(of: project.id)
         let url = Text(base.hasSuffix(path) ? base : base + path)
-        register(project, at: url) { [self] result in
+        services.webhooks.register(project, at: url) { [self] result in
             switch result {
             case .failure(let problem): call.respond(problem)
             case .success(let said):
                 let done = Done(url: url.string, description: said)
-                let owner = frontDoor.view.owners(of: url, project: project.id).first
+                let owner = services.frontDoor.view.owners(of: url, project: project.id).first
                 let point = WebhookPoint(
                     url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent,
                     isConfirmed: true)
                 guard state.level >= .second else { return call.respond(done) }
                 let command = Command.pointWebhook(project.id, point)
-                submit(command.given(by: call.caller.token)) { _ in
+                node.submit(command.given(by: call.caller.token)) { _ in
                     // Telegram has it; that nobody can read who did it is no reason to say no.
                     call.respond(done)
                 }
@@ -54,84 +53,18 @@ extension Node {
         guard !project.settings.sealedToken.isEmpty,
             let token = secrets.open(project.settings.sealedToken, for: .botToken)
         else {
-            view.problem = Node.noToken.sentence
+            view.problem = WebhookRegistrar.noToken.sentence
             return call.respond(view)
         }
-        askWebhookInfo(token) { [self] result in
+        services.webhooks.askWebhookInfo(token) { [self] result in
             switch result {
             case .failure(let problem): view.problem = problem.detail
             case .success(let info):
-                view.take(info, owners: frontDoor.view.owners(of: info.url, project: project.id))
+                view.take(
+                    info, owners: services.frontDoor.view.owners(of: info.url, project: project.id))
             }
             call.respond(view)
         }
-    }
-
-    // MARK: Calls
-
-    /// Calls setWebhook with a project's secret; gives what Telegram said.
-    func register(
-        _ project: Project, at url: Text,
-        completion: @escaping (Result<String, Problem>) -> Void
-    ) {
-        let settings = project.settings
-        guard let token = secrets.open(settings.sealedToken, for: .botToken),
-            let secret = secrets.open(settings.sealedSecret, for: .webhookSecret)
-        else { return completion(.failure(Node.noToken)) }
-        let method = BotMethod.setWebhook(WebhookSettings(url: url, secret: secret))
-        delivery.client.call(method, token: token) { result in
-            completion(
-                Node.result(of: result).map { body in
-                    let said = (try? JSONValue.parse(body))?["description"]?.string
-                    return said ?? "Webhook was set"
-                })
-        }
-    }
-
-    /// Calls getWebhookInfo.
-    func askWebhookInfo(
-        _ token: Text, completion: @escaping (Result<WebhookInfo, Problem>) -> Void
-    ) {
-        delivery.client.call(.getWebhookInfo, token: token) { result in
-            completion(
-                Node.result(of: result).flatMap { body in
-                    guard let value = (try? JSONValue.parse(body))?["result"],
-                        let info = WebhookInfo(value)
-                    else { return .failure(Node.telegramProblem("its answer can't be read")) }
-                    return .success(info)
-                })
-        }
-    }
-
-    /// The body of a good answer, or what is wrong in words for people.
-    private static func result(
-        of result: Result<HTTPResponse, BotClient.Failure>
-    ) -> Result<[UInt8], Problem> {
-        switch result {
-        case .failure(.notSent(let reason)), .failure(.lost(let reason)):
-            return .failure(telegramProblem(BotToken.redacted(Text(reason)).string))
-        case .success(let response):
-            let answer = BotAnswer.classify(
-                status: response.status, retryAfter: response.header("Retry-After"),
-                body: response.body)
-            switch answer {
-            case .ok: return .success(response.body)
-            case .retryAfter(_, let reason), .unavailable(let reason):
-                return .failure(telegramProblem(reason.string))
-            case .failed(let failure):
-                return .failure(telegramProblem(failure.description.string))
-            }
-        }
-    }
-
-    private static let noToken = Problem.invalid(
-        "The project has no bot token that this cluster can read.",
-        hint: "Set the token and the secret first.")
-
-    private static func telegramProblem(_ reason: String) -> Problem {
-        Problem(
-            502, "telegram", "Telegram did not take it", detail: reason,
-            hint: "Check the bot's token and that Telegram can reach the URL over HTTPS.")
     }
 }
 

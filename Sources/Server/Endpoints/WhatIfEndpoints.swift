@@ -1,13 +1,13 @@
+import HTTP
 import Routing
 import Storage
 import Transport
-import Wire
 
 /// What-if: what the last days would have looked like under other rules, for managers.
-extension Node {
+extension APIServer {
     func addWhatIfRoutes(_ routes: inout Router) {
-        api(.post, "/api/v1/projects/*/what-if", &routes) { node, call throws(Problem) in
-            try node.askWhatIf(call)
+        api(.post, "/api/v1/projects/*/what-if", &routes) { server, call throws(Problem) in
+            try server.askWhatIf(call)
         }
     }
 
@@ -30,11 +30,11 @@ extension Node {
         // The histories that are compared must be those of everything applied so far.
         let ticket = LoopBound(call, loop: loop)
         stores.state.flush(through: appliedIndex) { [loop, weak self] isWritten in
-            let node = self
+            let server = self
             loop.post {
                 let call = ticket.take()
-                guard isWritten, let node else { return call.respond(Problem.overloaded) }
-                node.play(run, call)
+                guard isWritten, let server else { return call.respond(Problem.overloaded) }
+                server.play(run, call)
             }
         }
     }
@@ -51,7 +51,7 @@ extension Node {
             }
         } completion: { [self] result in
             // A node that has given way knows no names any more.
-            guard !isRetired else { return call.respond(Problem.ending) }
+            guard !node.isRetired else { return call.respond(Problem.ending) }
             switch result {
             case .success(let found):
                 call.respond(

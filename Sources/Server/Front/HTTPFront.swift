@@ -4,23 +4,23 @@ import Wire
 
 /// A listener that speaks HTTP/1.1: takes requests, one at a time per connection, and hands each
 /// to `onRequest` with the way to answer it. Loop's thread only.
-final class HTTPFront {
+package final class HTTPFront {
     /// Called with every request. Each must be answered once, now or later.
-    var onRequest: ((Exchange) -> Void)?
+    package var onRequest: ((Exchange) -> Void)?
     /// Asked before a body that is larger than the ordinary bound is read; must say once, now or
     /// later, what becomes of it. Without it such a body is refused.
-    var onLargeBody: ((LargeBody) -> Void)?
+    package var onLargeBody: ((LargeBody) -> Void)?
     /// Where it listens.
     var address: SocketAddress { listener.address }
     /// Open connections.
-    var openConnections: Int { listener.openConnections }
+    package var openConnections: Int { listener.openConnections }
     /// Connections refused because of a limit or for want of a file descriptor.
-    var refusedConnections: UInt64 {
+    package var refusedConnections: UInt64 {
         listener.refusedOverLimit + listener.refusedWithoutDescriptor
     }
 
     /// A larger body is sent in parts of this size, each once the client has taken the one before.
-    static let partBytes = 128 << 10
+    package static let partBytes = 128 << 10
     /// While unfinished responses hold more memory than this, further large ones are refused.
     fileprivate static let maxHeldBytes = 256 << 20
     /// The same limit for the responses to one account.
@@ -30,7 +30,7 @@ final class HTTPFront {
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
     private static let maxRequestLineBytes = 14 << 10
     /// The answer to a body that is larger than anybody's may be here.
-    static var tooLarge: HTTPResponse { HTTPError(413, "the body is too large").response }
+    package static var tooLarge: HTTPResponse { HTTPError(413, "the body is too large").response }
 
     fileprivate let loop: EventLoop
     fileprivate let limits: HTTPLimits
@@ -49,7 +49,7 @@ final class HTTPFront {
     private var isClosing = false
 
     /// A front on this address; `tls` makes it HTTPS.
-    init(
+    package init(
         loop: EventLoop, listen: SocketAddress, tls: TLSServerContext?, bounds: NodeLimits,
         trustedProxies: Set<String>
     ) throws(TransportError) {
@@ -80,7 +80,7 @@ final class HTTPFront {
     }
 
     /// Accepts no more; open connections finish what they do.
-    func close() {
+    package func close() {
         isClosing = true
         listener.close()
     }
@@ -113,81 +113,83 @@ final class HTTPFront {
 }
 
 /// One request and the way to answer it.
-struct Exchange {
+package struct Exchange {
     /// The request, with its whole body.
-    let request: HTTPRequest
+    package let request: HTTPRequest
     /// The connection it came over.
     fileprivate let session: HTTPSession
     /// What was set aside for its large body, for as long as somebody has it.
-    var room: AnyObject?
+    package var room: AnyObject?
 
     /// Whether the client can still receive a response.
-    var isOpen: Bool { session.connection.isOpen }
+    package var isOpen: Bool { session.connection.isOpen }
     /// Whether it came over TLS.
-    var isSecure: Bool { session.connection.isSecure }
+    package var isSecure: Bool { session.connection.isSecure }
     /// The client's address as text: the peer's, or what a trusted proxy says.
-    var clientAddress: Text {
+    package var clientAddress: Text {
         guard session.isPeerTrusted else { return session.peerAddress }
         return ForwardedFor.client(
             request.headers.all("X-Forwarded-For"), peer: session.peerAddress,
             trusted: session.front.trustedProxies)
     }
     /// Whether so many large answers wait for slow readers that a further one must be refused.
-    var isFrontFull: Bool {
+    package var isFrontFull: Bool {
         let own = session.account.flatMap { session.front.heldByAccount[$0] } ?? 0
         return session.front.heldBytes - session.heldBytes > HTTPFront.maxHeldBytes
             || own - session.heldBytes > HTTPFront.maxHeldBytesPerAccount
     }
     /// Counts the memory of this response against an account. Call it before `hold`.
-    func charge(to account: Requester) {
+    package func charge(to account: Requester) {
         session.heldBytes = 0
         session.account = account
     }
     /// Counts at least this much memory against the listener's budget until the response ends.
-    func hold(bytes: Int) { session.heldBytes = max(session.heldBytes, bytes) }
+    package func hold(bytes: Int) { session.heldBytes = max(session.heldBytes, bytes) }
     /// Answers. Exactly once. After `begin` this aborts the connection, so that the client cannot
     /// mistake a partial body for a complete one.
-    func respond(_ response: HTTPResponse) { session.respond(response) }
+    package func respond(_ response: HTTPResponse) { session.respond(response) }
     /// Whether `begin` was called and the last part has not been sent.
-    var isStreaming: Bool { session.machine.isStreaming }
+    package var isStreaming: Bool { session.machine.isStreaming }
     /// Starts a response of unknown length with its first part. `next` is called when the client
     /// is ready for more, and never if the client has gone or asked for the head only.
-    func begin(_ response: HTTPResponse, then next: @escaping () -> Void) {
+    package func begin(_ response: HTTPResponse, then next: @escaping () -> Void) {
         session.begin(response, then: next)
     }
     /// Sends a further part after `begin`; without `next` it is the last.
-    func send(_ part: [UInt8], then next: (() -> Void)?) { session.send(part[...], then: next) }
+    package func send(_ part: [UInt8], then next: (() -> Void)?) {
+        session.send(part[...], then: next)
+    }
     /// The way to answer alone, for an answer that comes later and needs nothing of the request.
-    var answering: Answering { Answering(session: session) }
+    package var answering: Answering { Answering(session: session) }
     /// Answers 101 and hands the connection over, with what the client sent behind its request.
     /// Nil, and the connection ends, where the client has gone or has sent more than is kept.
-    func upgrade(_ response: HTTPResponse) -> (connection: Connection, first: [UInt8])? {
+    package func upgrade(_ response: HTTPResponse) -> (connection: Connection, first: [UInt8])? {
         session.upgrade(response)
     }
 }
 
 /// A request whose body is larger than the ordinary bound, before anything of it is read.
-struct LargeBody {
+package struct LargeBody {
     /// The request without its body: to be looked at, not to be answered.
-    let head: Exchange
+    package let head: Exchange
     /// How large the body is.
-    let byteCount: Int
+    package let byteCount: Int
 
     /// It is read, and the request comes to `onRequest` then. `room` is kept until that is answered
     /// or the connection ends.
-    func take(holding room: AnyObject) { head.session.take(byteCount, holding: room) }
+    package func take(holding room: AnyObject) { head.session.take(byteCount, holding: room) }
     /// It is not read: this is the answer, and the connection ends.
-    func refuse(_ response: HTTPResponse) { head.session.refuseBody(response) }
+    package func refuse(_ response: HTTPResponse) { head.session.refuseBody(response) }
 }
 
 /// The way to answer a request whose bytes need not be kept.
-struct Answering {
+package struct Answering {
     fileprivate let session: HTTPSession
 
     /// Answers. Exactly once.
-    func respond(_ response: HTTPResponse) { session.respond(response) }
+    package func respond(_ response: HTTPResponse) { session.respond(response) }
     /// Answers with a prepared response whose open value ends so. Exactly once.
-    func respond(_ response: PreparedResponse, ending: [UInt8]) {
+    package func respond(_ response: PreparedResponse, ending: [UInt8]) {
         session.respond(response, ending: ending)
     }
 }

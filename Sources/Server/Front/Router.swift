@@ -2,9 +2,11 @@ import HTTP
 import Wire
 
 /// The route table: a method and a path pattern for each handler.
-struct Router {
+package struct Router {
+    package init() {}
+
     /// Answers a request; gets what the pattern's `*` stood for.
-    typealias Handler = (Exchange, [Text]) -> Void
+    package typealias Handler = (Exchange, [Text]) -> Void
 
     private struct Route {
         var method: HTTPMethod
@@ -15,7 +17,7 @@ struct Router {
     private var routes: [Route] = []
 
     /// What a look-up found.
-    enum Match {
+    package enum Match {
         /// A handler, the route's name for metrics, and what the `*` stood for.
         case found(Handler, name: String, parts: [Text])
         /// The path exists for these methods.
@@ -25,18 +27,19 @@ struct Router {
     }
 
     /// Adds a route; `*` in the pattern stands for one segment.
-    mutating func add(_ method: HTTPMethod, _ pattern: String, _ handler: @escaping Handler) {
+    package mutating func add(_ method: HTTPMethod, _ pattern: String, _ handler: @escaping Handler)
+    {
         let segments = pattern.split(separator: "/").map { Text(String($0)) }
         routes.append(Route(method: method, pattern: segments, name: pattern, handler: handler))
     }
 
     /// Every route as its method and pattern, in the order in which they were added.
-    var list: [String] {
+    package var list: [String] {
         routes.map { "\(String(decoding: $0.method.bytes, as: UTF8.self)) \($0.name)" }
     }
 
     /// Finds the route of a method and a path's segments.
-    func match(_ method: HTTPMethod, _ segments: [Text]) -> Match {
+    package func match(_ method: HTTPMethod, _ segments: [Text]) -> Match {
         var allowed: [HTTPMethod] = []
         for route in routes where route.pattern.count == segments.count {
             var parts: [Text] = []

@@ -19,7 +19,7 @@ final class PasswordQueue {
 
         var isAnonymous: Bool {
             switch requester {
-            case .account: false
+            case .accountNumber: false
             case .network: true
             }
         }

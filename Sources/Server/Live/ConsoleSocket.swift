@@ -3,7 +3,7 @@ import Transport
 import Wire
 
 /// One console's WebSocket: messages both ways, pings, and a bounded queue. Loop's thread only.
-final class ConsoleSocket {
+package final class ConsoleSocket {
     /// Bounds of one console connection.
     enum Limits {
         /// The longest message that a console sends.
@@ -22,11 +22,11 @@ final class ConsoleSocket {
     }
 
     /// A text message came.
-    var onMessage: (([UInt8]) -> Void)?
+    package var onMessage: (([UInt8]) -> Void)?
     /// The connection is over.
-    var onClosed: (() -> Void)?
+    package var onClosed: (() -> Void)?
     /// Everything that waited was taken by the browser.
-    var onDrained: (() -> Void)?
+    package var onDrained: (() -> Void)?
 
     private let connection: Connection
     private var machine = WebSocketConnection(
@@ -39,7 +39,7 @@ final class ConsoleSocket {
     private var resumeTimer: LoopTimer?
 
     /// A socket over a connection that was just upgraded; `first` came behind the request.
-    init(_ connection: Connection, first: [UInt8]) {
+    package init(_ connection: Connection, first: [UInt8]) {
         self.connection = connection
         // Silence is what is not heard: what is sent to a machine that was switched off still finds
         // room in the kernel for a while.
@@ -63,13 +63,13 @@ final class ConsoleSocket {
     }
 
     /// Bytes that the browser has not taken yet.
-    var pendingBytes: Int { connection.pendingWriteBytes }
+    package var pendingBytes: Int { connection.pendingWriteBytes }
 
     /// Sends a text message.
-    func send(_ text: [UInt8]) { write(.text(text)) }
+    package func send(_ text: [UInt8]) { write(.text(text)) }
 
     /// Says goodbye with a code of RFC 6455, section 7.4, and closes.
-    func close(code: UInt16, reason: Text) {
+    package func close(code: UInt16, reason: Text) {
         write(.close(code: code, reason: reason))
         isClosing = true
         connection.setDeadline(after: Limits.closing)

@@ -1,4 +1,3 @@
-import HTTP
 import Raft
 import Replica
 import Routing
@@ -12,7 +11,7 @@ import Wire
 /// session that went out of sight is told as gone; and of its projects, where they change. One that
 /// comes back with the last index it saw is told what changed since, if this node still remembers;
 /// otherwise to read anew.
-final class LiveHub {
+package final class LiveHub {
     /// Bounds of what is remembered and how often leases are renewed.
     enum Limits {
         /// Changes remembered for consoles that come back.
@@ -33,6 +32,8 @@ final class LiveHub {
     final class Console {
         let number: UInt64
         let caller: Caller
+        /// Limits the commands that the account has in progress.
+        let requests: Quota
         let socket: ConsoleSocket
         /// When its page became hidden, on the loop's clock; nil while it is visible.
         var hiddenAt: Int64?
@@ -53,7 +54,10 @@ final class LiveHub {
 
         var isVisible: Bool { hiddenAt == nil }
 
-        init(number: UInt64, caller: Caller, socket: ConsoleSocket, hiddenAt: Int64?) {
+        init(
+            number: UInt64, caller: Caller, requests: Quota, socket: ConsoleSocket, hiddenAt: Int64?
+        ) {
+            self.requests = requests
             self.number = number
             self.caller = caller
             self.socket = socket
@@ -79,7 +83,7 @@ final class LiveHub {
     /// Whether anybody has been connected, so that changes are worth remembering.
     var isWatched: Bool { nextNumber > 1 }
     /// Connected consoles.
-    var count: Int { consoles.count }
+    package var count: Int { consoles.count }
 
     /// Begins to renew leases.
     func start() {
@@ -93,15 +97,17 @@ final class LiveHub {
 
     /// Takes over the connection of an upgraded request. Its page may have been hidden for so long
     /// (nil: it is visible): nobody is given sessions because of a page that only came back.
-    func open(
-        _ connection: Transport.Connection, first: [UInt8], caller: Caller, after: LogIndex?,
+    package func open(
+        _ connection: Transport.Connection, first: [UInt8], caller: Caller, requests: Quota,
+        after: LogIndex?,
         hiddenSeconds: UInt32?, ticket: Quota.Ticket
     ) {
         let socket = ConsoleSocket(connection, first: first)
         connection.maxPendingWriteBytes = node.configuration.limits.consoleQueueBytes * 2
         let hiddenAt = hiddenSeconds.map { node.loop.now - Int64($0) * 1_000_000_000 }
         let console = Console(
-            number: nextNumber, caller: caller, socket: socket, hiddenAt: hiddenAt)
+            number: nextNumber, caller: caller, requests: requests, socket: socket,
+            hiddenAt: hiddenAt)
         if nextNumber == 1 {
             rememberedFrom = node.appliedIndex
             lookedAt = node.state.entryTime
@@ -130,7 +136,7 @@ final class LiveHub {
         console.socket.onClosed = nil
         console.ticket = nil
         // Counted as a request, so that opening and closing consoles cannot fill the command queue.
-        let ticket = node.quotas.requests.take(for: .account(console.caller.agent))
+        let ticket = console.requests.take(for: .account(console.caller.agent))
         consoles[console.number] = nil
         node.submit(
             .closeConnections(
@@ -176,7 +182,7 @@ final class LiveHub {
     private func took(_ text: [UInt8], from console: Console) {
         guard let json = try? JSONValue.parse(text) else { return }
         // A message may submit a command, and the node's queue of commands is shared.
-        guard let ticket = node.quotas.requests.take(for: .account(console.caller.agent)) else {
+        guard let ticket = console.requests.take(for: .account(console.caller.agent)) else {
             return console.socket.close(code: 1013, reason: "too many messages in progress")
         }
         switch json["type"]?.string {

@@ -1,9 +1,8 @@
 import Raft
 import Routing
-import Wire
 
 /// The messages that a console gets.
-enum LiveMessage {
+package enum LiveMessage {
     private struct Message: Encodable {
         var type: String
         var index: String?
@@ -31,26 +30,26 @@ enum LiveMessage {
         }
     }
 
-    static let refresh = JSON.encode(Message(type: "refresh"))
-    static let signedOut = JSON.encode(Message(type: "signedOut"))
+    package static let refresh = JSON.encode(Message(type: "refresh"))
+    package static let signedOut = JSON.encode(Message(type: "signedOut"))
 
-    static func hello(index: LogIndex, node: NodeID) -> [UInt8] {
+    package static func hello(index: LogIndex, node: NodeID) -> [UInt8] {
         JSON.encode(Message(type: "hello", index: "\(index)", node: "\(node)"))
     }
-    static func session(_ view: API.Session, index: LogIndex) -> [UInt8] {
+    package static func session(_ view: API.Session, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "session", index: "\(index)", session: .whole(view)))
     }
-    static func gone(_ id: SessionID, index: LogIndex) -> [UInt8] {
+    package static func gone(_ id: SessionID, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "gone", index: "\(index)", session: .id(id)))
     }
-    static func item(_ item: API.Item, of id: SessionID, index: LogIndex) -> [UInt8] {
+    package static func item(_ item: API.Item, of id: SessionID, index: LogIndex) -> [UInt8] {
         JSON.encode(
             Message(type: "item", index: "\(index)", session: .id(id), item: item))
     }
-    static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
+    package static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "project", index: "\(index)", project: view))
     }
-    static func agent(_ agent: API.AgentSummary, isAway: Bool) -> [UInt8] {
+    package static func agent(_ agent: API.AgentSummary, isAway: Bool) -> [UInt8] {
         JSON.encode(
             Message(
                 type: "agent",

@@ -3,9 +3,9 @@ import Foundation
 import Wire
 
 /// The first administrator's password.
-enum Bootstrap {
+package enum Bootstrap {
     /// The first line of the password file, or a new password.
-    static func password(
+    package static func password(
         of first: NodeConfiguration.Bootstrap
     ) throws(ConfigurationError) -> String {
         guard let file = first.passwordFile else {

@@ -8,9 +8,9 @@ import Wire
 
 /// Clicks on their way from the browser into the log: kept in the spool first, then passed on,
 /// many in one entry, behind webhooks. Loop's thread only.
-final class ClickIntake: @unchecked Sendable {  // other threads only carry it to `loop.post`
+package final class ClickIntake: @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// Bounds of passing clicks on.
-    enum Limits {
+    package enum Limits {
         /// Rows of the spool read at once.
         static let rows = 100
         /// Clicks in one entry, a last row's surplus aside.
@@ -32,17 +32,23 @@ final class ClickIntake: @unchecked Sendable {  // other threads only carry it t
         static let retry: Duration = .milliseconds(500)
         /// A kept text of a click is cut here. A click has four of them; its query gets a link's
         /// UTM values besides, and its address is one: at most some 6 KiB in all.
-        static let textBytes = 1024
+        package static let textBytes = 1024
     }
 
     /// Who clicked and waits for the redirect.
-    struct Visitor {
+    package struct Visitor {
         /// The way to answer.
-        var answering: Answering
+        package var answering: Answering
         /// The answer up to the token.
-        var redirect: PreparedResponse
+        package var redirect: PreparedResponse
         /// The token.
-        var token: [UInt8]
+        package var token: [UInt8]
+
+        package init(answering: Answering, redirect: PreparedResponse, token: [UInt8]) {
+            self.answering = answering
+            self.redirect = redirect
+            self.token = token
+        }
     }
 
     private unowned let node: Node
@@ -64,14 +70,14 @@ final class ClickIntake: @unchecked Sendable {  // other threads only carry it t
     func start() { look(after: Limits.pause) }
 
     /// Names the next click of this process.
-    func nextKey() -> ClickKey {
+    package func nextKey() -> ClickKey {
         sequence += 1
         return ClickKey(epoch: epoch, sequence: sequence)
     }
 
     /// Keeps a click; the visitor is answered once it is safe, on a later turn. The clicks of one
     /// turn become one row of the spool.
-    func keep(_ click: Click, _ visitor: Visitor) {
+    package func keep(_ click: Click, _ visitor: Visitor) {
         arrived.append(click)
         visitors.append(visitor)
     }
@@ -96,7 +102,7 @@ final class ClickIntake: @unchecked Sendable {  // other threads only carry it t
         ) { [weak self] error in
             let intake = self
             loop.post {
-                intake?.node.answerClicks(ticket.take(), areSafe: error == nil)
+                intake?.node.delegate.answerClicks(ticket.take(), areSafe: error == nil)
                 intake?.lookSoon()
             }
         }
@@ -116,7 +122,7 @@ final class ClickIntake: @unchecked Sendable {  // other threads only carry it t
 
     private func passOn() {
         guard !isPassingOn, !node.isStopping, node.stores.spool.count > 0 else { return }
-        let waiting = node.waitingRequests - node.waitingStrangers
+        let waiting = node.waitingRequests - node.delegate.waitingStrangers
         guard waiting <= Limits.yieldAbove, !node.isOverloaded else {
             return look(after: Limits.pause)
         }

@@ -9,7 +9,7 @@ public enum ClusterKey {
     public static func make() -> String { Hex.string(SecureRandom.bytes(Secrets.keyBytes)) + "\n" }
 
     /// Reads a key; the file may be readable by its owner alone.
-    static func read(_ file: String) throws(ConfigurationError) -> [UInt8] {
+    package static func read(_ file: String) throws(ConfigurationError) -> [UInt8] {
         func problem(_ detail: String) -> ConfigurationError {
             ConfigurationError(file: file, path: "", detail: detail)
         }
@@ -32,7 +32,7 @@ public enum ClusterKey {
     }
 
     /// Whether there is no such file. A file that exists but can't be read is not missing.
-    static func isMissing(_ file: String) -> Bool {
+    package static func isMissing(_ file: String) -> Bool {
         var status = stat()
         return lstat(file, &status) != 0 && errno == ENOENT
     }

@@ -1,3 +1,4 @@
+import Raft
 import Replica
 import Storage
 import Transport
@@ -198,7 +199,7 @@ extension Problem {
         detail: "The node can still be read but takes no changes. Nothing was changed.",
         hint: "Use another node; an operator must make room on this one's disk.")
     /// Those of a majority.
-    static let disksFull = Problem(
+    package static let disksFull = Problem(
         503, "disks_full", "The disks of the cluster are full",
         detail: "The disks of so many nodes are full that no majority could keep a change. "
             + "Nothing was changed.",

@@ -1,10 +1,10 @@
 import Glibc
 
 /// Small files that must be whole or not there, whatever happens meanwhile.
-enum DurableFile {
+package enum DurableFile {
     /// Writes under another name, syncs, renames, and syncs the directory. Readable by its owner
     /// alone.
-    static func write(_ text: String, to file: String) throws(ConfigurationError) {
+    package static func write(_ text: String, to file: String) throws(ConfigurationError) {
         let bytes = Array(text.utf8)
         let draft = file + ".new"
         let descriptor = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)

@@ -1,4 +1,5 @@
 import Raft
+import Replica
 import Routing
 import Storage
 import Transport

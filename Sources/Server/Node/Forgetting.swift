@@ -1,3 +1,4 @@
+import Replica
 import Routing
 import Storage
 import Transport

@@ -3,14 +3,14 @@ import Raft
 
 /// With whom this node started the first time, kept beside its log: nodes that count different
 /// majorities could elect two leaders. Once the log or state.db tells the members, only they count.
-enum FoundingMembers {
+package enum FoundingMembers {
     private static let joining = "joining"
 
     /// The configuration to start with as long as the node's own files tell no newer one.
     ///
     /// At the first start the file in the data directory is made; later, as long as
     /// `isPinned`, other members than then are refused.
-    static func configuration(
+    package static func configuration(
         of settings: NodeConfiguration, isPinned: Bool
     ) throws(ConfigurationError) -> Configuration {
         let listed = Configuration(founding: members(of: settings), at: settings.members)
@@ -25,7 +25,7 @@ enum FoundingMembers {
     }
 
     /// Throws when the configuration lists other members than at the node's first start.
-    static func checkUnchanged(_ settings: NodeConfiguration) throws(ConfigurationError) {
+    package static func checkUnchanged(_ settings: NodeConfiguration) throws(ConfigurationError) {
         let text = Self.text(of: settings)
         guard let founding = recorded(settings), founding != joining, founding != text else {
             return

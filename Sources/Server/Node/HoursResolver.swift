@@ -5,7 +5,7 @@ import Wire
 
 /// Resolves the business hours of projects into UTC and puts them into the log, where no time zone
 /// is known: some weeks ahead, and again before they run out. Loop's thread only.
-final class HoursResolver {
+package final class HoursResolver {
     /// How often the leader looks whether some run out.
     static let interval: Duration = .seconds(30)
     /// How far ahead they are resolved, in days.
@@ -33,7 +33,7 @@ final class HoursResolver {
     }
 
     /// Resolves a project's hours if less is known than should be.
-    func resolve(_ project: Project) {
+    package func resolve(_ project: Project) {
         guard let hours = project.settings.hours else { return }
         let now = node.logTime
         let enough = now.adding(milliseconds: HoursResolver.leftMilliseconds)

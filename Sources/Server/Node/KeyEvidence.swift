@@ -6,7 +6,7 @@ import Wire
 ///
 /// The recorded fingerprint decides. Release 0.1.0 recorded none, so for its data a key is right
 /// if it decrypts a stored secret.
-struct KeyEvidence {
+package struct KeyEvidence {
     /// The directory or the backup, for messages.
     private let place: String
     /// What to do when the key is lost, for messages.
@@ -18,7 +18,7 @@ struct KeyEvidence {
 
     /// The evidence in a data directory; nil if it has no data, so that any key is right. A node
     /// with a wrong key gets no entries from its peers, and must start once the key is corrected.
-    init?(directory path: String) {
+    package init?(directory path: String) {
         let directory = DirectoryInspection(path)
         guard directory.hasData else { return nil }
         place = "the data in \(path)"
@@ -29,7 +29,7 @@ struct KeyEvidence {
     }
 
     /// The evidence in a backup.
-    init(backup file: String) throws(StorageError) {
+    package init(backup file: String) throws(StorageError) {
         place = "the backup \(file)"
         remedy = "restore with a new key and --adopt-key"
         fingerprint = try StateBackup.keyFingerprint(of: file)
@@ -37,7 +37,7 @@ struct KeyEvidence {
     }
 
     /// Reads the key file; throws if it is missing or holds another key than the data's.
-    func verifiedSecrets(keyFile: String) throws(ConfigurationError) -> Secrets {
+    package func verifiedSecrets(keyFile: String) throws(ConfigurationError) -> Secrets {
         func refusal(_ problem: String) -> ConfigurationError {
             ConfigurationError(
                 file: keyFile, path: "",
@@ -56,14 +56,14 @@ struct KeyEvidence {
     }
 
     /// Whether the key is known to be the data's, rather than just not known to be wrong.
-    func proves(_ secrets: Secrets) -> Bool {
+    package func proves(_ secrets: Secrets) -> Bool {
         if let fingerprint { return fingerprint == secrets.fingerprint }
         let sealed = current + logged
         return !sealed.isEmpty && sealed.allSatisfy { $0.opens(with: secrets) }
     }
 
     /// The names of the secrets that this key can't decrypt.
-    func unreadable(with secrets: Secrets) -> [String] {
+    package func unreadable(with secrets: Secrets) -> [String] {
         current.filter { !$0.opens(with: secrets) }.map(\.name)
     }
 
@@ -72,7 +72,7 @@ struct KeyEvidence {
     private static func file(inDirectory path: String) -> String { path + "/key-fingerprint" }
 
     /// The fingerprint that a data directory records; nil if it has none that can be read.
-    static func fingerprint(inDirectory path: String) -> [UInt8]? {
+    package static func fingerprint(inDirectory path: String) -> [UInt8]? {
         guard let text = try? String(contentsOfFile: file(inDirectory: path), encoding: .utf8),
             let bytes = Hex.decode(text.trimmingCharacters(in: .whitespacesAndNewlines)),
             !bytes.isEmpty
@@ -81,7 +81,9 @@ struct KeyEvidence {
     }
 
     /// Records that the directory's data belongs to this key.
-    static func record(_ secrets: Secrets, in directory: DataDirectory) throws(ConfigurationError) {
+    package static func record(_ secrets: Secrets, in directory: DataDirectory)
+        throws(ConfigurationError)
+    {
         guard fingerprint(inDirectory: directory.path) != secrets.fingerprint else { return }
         try DurableFile.write(
             Hex.string(secrets.fingerprint) + "\n", to: file(inDirectory: directory.path))

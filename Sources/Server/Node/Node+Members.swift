@@ -1,16 +1,19 @@
 import Raft
 import Replica
+import Storage
 import Transport
 
 /// Who takes part, as this node's shell sees it.
 extension Node {
     /// The exit code of a node that was removed from its cluster: of sysexits.h, no permission.
     static let removedCode: Int32 = 77
+    /// How long a change of members or a hand-over may take.
+    static let operatorPatience: Duration = .seconds(10)
 
     /// The newest configuration in the log changed, or is told for the first time.
     func follow(_ members: Configuration) {
         isVoter = members.voters.contains(configuration.node)
-        passwordGate.share(among: members.members.count)
+        delegate.membersChanged(count: members.members.count)
         if !members.voters.isEmpty {
             log.info(
                 "members",

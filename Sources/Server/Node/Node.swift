@@ -10,35 +10,18 @@ import Wire
 ///
 /// Every input of a turn goes into the replica as it comes; at the turn's end its effects are taken
 /// once and carried out in their order: start the write, send, hand rows to state.db, answer.
-public final class Node: @unchecked Sendable {  // other threads only carry it to `loop.post`
+final class Node: @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// What made it.
     unowned let host: NodeHost
     let configuration: NodeConfiguration
     let loop: EventLoop
     let log: Log
     let secrets: Secrets
-    /// Authenticates start tokens; on the loop only.
-    let tokenKey: HMACKey
-    /// Makes fingerprints of visitors; on the loop only.
-    let visitorKey: HMACKey
     /// Random for each node that the process makes.
     let incarnation: UInt64
     let stores: Stores
     let workers: Workers
     var metrics = Metrics()
-    var passwordGate: PasswordGate
-    let quotas: Quotas
-    /// Lets operators' tools change the cluster.
-    var operatorGate: OperatorGate
-    var decoyHash: String { host.decoyHash }
-    /// Tells people's clicks from machines'.
-    var clickFlags = ClickFlags()
-    /// Unsealed webhook secrets, by project; dropped when the project changes.
-    var webhookSecrets: [ProjectID: Text] = [:]
-    /// The rules about texts, by project; dropped when the project changes.
-    var moderators: [ProjectID: Moderator] = [:]
-    /// Links clicked lately, by path; all dropped when a link or a project changes.
-    var preparedLinks: [[UInt8]: PreparedLink] = [:]
 
     /// The protocol's state, lent and not copied to whoever asks it something.
     private(set) var replica: Replica {
@@ -66,21 +49,14 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
     private(set) var frontDoor: FrontDoorWatch!
     private(set) var forgetting: Forgetting!
     private(set) var erasureWatch: ErasureWatch!
-    /// Asks Telegram about bots, for checkups.
-    private(set) lazy var botInquiries = BotInquiries(loop: loop, client: delivery.client)
-    /// Brings files of messages from Telegram.
-    private(set) lazy var botFiles = BotFiles(client: delivery.client)
     /// Has the files that agents send through this node.
     private(set) lazy var fileSender = FileSender(node: self)
-    var typing = TypingPace()
-    /// Apart from the messages' connections: a slow answer to this holds up none of them.
-    lazy var typingClient = delivery.client.sibling(maxConnections: 2, answerBytes: 64 << 10)
-    private(set) lazy var callbackAnswers = CallbackAnswers(client: delivery.client)
+    var webhooks: WebhookRegistrar { WebhookRegistrar(client: delivery.client, secrets: secrets) }
+    /// Handles the requests of the listeners; set by `start`.
+    private(set) var delegate: (any NodeDelegate)!
     /// Just before the first entry in log.db.
     private(set) var logBase: LogIndex
     var publicFront: HTTPFront? { host.publicFront }
-    var routes = Router()
-    var publicTLS: TLSServerContext? { host.publicTLS }
     /// Called when the node must stop, with the process's exit code.
     var onStop: ((Int32) -> Void)?
 
@@ -115,12 +91,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         self.logBase = logBase
         core = replica
         self.incarnation = incarnation
-        tokenKey = HMACKey(secrets.tokenKey)
-        visitorKey = HMACKey(secrets.visitorKey)
         workers = try Workers(passwordThreads: configuration.limits.passwordChecks)
-        operatorGate = OperatorGate(key: secrets.operatorKey)
-        passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
-        quotas = Quotas(configuration.limits)
         peers = host.makePeers(incarnation: incarnation)
         leaderlessSince = EventLoop.clock()
         indexWaits = IndexWaits(loop: loop)
@@ -141,6 +112,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         self.clicks = clicks
         self.delivery = delivery
         hookSender = hooks
+        delegate = host.makeDelegate(NodeHandle(self), NodeServices(of: self))
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
             let levels = peers.levels(of: peer)
@@ -179,8 +151,9 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
             try peers.start(listen: listen)
             joining.start()
         }
-        addRoutes()
-        takeOverFronts()
+        host.publicFront.onRequest = delegate.route
+        host.publicFront.onLargeBody = delegate.consider
+        host.operationsFront.onRequest = delegate.routeOperations
         clicks.start()
         live.start()
         compaction.start()
@@ -289,7 +262,7 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         peers.close()
         live.closeAll()
         fileSender.dropAll()
-        (preparedLinks, moderators) = ([:], [:])
+        delegate.nodeRetired()
         let asked = waiting.keys.sorted { $0.rawValue < $1.rawValue }
         for request in asked { waiting.removeValue(forKey: request)?(.unknown) }
         let old = RetiredState(replica)
@@ -395,11 +368,8 @@ public final class Node: @unchecked Sendable {  // other threads only carry it t
         var touchesOutbox = false
         for (_, event) in effects.events {
             switch event {
-            case .projectChanged(let id):
-                webhookSecrets[id] = nil
-                moderators[id] = nil
-                preparedLinks = [:]
-            case .linkChanged: preparedLinks = [:]
+            case .projectChanged(let id): delegate.projectChanged(id)
+            case .linkChanged: delegate.linkChanged()
             case .outboxQueued(let id), .outboxChanged(let id):
                 touchesOutbox = true
                 fileSender.changed(id)

@@ -37,6 +37,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// What this node shows to other nodes; nil in clear.
     let certificates: PeerCertificates?
     let directory: DataDirectory
+    let makeDelegate: NodeDelegateMaker
     /// A hash to check when a login is unknown, so that both cost the same time.
     let decoyHash: String
     /// The process's exit code, and what to say, once it is to end.
@@ -62,7 +63,10 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private var metrics = Metrics()
 
     /// Checks the configuration against the directory, locks it and opens the listeners.
-    init(_ configuration: NodeConfiguration, _ log: Log) throws {
+    init(
+        _ configuration: NodeConfiguration, _ log: Log, makeDelegate: @escaping NodeDelegateMaker
+    ) throws {
+        self.makeDelegate = makeDelegate
         self.configuration = configuration
         self.log = log
         decoyHash = configuration.limits.scrypt.decoy()

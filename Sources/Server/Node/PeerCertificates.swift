@@ -6,7 +6,7 @@ import Wire
 
 /// What this node shows to other nodes and whom it trusts: read at the start, on SIGHUP, and when
 /// a file changed. New connections use the new files; open ones stay. Loop's thread only.
-final class PeerCertificates {
+package final class PeerCertificates {
     /// How often the files are looked at.
     static let look: Duration = .seconds(10)
     /// With fewer days left than this the log warns, once a day.
@@ -42,7 +42,7 @@ final class PeerCertificates {
     }
 
     /// Reads the files; refuses a certificate of another node, and a key that others may read.
-    init(
+    package init(
         _ files: TLSPeerContext.Files, cluster: Text, node: NodeID, log: Log
     ) throws(ConfigurationError) {
         self.files = files
@@ -61,7 +61,7 @@ final class PeerCertificates {
     }
 
     /// Looks at the files from now on, every `look`.
-    func watch(on loop: EventLoop) {
+    package func watch(on loop: EventLoop) {
         _ = loop.schedule(after: PeerCertificates.look) { [weak self] in
             guard let self else { return }
             lookAtFiles()
@@ -76,7 +76,7 @@ final class PeerCertificates {
     }
 
     /// Reads the files again; on an error the old ones stay in use.
-    func reload() throws {
+    package func reload() throws {
         seen = PeerCertificates.stamps(files)
         try PeerCertificates.checkPrivate(files.key)
         try context.reload { facts throws(ConfigurationError) in try check(facts) }
@@ -99,9 +99,9 @@ final class PeerCertificates {
     }
 
     /// Days until this node's certificate ends; negative when it has ended.
-    var daysLeft: Int64 { days(until: context.facts.expiry) }
+    package var daysLeft: Int64 { days(until: context.facts.expiry) }
     /// Days until the authority's certificate ends.
-    var authorityDaysLeft: Int64 { days(until: context.facts.authorityExpiry) }
+    package var authorityDaysLeft: Int64 { days(until: context.facts.authorityExpiry) }
 
     private func days(until seconds: Int64) -> Int64 {
         let left = seconds - WallClock.now() / 1000

@@ -1,6 +1,5 @@
 import Crypto
 import Raft
-import Routing
 import Wire
 
 /// How two nodes convince each other that they belong to one cluster, before any frame.
@@ -9,13 +8,11 @@ import Wire
 /// proof, the acceptor its welcome or why it refuses. A proof is HMAC-SHA256 under the cluster's
 /// peer key over both hellos and the role, so that neither can be replayed or reflected. With TLS
 /// both have shown certificates before, and the hellos must agree with them.
-struct PeerHandshake {
+package struct PeerHandshake {
     /// The protocol between nodes; another version is refused by name.
     static let version: UInt16 = 2
     /// Longest cluster name.
     static let maxNameBytes = 64
-    /// Longest public URL.
-    static let maxURLBytes = 512
     /// Bytes of a proof.
     static let proofBytes = 32
     /// Random bytes of a hello.
@@ -24,13 +21,22 @@ struct PeerHandshake {
     static let maxNonceBytes = 32
 
     /// Where a node stands with feature levels.
-    struct Levels: Hashable {
+    package struct Levels: Hashable {
         /// The highest that its release applies.
-        var newest = FeatureLevel.first
+        package var newest: FeatureLevel
         /// The one in force there, as far as it has applied the log.
-        var inForce = FeatureLevel.first
+        package var inForce: FeatureLevel
         /// Whether its release answers probes, at any level; 0.1.0 does not.
-        var answersProbes = true
+        package var answersProbes: Bool
+
+        package init(
+            newest: FeatureLevel = .first, inForce: FeatureLevel = .first,
+            answersProbes: Bool = true
+        ) {
+            self.newest = newest
+            self.inForce = inForce
+            self.answersProbes = answersProbes
+        }
 
         fileprivate var encoded: [UInt8] {
             var writer = ByteWriter()
@@ -106,7 +112,7 @@ struct PeerHandshake {
                 cluster = try reader.text(limit: PeerHandshake.maxNameBytes)
                 node = NodeID(try reader.u64())
                 incarnation = try reader.u64()
-                url = try reader.text(limit: PeerHandshake.maxURLBytes)
+                url = try reader.text(limit: Agreed.maxURLBytes)
                 nonce = try reader.blob(limit: PeerHandshake.maxNonceBytes)
             } catch let refusal as PeerRefusal {
                 throw refusal

@@ -7,7 +7,7 @@ import Wire
 ///
 /// A frame is four bytes of length, four bytes of CRC32C (both little endian), and the payload; an
 /// empty one only shows that the node lives.
-final class PeerLink {
+package final class PeerLink {
     /// Bounds of one connection between nodes.
     enum Limits {
         /// The longest payload of a frame.
@@ -29,14 +29,26 @@ final class PeerLink {
     }
 
     /// What a link is told when it is made.
-    struct Identity {
-        var cluster: Text
-        var node: NodeID
-        var incarnation: UInt64
-        var url: Text
-        var key: [UInt8]
+    package struct Identity {
+        package var cluster: Text
+        package var node: NodeID
+        package var incarnation: UInt64
+        package var url: Text
+        package var key: [UInt8]
         /// What it says of feature levels.
-        var levels = PeerHandshake.Levels()
+        package var levels: PeerHandshake.Levels
+
+        package init(
+            cluster: Text, node: NodeID, incarnation: UInt64, url: Text, key: [UInt8],
+            levels: PeerHandshake.Levels = PeerHandshake.Levels()
+        ) {
+            self.cluster = cluster
+            self.node = node
+            self.incarnation = incarnation
+            self.url = url
+            self.key = key
+            self.levels = levels
+        }
 
         /// What this node says of itself on a new connection.
         func hello(for purpose: PeerHandshake.Purpose) -> PeerHandshake.Hello {
@@ -77,9 +89,9 @@ final class PeerLink {
     /// The peer proved who it is, and this node is let in.
     var onOpen: ((PeerLink, NodeID) -> Void)?
     /// A frame's payload came.
-    var onFrame: ((NodeID, [UInt8]) -> Void)?
+    package var onFrame: ((NodeID, [UInt8]) -> Void)?
     /// The connection is over; the peer if the link was open, and why in words.
-    var onClosed: ((PeerLink, NodeID?, String) -> Void)?
+    package var onClosed: ((PeerLink, NodeID?, String) -> Void)?
     /// The peer, which has proved itself, says that this node was removed from the cluster.
     var onRemoved: (() -> Void)?
     /// The cluster is at a feature level that this node does not know: a peer that has proved
@@ -87,7 +99,7 @@ final class PeerLink {
     var onOutdated: ((PeerRefusal) -> Void)?
 
     /// All waiting bytes went to the kernel after some had to wait.
-    var onDrained: (() -> Void)? {
+    package var onDrained: (() -> Void)? {
         get { connection.onDrained }
         set { connection.onDrained = newValue }
     }
@@ -177,13 +189,13 @@ final class PeerLink {
     private var isOpen: Bool { if case .open = state { true } else { false } }
 
     /// Sends one payload; dropped unless the link is open.
-    func send(_ payload: [UInt8]) {
+    package func send(_ payload: [UInt8]) {
         guard case .open = state else { return }
         sendFrame(payload)
     }
 
     /// Bytes sent that the kernel has not taken: a sender of much waits for `onDrained`.
-    var pendingBytes: Int { connection.pendingWriteBytes }
+    package var pendingBytes: Int { connection.pendingWriteBytes }
 
     /// Stops taking what the peer sends until `resumeReading`, which slows the peer down.
     func pauseReading() {
@@ -202,7 +214,7 @@ final class PeerLink {
     func ping() { send([]) }
 
     /// Closes the connection; `onClosed` follows on a later turn.
-    func close() { connection.close(afterFlush: false) }
+    package func close() { connection.close(afterFlush: false) }
 
     /// Closes the connection once what was sent has left.
     func finish() { connection.close(afterFlush: true) }

@@ -8,7 +8,7 @@ import Wire
 /// tries again after a short wait that doubles up to `maxWait`; a lost connection is told at once,
 /// because it is the first news of a leader's death. Who the others are follows the configuration
 /// in force (`follow`). Snapshots and introductions have short-lived connections of their own.
-final class PeerLinks {
+package final class PeerLinks {
     /// Wait before the first new attempt.
     static let minWait: Duration = .milliseconds(20)
     /// Longest wait between attempts.
@@ -20,29 +20,29 @@ final class PeerLinks {
     static let loneliness: Int64 = 2_000_000_000
     /// Connections accepted at a time: two for each member, and many to refuse. One that says
     /// nothing ends after `patience`, so it takes hundreds of these a second to keep a member out.
-    static let maxAccepted = 512
+    package static let maxAccepted = 512
 
     /// `maxAccepted`, or less when file descriptors are scarce. Set before `start`.
-    var acceptLimit = PeerLinks.maxAccepted
+    package var acceptLimit = PeerLinks.maxAccepted
     /// A node can be reached now.
-    var onUp: ((NodeID) -> Void)?
+    package var onUp: ((NodeID) -> Void)?
     /// A node can't be reached any more.
-    var onDown: ((NodeID) -> Void)?
+    package var onDown: ((NodeID) -> Void)?
     /// A frame came from a node.
-    var onFrame: ((NodeID, [UInt8]) -> Void)?
+    package var onFrame: ((NodeID, [UInt8]) -> Void)?
     /// A node opened a connection for a snapshot. Whoever takes it sets the link's `onFrame` and
     /// `onClosed` in this call; without a taker the link is closed.
-    var onSnapshotLink: ((PeerLink, NodeID) -> Void)?
+    package var onSnapshotLink: ((PeerLink, NodeID) -> Void)?
     /// A member says that this node was removed from the cluster.
-    var onRemoved: ((NodeID) -> Void)?
+    package var onRemoved: ((NodeID) -> Void)?
     /// The cluster is at a feature level that this node does not know.
-    var onOutdated: ((PeerRefusal) -> Void)?
+    package var onOutdated: ((PeerRefusal) -> Void)?
     /// What new connections say of feature levels; nil while no rows tell which is in force.
-    var levels: (() -> PeerHandshake.Levels)?
+    package var levels: (() -> PeerHandshake.Levels)?
     /// Whether a node was a member once and was removed: it is told so.
-    var wasRemoved: (NodeID) -> Bool = { _ in false }
+    package var wasRemoved: (NodeID) -> Bool = { _ in false }
     /// What a joining node is told of the members; nil while this node knows of none itself.
-    var introduction: () -> [UInt8]? = { nil }
+    package var introduction: () -> [UInt8]? = { nil }
 
     private let loop: EventLoop
     private let ownIdentity: PeerLink.Identity
@@ -65,7 +65,7 @@ final class PeerLinks {
     private var isClosing = false
 
     /// Links of this node; in clear without certificates.
-    init(
+    package init(
         loop: EventLoop, identity: PeerLink.Identity, certificates: PeerCertificates?, log: Log
     ) {
         self.loop = loop
@@ -86,7 +86,7 @@ final class PeerLinks {
     }
 
     /// Listens for other nodes.
-    func start(listen: SocketAddress) throws(TransportError) {
+    package func start(listen: SocketAddress) throws(TransportError) {
         var limits = ListenerLimits()
         limits.maxConnections = acceptLimit
         limits.connection.handshakeTimeout = PeerLinks.patience
@@ -113,7 +113,7 @@ final class PeerLinks {
 
     /// From now on these are the members: dials those that are this node's to dial, and lets go of
     /// those that are members no more, after they had time to hear of it.
-    func follow(_ plan: PeerPlan) {
+    package func follow(_ plan: PeerPlan) {
         let gone = self.plan.members.filter { !plan.members.contains($0) }
         self.plan = plan
         if !gone.isEmpty {
@@ -134,27 +134,27 @@ final class PeerLinks {
     var listenAddress: SocketAddress? { listener?.address }
 
     /// Whether a node can be reached now.
-    func isUp(_ node: NodeID) -> Bool { open[node] != nil }
+    package func isUp(_ node: NodeID) -> Bool { open[node] != nil }
 
     /// Since when a node can't be reached, by the loop's clock; for one that never could be, since
     /// this node began.
-    func downSince(_ node: NodeID) -> Int64 { lostAt[node] ?? madeAt }
+    package func downSince(_ node: NodeID) -> Int64 { lostAt[node] ?? madeAt }
 
     /// The nodes that can be reached now, ascending.
-    var reachable: [NodeID] { open.keys.sorted() }
+    package var reachable: [NodeID] { open.keys.sorted() }
 
     /// What a node that can be reached now says of feature levels.
-    func levels(of node: NodeID) -> PeerHandshake.Levels { open[node]?.levels ?? .init() }
+    package func levels(of node: NodeID) -> PeerHandshake.Levels { open[node]?.levels ?? .init() }
 
     /// Where browsers reach the other nodes that can be reached now, by number.
-    var urls: [String] { reachable.compactMap { open[$0]?.url.string } }
+    package var urls: [String] { reachable.compactMap { open[$0]?.url.string } }
 
     /// Sends a payload; dropped when the node can't be reached (the protocol repeats itself).
-    func send(_ payload: [UInt8], to node: NodeID) { open[node]?.send(payload) }
+    package func send(_ payload: [UInt8], to node: NodeID) { open[node]?.send(payload) }
 
     /// Closes all of it, for good. With `afterFlush`, messages that were sent still leave: the last
     /// ones of a process may hand its office over.
-    func close(afterFlush: Bool = false) {
+    package func close(afterFlush: Bool = false) {
         isClosing = true
         listener?.close()
         for node in open.keys.sorted() {
@@ -314,14 +314,14 @@ final class PeerLinks {
     // MARK: Links for one thing
 
     /// Why no connection for a snapshot or an introduction could be opened, in words.
-    struct Failure: Error, CustomStringConvertible {
-        var description: String
+    package struct Failure: Error, CustomStringConvertible {
+        package var description: String
     }
 
     /// Opens a connection for one snapshot, beside the one for messages. `completion` is called
     /// once, on a later turn, with the open link or why there is none; whoever gets the link sets
     /// its `onFrame` and `onClosed` in that call and closes it in the end.
-    func openSnapshotLink(
+    package func openSnapshotLink(
         to node: NodeID, completion: @escaping (Result<PeerLink, Failure>) -> Void
     ) {
         guard !isClosing, let address = plan.addresses[node] else {
@@ -334,7 +334,7 @@ final class PeerLinks {
     }
 
     /// Asks whoever is at an address who the members are; gives the node and its answer.
-    func askIntroduction(
+    package func askIntroduction(
         at address: SocketAddress,
         completion: @escaping (Result<(node: NodeID, news: [UInt8]), Failure>) -> Void
     ) {

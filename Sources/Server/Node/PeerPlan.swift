@@ -6,11 +6,11 @@ import Transport
 /// The node with the higher number dials the one with the lower. Where the cluster does not know
 /// the lower one's address (a cluster of one that never needed any), the lower one dials instead:
 /// so both know by the configuration alone who dials, and never both do.
-struct PeerPlan: Hashable {
+package struct PeerPlan: Hashable {
     /// The other members, ascending.
     private(set) var members: [NodeID] = []
     /// Where they are, as far as it is known here.
-    private(set) var addresses: [NodeID: SocketAddress] = [:]
+    package private(set) var addresses: [NodeID: SocketAddress] = [:]
     /// Those that this node dials, ascending.
     private(set) var dials: [NodeID] = []
 
@@ -19,7 +19,7 @@ struct PeerPlan: Hashable {
 
     /// The plan of a node. `overrides` are addresses of this node's own file, for members that
     /// moved or that this node reaches by another way.
-    init(
+    package init(
         of node: NodeID, in configuration: Configuration,
         overrides: [NodeID: SocketAddress] = [:]
     ) {
@@ -42,7 +42,7 @@ extension Configuration {
     }
 
     /// Voters with addresses, as a configuration file lists them.
-    init(founding voters: [NodeID], at addresses: [NodeID: SocketAddress]) {
+    package init(founding voters: [NodeID], at addresses: [NodeID: SocketAddress]) {
         self.init(
             voters: voters,
             addresses: addresses.keys.sorted().filter(voters.contains).map {

@@ -1,9 +1,8 @@
 import Raft
-import Routing
 import Wire
 
 /// Why a connection between nodes is refused.
-enum PeerRefusal: Error, Hashable, CustomStringConvertible {
+package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
     /// The other end does not speak this protocol.
     case notAPeer
     /// It speaks another version of it.
@@ -39,7 +38,7 @@ enum PeerRefusal: Error, Hashable, CustomStringConvertible {
     /// The cluster is at a feature level that the other node does not know.
     case outdatedThere(NodeID, knows: FeatureLevel, needs: FeatureLevel)
 
-    var description: String {
+    package var description: String {
         switch self {
         case .notAPeer:
             "the other end is not a Roundhouse node; check the peer address in `members`"

@@ -1,14 +1,12 @@
-import Crypto
 import Foundation
 import Glibc
 import Routing
 import Storage
 import Transport
-import Wire
 
 /// Loads and checks what a node needs before it may touch its data directory. `serve` starts from
 /// the result and `config check` reports on it. Creating one changes no file.
-struct Preflight {
+package struct Preflight {
     let descriptors: DescriptorBudget
     /// What this node shows to other nodes; nil in clear.
     let certificates: PeerCertificates?
@@ -17,7 +15,7 @@ struct Preflight {
     let botTrust: TLSClientContext?
     let hookTrust: TLSClientContext
     /// Problems that don't prevent a start.
-    private(set) var warnings: [String] = []
+    package private(set) var warnings: [String] = []
 
     private let configuration: NodeConfiguration
     /// Nil: the directory has no data yet.
@@ -25,7 +23,7 @@ struct Preflight {
     /// Nil: a new single node creates its key.
     private let secrets: Secrets?
 
-    init(_ configuration: NodeConfiguration, _ log: Log) throws {
+    package init(_ configuration: NodeConfiguration, _ log: Log) throws {
         self.configuration = configuration
         descriptors = try DescriptorBudget(
             limit: DescriptorBudget.raiseLimit(), configuration.limits)
@@ -50,7 +48,7 @@ struct Preflight {
     }
 
     /// Whether `commitKey` will create the key file.
-    var createsKey: Bool { secrets == nil }
+    package var createsKey: Bool { secrets == nil }
 
     /// Creates the key of a new single node and records the key's fingerprint.
     func commitKey(in directory: DataDirectory) throws(ConfigurationError) -> Secrets {

@@ -2,7 +2,6 @@ import Crypto
 import Raft
 import Storage
 import Transport
-import Wire
 
 /// A node without its rows: takes no part in anything (what comes over its links for messages is
 /// dropped), and asks one peer after the other for a snapshot. Its log keeps what it acknowledged;

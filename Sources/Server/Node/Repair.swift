@@ -9,7 +9,7 @@ import Transport
 /// from the bad rows fails. A peer is asked for a snapshot, which is read through before it is
 /// trusted and then takes the place of the rows by the same road as any other: the log keeps all
 /// that this node acknowledged. Loop's thread only.
-final class Repair {
+package final class Repair {
     /// Before the next peer is asked.
     static let pause: Duration = .seconds(1)
 
@@ -35,7 +35,7 @@ final class Repair {
     init(node: Node) { self.node = node }
 
     /// Whether a peer's rows are on their way; the log is not cut meanwhile.
-    var isUnderWay: Bool {
+    package var isUnderWay: Bool {
         switch state {
         case .asking, .checking: true
         case .idle, .hopeless: false
@@ -54,7 +54,7 @@ final class Repair {
     }
 
     /// Rows of state.db can't be read, or are not those that were written.
-    func begin(_ error: StorageError) {
+    package func begin(_ error: StorageError) {
         node.metrics.count(.badRows)
         guard !node.isStopping, !isUnderWay else { return }
         found = error.description

@@ -1,27 +1,25 @@
 import Raft
 import Replica
-import Routing
 import Storage
 import Synchronization
 import Transport
-import Wire
 
 /// The node's files with their threads.
-final class Stores: Sendable {
+package final class Stores: Sendable {
     /// log.db's writer.
     let log: LogWriter
     /// state.db's writer.
-    let state: StateWriter
+    package let state: StateWriter
     /// state.db's reader, for the query thread.
-    let reader: StateReader
+    package let reader: StateReader
     /// search.db, made from state.db by a thread of its own.
-    let search: SearchStore
-    let indexer: SearchIndexer
+    package let search: SearchStore
+    package let indexer: SearchIndexer
     /// journal.db, made from log.db and state.db by a thread of its own.
-    let journal: JournalStore
+    package let journal: JournalStore
     let keeper: JournalKeeper
     /// spool.db's writer.
-    let spool: SpoolWriter
+    package let spool: SpoolWriter
     /// Where they are.
     let directory: DataDirectory
     /// The state file in force.
@@ -29,16 +27,16 @@ final class Stores: Sendable {
     private let relay: StorageRelay
 
     /// What a start finds on the disk.
-    struct Found: Sendable {
-        var directory: DataDirectory
+    package struct Found: Sendable {
+        package var directory: DataDirectory
         var identity: StoreIdentity
-        var log: LogStore
-        var stored: StoredLog
-        var state: StateStore
+        package var log: LogStore
+        package var stored: StoredLog
+        package var state: StateStore
         var spool: ClickSpool
 
         /// Closes all of it, when nothing is to run over it.
-        func close() {
+        package func close() {
             log.close()
             state.close()
             spool.close()
@@ -46,7 +44,7 @@ final class Stores: Sendable {
     }
 
     /// Whose files these are.
-    static func identity(_ configuration: NodeConfiguration) -> StoreIdentity {
+    package static func identity(_ configuration: NodeConfiguration) -> StoreIdentity {
         StoreIdentity(cluster: configuration.cluster, node: configuration.node)
     }
 
@@ -60,7 +58,7 @@ final class Stores: Sendable {
     }
 
     /// Opens and checks the files; nothing runs yet.
-    static func find(
+    package static func find(
         _ directory: DataDirectory, _ configuration: NodeConfiguration
     ) throws(StorageError) -> Found {
         let identity = identity(configuration)
@@ -185,19 +183,19 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
 }
 
 /// Threads for what must not hold up the loop.
-struct Workers {
+package struct Workers {
     /// Password hashing: 128 MiB each, so only a few at a time.
-    let passwords: WorkerPool
+    package let passwords: WorkerPool
     /// Reading state.db for the console.
-    let queries: WorkerPool
+    package let queries: WorkerPool
     /// Playing the routing journal.
-    let whatIf: WorkerPool
+    package let whatIf: WorkerPool
     /// Reading, writing and hashing snapshots.
     let snapshots: WorkerPool
     /// Looking at the disk's room and keeping the reserve.
     let disk: WorkerPool
     /// Given when the node ends: what takes minutes is not played to its end.
-    let end = EndSignal()
+    package let end = EndSignal()
 
     init(passwordThreads: Int) throws(TransportError) {
         passwords = try WorkerPool(name: "passwords", threads: passwordThreads, queueLimit: 64)
@@ -217,12 +215,31 @@ struct Workers {
 }
 
 /// Tells long work on other threads that nobody waits for it any more. Any thread.
-final class EndSignal: Sendable {
+package final class EndSignal: Sendable {
     private let flag = Atomic<Bool>(false)
 
     /// Whether it was given.
-    var isGiven: Bool { flag.load(ordering: .relaxed) }
+    package var isGiven: Bool { flag.load(ordering: .relaxed) }
 
     /// Gives it, for good.
     func give() { flag.store(true, ordering: .relaxed) }
+}
+
+extension NodeLimits {
+    /// The timeouts of consensus and the guard of log time.
+    var replica: Replica.Limits {
+        var limits = Replica.Limits()
+        limits.raft.electionTimeout = .milliseconds(electionTimeoutMilliseconds)
+        limits.raft.heartbeatInterval = limits.raft.electionTimeout / 5
+        limits.clockJump = .seconds(clockJumpHours * 3600)
+        return limits
+    }
+
+    /// What the routing journal keeps.
+    var journal: JournalKeeper.Limits {
+        var limits = JournalKeeper.Limits()
+        limits.retentionMilliseconds = Int64(journalDays) * 86_400_000
+        limits.bytes = Int64(journalMiB) << 20
+        return limits
+    }
 }

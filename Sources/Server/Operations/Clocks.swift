@@ -1,11 +1,10 @@
 import Glibc
-import Raft
 
 /// The wall clock: only for log time's target, log lines, expiry of certificates, and what a person
 /// at the command line means by an hour ago.
-enum WallClock {
+package enum WallClock {
     /// Milliseconds since 1970.
-    static func now() -> Int64 {
+    package static func now() -> Int64 {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)
         return Int64(time.tv_sec) * 1000 + Int64(time.tv_nsec) / 1_000_000
@@ -13,9 +12,9 @@ enum WallClock {
 }
 
 /// Times as RFC 3339 writes them.
-enum RFC3339 {
+package enum RFC3339 {
     /// `2026-11-21T10:00:00.123Z` for milliseconds since 1970.
-    static func text(milliseconds: Int64) -> String {
+    package static func text(milliseconds: Int64) -> String {
         var days = milliseconds / 86_400_000
         var rest = milliseconds % 86_400_000
         if rest < 0 {
@@ -31,7 +30,7 @@ enum RFC3339 {
 
     /// Milliseconds since 1970 of a text such as `2026-11-21T10:00:00Z`; nil if it is none.
     /// Only UTC (`Z`) is taken, with or without a fraction.
-    static func milliseconds(_ text: String) -> Int64? {
+    package static func milliseconds(_ text: String) -> Int64? {
         let bytes = Array(text.utf8)
         guard bytes.count >= 20, bytes.last == UInt8(ascii: "Z"), bytes[4] == UInt8(ascii: "-"),
             bytes[7] == UInt8(ascii: "-"), bytes[10] == UInt8(ascii: "T"),
@@ -95,13 +94,13 @@ enum RFC3339 {
 }
 
 /// Times of HTTP's `Date` header (RFC 9110, section 5.6.7).
-enum HTTPDate {
+package enum HTTPDate {
     private static let weekdays = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"]
     private static let months = [
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
     ]
     /// `Sat, 21 Nov 2026 10:00:00 GMT` for milliseconds since 1970.
-    static func text(milliseconds: Int64) -> String {
+    package static func text(milliseconds: Int64) -> String {
         let days = milliseconds / 86_400_000
         let (year, month, day) = RFC3339.civil(days: days)
         let seconds = milliseconds / 1000 % 86_400

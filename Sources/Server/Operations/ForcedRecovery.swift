@@ -3,7 +3,6 @@ import Raft
 import Replica
 import Routing
 import Storage
-import Wire
 
 /// `roundhouse recover`: makes the node of one data directory the only member of its cluster, after
 /// a majority is gone for good. Never automatic: it gives up what only the others knew.

@@ -50,7 +50,9 @@ public enum LogValue: Sendable, ExpressibleByStringLiteral, ExpressibleByInteger
     /// A truth value.
     public init(booleanLiteral value: Bool) { self = .flag(value) }
     /// A count.
-    static func count(_ value: some BinaryInteger) -> LogValue { .number(Int64(clamping: value)) }
+    package static func count(_ value: some BinaryInteger) -> LogValue {
+        .number(Int64(clamping: value))
+    }
 }
 
 /// Structured log: one JSON object a line on standard error.

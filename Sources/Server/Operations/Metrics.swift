@@ -1,6 +1,6 @@
 /// Counts and gauges of one node, as Prometheus reads them (text format 0.0.4). Confined to the
 /// loop's thread.
-struct Metrics {
+package struct Metrics {
     /// Requests answered, by route and status.
     private var requests: [RequestKey: Int] = [:]
     /// The same for webhooks, by status: counted for each, so without a look-up.
@@ -10,12 +10,12 @@ struct Metrics {
     /// How long an election left the node without a known leader.
     var leaderlessSeconds = Histogram()
     /// What customers sent and the desk can't show.
-    var unsupported = UnsupportedKinds()
+    package var unsupported = UnsupportedKinds()
     /// By `Counter.rawValue`.
     private var counters = [Int](repeating: 0, count: Counter.allCases.count)
 
     /// What is counted, without labels.
-    enum Counter: Int, CaseIterable {
+    package enum Counter: Int, CaseIterable {
         case commandsApplied
         case updatesAccepted
         case updatesDuplicate
@@ -117,15 +117,15 @@ struct Metrics {
         }
     }
 
-    mutating func count(_ counter: Counter, by amount: Int = 1) {
+    package mutating func count(_ counter: Counter, by amount: Int = 1) {
         counters[counter.rawValue] += amount
     }
-    mutating func countRequest(route: String, status: Int, by amount: Int = 1) {
+    package mutating func countRequest(route: String, status: Int, by amount: Int = 1) {
         requests[RequestKey(route: route, status: status), default: 0] += amount
     }
 
     /// Counts the answer to a webhook.
-    mutating func countWebhook(status: Int, seconds: Double) {
+    package mutating func countWebhook(status: Int, seconds: Double) {
         webhooks[min(status, webhooks.count - 1)] += 1
         webhookSeconds.observe(seconds)
     }

@@ -1,4 +1,4 @@
-import Routing
+import Wire
 
 /// The rows on the disk are of a feature level that this release does not know.
 struct NewerLevel: Error, Hashable, CustomStringConvertible {

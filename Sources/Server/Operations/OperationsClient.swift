@@ -1,6 +1,5 @@
 import HTTP
 import Transport
-import Wire
 
 /// One request to a node's operations listener, for the command line. Blocks until it is over.
 struct OperationsClient {

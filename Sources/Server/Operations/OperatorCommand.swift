@@ -1,6 +1,5 @@
 import Foundation
 import HTTP
-import Raft
 import Transport
 import Wire
 
@@ -132,10 +131,10 @@ public struct OperatorCommand {
         }
     }
 
-    private func status() throws -> Node.StatusView {
+    private func status() throws -> StatusView {
         let answer = try client.exchange(
             HTTPRequest(method: .get, target: "/status", headers: ["Host": host]))
-        return try JSONDecoder().decode(Node.StatusView.self, from: Data(answer.body))
+        return try JSONDecoder().decode(StatusView.self, from: Data(answer.body))
     }
 
     private func challenge() throws -> [UInt8] {
@@ -154,15 +153,15 @@ public struct OperatorCommand {
     private static func message(_ request: Request) -> (path: String, body: [UInt8]) {
         switch request {
         case .add(let node, let peer):
-            ("/members", JSON.encode(Node.MembersRequest(add: .init(node: node, peer: peer))))
-        case .remove(let node): ("/members", JSON.encode(Node.MembersRequest(remove: node)))
-        case .transfer(let node): ("/transfer", JSON.encode(Node.TransferRequest(to: node)))
-        case .raiseLevel(let level): ("/level", JSON.encode(Node.LevelRequest(to: level)))
+            ("/members", JSON.encode(MembersRequest(add: .init(node: node, peer: peer))))
+        case .remove(let node): ("/members", JSON.encode(MembersRequest(remove: node)))
+        case .transfer(let node): ("/transfer", JSON.encode(TransferRequest(to: node)))
+        case .raiseLevel(let level): ("/level", JSON.encode(LevelRequest(to: level)))
         case .syncClock: ("/clock", [])
         case .resetPassword(let login, let hash):
             (
                 "/password",
-                JSON.encode(Node.PasswordRequest(login: login, passwordHash: hash))
+                JSON.encode(PasswordRequest(login: login, passwordHash: hash))
             )
         }
     }
@@ -170,26 +169,26 @@ public struct OperatorCommand {
     private func report(_ request: Request, _ answer: HTTPResponse) -> Int32 {
         let decoder = JSONDecoder()
         if answer.status == 200, case .raiseLevel = request,
-            let done = try? decoder.decode(Node.LevelAnswer.self, from: Data(answer.body))
+            let done = try? decoder.decode(LevelAnswer.self, from: Data(answer.body))
         {
             print("the cluster is at feature level \(done.level)")
             return 0
         }
         if answer.status == 200, case .syncClock = request,
-            let done = try? decoder.decode(Node.ClockAnswer.self, from: Data(answer.body))
+            let done = try? decoder.decode(ClockAnswer.self, from: Data(answer.body))
         {
             print("log time is now \(done.logTime)")
             return 0
         }
         if answer.status == 200, case .resetPassword = request,
-            let done = try? decoder.decode(Node.PasswordAnswer.self, from: Data(answer.body))
+            let done = try? decoder.decode(PasswordAnswer.self, from: Data(answer.body))
         {
             let kind = done.isAdmin ? "administrator" : "agent"
             print("the password of the \(kind) \(done.login) is changed; they are signed out")
             return 0
         }
         if answer.status == 200,
-            let done = try? decoder.decode(Node.OperatorAnswer.self, from: Data(answer.body))
+            let done = try? decoder.decode(OperatorAnswer.self, from: Data(answer.body))
         {
             switch request {
             case .add: print("node \(done.node) is a member; it votes once it is near the tip")

@@ -7,7 +7,7 @@ import Wire
 /// challenge, method, path and body under a key derived from the cluster's. So nothing secret
 /// passes the wire, nothing can be changed or replayed on it, and no clock needs to be right.
 /// Confined to the loop's thread.
-struct OperatorGate {
+package struct OperatorGate {
     /// A challenge is good for this long, in nanoseconds.
     static let lifetime: Int64 = 30_000_000_000
     /// Challenges remembered; with more, the oldest is forgotten.
@@ -15,16 +15,16 @@ struct OperatorGate {
     /// Bytes of a challenge.
     static let challengeBytes = 16
     /// The header with challenge and proof: `Roundhouse CHALLENGE PROOF`, in hexadecimal.
-    static let header = "Authorization"
+    package static let header = "Authorization"
 
     private let key: [UInt8]
     private var open: [(challenge: [UInt8], until: Int64)] = []
 
     /// A gate of the cluster with this operators' key.
-    init(key: [UInt8]) { self.key = key }
+    package init(key: [UInt8]) { self.key = key }
 
     /// A new challenge, as text.
-    mutating func challenge(now: Int64) -> String {
+    package mutating func challenge(now: Int64) -> String {
         open.removeAll { $0.until <= now }
         if open.count >= OperatorGate.maxChallenges { open.removeFirst() }
         let challenge = SecureRandom.bytes(OperatorGate.challengeBytes)
@@ -33,7 +33,7 @@ struct OperatorGate {
     }
 
     /// Whether a request proves the key; its challenge is used up.
-    mutating func admits(
+    package mutating func admits(
         _ authorization: Text?, method: String, path: [UInt8], body: [UInt8], now: Int64
     ) -> Bool {
         let words = (authorization?.string ?? "").split(separator: " ")
@@ -48,7 +48,7 @@ struct OperatorGate {
     }
 
     /// The proof that belongs to a challenge and a request.
-    static func proof(
+    package static func proof(
         key: [UInt8], challenge: [UInt8], method: String, path: [UInt8], body: [UInt8]
     ) -> [UInt8] {
         var writer = ByteWriter()

@@ -13,9 +13,9 @@ public enum PasswordReset {
             try passwordFile.map { (file) throws(Arguments.Problem) in
                 try AdminSettings.firstLine(of: file)
             } ?? Base64URL.string(SecureRandom.bytes(12))
-        guard (8...Node.maxPasswordBytes).contains(password.utf8.count) else {
+        guard (8...Agreed.maxPasswordBytes).contains(password.utf8.count) else {
             throw Arguments.Problem(
-                description: "a password has 8 to \(Node.maxPasswordBytes) bytes")
+                description: "a password has 8 to \(Agreed.maxPasswordBytes) bytes")
         }
         let hash = Scrypt().hash(password: Array(password.utf8))
         let code = try command.run(.resetPassword(login: login, hash: hash))

@@ -1,7 +1,7 @@
 import Transport
 
 /// Measures the iterations of the event loop and reports those that delay Raft. Loop's thread only.
-final class StallWatch {
+package final class StallWatch {
     /// A longer iteration is a stall: a third of the shortest election timeout.
     static let stallMicroseconds: Int64 = 50_000
     /// The least time between two log lines, in nanoseconds.
@@ -10,7 +10,7 @@ final class StallWatch {
     static let maxRecords = 256
 
     /// The body of `GET /stalls`.
-    struct Report: Encodable {
+    package struct Report: Encodable {
         struct Record: Encodable {
             var iteration: Int
             var microseconds: Int64
@@ -22,7 +22,7 @@ final class StallWatch {
         var longest: [Record] = []
     }
 
-    private(set) var report = Report()
+    package private(set) var report = Report()
     private let log: Log
     private var durations = Metrics.Histogram()
     private var stalls = 0

@@ -1,6 +1,5 @@
 import Foundation
 import HTTP
-import Raft
 import Transport
 import Wire
 
@@ -29,7 +28,7 @@ public enum StatusReport {
         loop.shutDown()
         let views = rows.map { row in
             row.body.flatMap {
-                try? JSONDecoder().decode(Node.StatusView.self, from: Data($0))
+                try? JSONDecoder().decode(StatusView.self, from: Data($0))
             }
         }
         if asJSON {
@@ -86,11 +85,11 @@ public enum StatusReport {
 
     /// The feature level in force and the highest that the node applies; a node that says neither
     /// is older than levels.
-    static func level(of view: Node.StatusView) -> String {
+    static func level(of view: StatusView) -> String {
         "\(view.level ?? 1) of \(view.newestLevel ?? 1)"
     }
 
-    private static func printTable(_ rows: [Row], _ views: [Node.StatusView?]) {
+    private static func printTable(_ rows: [Row], _ views: [StatusView?]) {
         let heads = [
             "NODE", "ROLE", "TERM", "LAST", "COMMIT", "APPLIED", "DURABLE", "LAG", "LEVEL", "DISK",
             "READY",

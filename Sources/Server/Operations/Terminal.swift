@@ -20,7 +20,7 @@ public enum Terminal {
     }
 
     /// Writes an error message to standard error, as one line.
-    static func complain(_ text: String) {
+    package static func complain(_ text: String) {
         let line = "roundhouse: \(escaped(text))\n"
         // Nothing can be done when standard error is closed.
         try? FileHandle.standardError.write(contentsOf: Data(line.utf8))
@@ -35,4 +35,4 @@ public enum Terminal {
 }
 
 /// Hides `Swift.print` in this module, so that no command prints a control character by mistake.
-func print(_ text: String) { Swift.print(Terminal.escaped(text, keepingLineFeeds: true)) }
+package func print(_ text: String) { Swift.print(Terminal.escaped(text, keepingLineFeeds: true)) }

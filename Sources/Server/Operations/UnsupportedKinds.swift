@@ -2,7 +2,7 @@ import Wire
 
 /// Counts of what customers sent and the desk can't show, by kind. Kinds are the Bot API's names;
 /// there is a fixed list of them, so that nobody makes the node's metrics grow.
-struct UnsupportedKinds {
+package struct UnsupportedKinds {
     /// The kinds with a count of their own, in order; every other one is `other`.
     static let known: [Text] = [
         "boost_added", "business_message", "channel_post", "chat_background_set", "checklist",
@@ -17,7 +17,7 @@ struct UnsupportedKinds {
     private var counts = [Int](repeating: 0, count: known.count + 1)
 
     /// Counts one.
-    mutating func count(_ kind: Text) {
+    package mutating func count(_ kind: Text) {
         counts[Self.known.firstIndex(of: kind) ?? Self.known.count] += 1
     }
 

@@ -4,9 +4,9 @@ import Wire
 
 /// Counts the clicks on one or more links: how many, by how many people, and by a property of
 /// theirs.
-struct ClickReport: Sendable {
+package struct ClickReport: Sendable {
     /// A property of clicks to count by.
-    enum Property: String, CaseIterable, Sendable {
+    package enum Property: String, CaseIterable, Sendable {
         case source, medium, campaign, term, content
         case referrer, network, language
         case browser, system, device
@@ -69,7 +69,7 @@ struct ClickReport: Sendable {
     private(set) var isWhole = true
 
     /// A report on nothing yet.
-    init(_ links: Set<LinkID>, in span: Range<Int64>, by property: Property?) {
+    package init(_ links: Set<LinkID>, in span: Range<Int64>, by property: Property?) {
         self.links = links
         self.span = span
         self.property = property

@@ -3,7 +3,7 @@ import Storage
 
 /// Reads what is kept of a project's customer, as much as one answer holds, in steps on the query
 /// thread, so that consoles get their turn between them.
-final class CustomerScan: @unchecked Sendable {
+package final class CustomerScan: @unchecked Sendable {
     // One thread has it at a time: the loop hands it to the query thread and takes it back.
 
     /// Bounds of one step.
@@ -13,9 +13,14 @@ final class CustomerScan: @unchecked Sendable {
     }
 
     /// Where an answer begins: a session, and an item of its history.
-    struct Place: Hashable, Sendable {
-        var session: SessionID
-        var ordinal: Int64
+    package struct Place: Hashable, Sendable {
+        package var session: SessionID
+        package var ordinal: Int64
+
+        package init(session: SessionID, ordinal: Int64) {
+            self.session = session
+            self.ordinal = ordinal
+        }
     }
 
     /// What a step read of a session.
@@ -44,7 +49,7 @@ final class CustomerScan: @unchecked Sendable {
     private var piece: Piece?
 
     /// Reads from a place on; nil: from the beginning.
-    init(
+    package init(
         _ user: TelegramID, of project: ProjectID, from start: Place? = nil,
         size: AnswerSize = AnswerSize()
     ) {
@@ -57,7 +62,7 @@ final class CustomerScan: @unchecked Sendable {
 
     /// Reads on; false when everything was read, or as much as an answer holds. What it read is to
     /// be shown before the next step.
-    func step(_ reader: StateReader) throws(StorageError) -> Bool {
+    package func step(_ reader: StateReader) throws(StorageError) -> Bool {
         if let lastSession {
             try findSessions(after: lastSession, reader)
         } else if let session = found.first {
@@ -67,7 +72,7 @@ final class CustomerScan: @unchecked Sendable {
     }
 
     /// Shows what the last step read; on the loop, whose state has the names.
-    func show(in state: RoutingState) {
+    package func show(in state: RoutingState) {
         guard let piece else { return }
         self.piece = nil
         let items = piece.items.map { read in

@@ -1,5 +1,3 @@
-import Routing
-
 /// How many sessions and customers a link led to first, and last.
 struct LinkAttribution: Hashable, Sendable {
     /// Sessions whose first link it is.

@@ -3,7 +3,7 @@ import Storage
 
 /// Reads the histories of a project's sessions and its agents' online time for `Numbers`, in steps
 /// on the query thread, so that consoles get their turn between them.
-final class NumbersScan: @unchecked Sendable {
+package final class NumbersScan: @unchecked Sendable {
     // One thread has it at a time: the loop hands it to the query thread and takes it back.
 
     /// Bounds of one step, and of the whole.
@@ -34,14 +34,14 @@ final class NumbersScan: @unchecked Sendable {
     private var pending: ArraySlice<SessionID> = []
     private var agents: ArraySlice<AgentID>?
 
-    init(_ numbers: Numbers, members: [AgentID], onlineSince: [AgentID: LogTime]) {
+    package init(_ numbers: Numbers, members: [AgentID], onlineSince: [AgentID: LogTime]) {
         self.numbers = numbers
         self.members = members
         self.onlineSince = onlineSince
     }
 
     /// Reads on; false when everything was read.
-    func step(_ reader: StateReader) throws(StorageError) -> Bool {
+    package func step(_ reader: StateReader) throws(StorageError) -> Bool {
         if !pending.isEmpty {
             try takeHistories(reader)
         } else if let lastSession {

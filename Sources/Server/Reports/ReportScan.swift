@@ -1,16 +1,15 @@
 import Routing
 import Storage
-import Wire
 
 /// A report that reads two tables in steps on the query thread, so that consoles get their turn
 /// between them.
-final class ReportScan: @unchecked Sendable {
+package final class ReportScan: @unchecked Sendable {
     // One thread has it at a time: the loop hands it to the query thread and takes it back.
 
     /// Bounds of one step.
-    enum Limits {
+    package enum Limits {
         /// Rows read in one step.
-        static let rows = 1000
+        package static let rows = 1000
         /// Items of a session's history that are looked through for a reply.
         static let history = 200
     }
@@ -28,13 +27,13 @@ final class ReportScan: @unchecked Sendable {
     private(set) var outcomes: LinkOutcomes
     private var stage = Stage.clicks(after: nil)
 
-    init(_ report: ClickReport) {
+    package init(_ report: ClickReport) {
         self.report = report
         outcomes = LinkOutcomes(of: report.links, in: report.span)
     }
 
     /// Reads on; false when everything was read.
-    func step(_ reader: StateReader) throws(StorageError) -> Bool {
+    package func step(_ reader: StateReader) throws(StorageError) -> Bool {
         switch stage {
         case .clicks(let after):
             let rows = try reader.scan(.click, after: after, limit: Limits.rows)
@@ -60,7 +59,7 @@ final class ReportScan: @unchecked Sendable {
     }
 
     /// Counts what was read.
-    func finish(windowMilliseconds: Int64) {
+    package func finish(windowMilliseconds: Int64) {
         counts = report.finish(windowMilliseconds: windowMilliseconds)
     }
 

@@ -1,9 +1,10 @@
 import Routing
 import Storage
+import Wire
 
 /// Reads sessions with everything that happened in them, as many as one answer holds, in steps on
 /// the query thread.
-final class SessionExport: @unchecked Sendable {
+package final class SessionExport: @unchecked Sendable {
     // One thread has it at a time: the loop hands it to the query thread and takes it back.
 
     /// Bounds of one step.
@@ -13,22 +14,22 @@ final class SessionExport: @unchecked Sendable {
     }
 
     /// A session's history.
-    struct Found {
-        var session: SessionID
+    package struct Found {
+        package var session: SessionID
         /// Telegram's numbers of the customer's messages.
-        var messages: [Int64] = []
-        var events: [API.ExportedSession.Event] = []
-        var decisions: [API.ExportedSession.Decision] = []
+        package var messages: [Int64] = []
+        package var events: [API.ExportedSession.Event] = []
+        package var decisions: [API.ExportedSession.Decision] = []
         /// Messages not known to be sent, with their events: how they are now the state knows.
-        var underWay: [(event: Int, message: OutboxID)] = []
+        package var underWay: [(event: Int, message: OutboxID)] = []
         /// False when it is longer than an answer.
-        var isWhole = true
+        package var isWhole = true
     }
 
     /// What was read, oldest first.
-    private(set) var found: [Found] = []
+    package private(set) var found: [Found] = []
     /// The session behind which the next answer begins; nil: there is none.
-    private(set) var next: SessionID?
+    package private(set) var next: SessionID?
     private let start: SessionID
     private let limit: Int
     private var size: AnswerSize
@@ -37,14 +38,14 @@ final class SessionExport: @unchecked Sendable {
     private let nobody = RoutingState()
 
     /// Reads so many sessions behind one.
-    init(after start: SessionID, limit: Int, size: AnswerSize = AnswerSize()) {
+    package init(after start: SessionID, limit: Int, size: AnswerSize = AnswerSize()) {
         self.start = start
         self.limit = limit
         self.size = size
     }
 
     /// Reads on; false when everything was read, or as much as an answer holds.
-    func step(_ reader: StateReader) throws(StorageError) -> Bool {
+    package func step(_ reader: StateReader) throws(StorageError) -> Bool {
         guard waiting != nil else {
             let rows = try reader.scan(.session, after: (start.rawValue, 0), limit: limit)
             waiting = rows.map { SessionID($0.major) }[...]
@@ -105,5 +106,101 @@ final class SessionExport: @unchecked Sendable {
         var bare = item
         bare.decision?.candidates = []
         found.events.append(.init(nobody.view(bare, ordinal: 0), item))
+    }
+}
+
+extension API {
+    /// A session with what the router decided about it.
+    package struct ExportedSession: Encodable {
+        /// What the router answered, with the list that it went through.
+        package struct Decision: Encodable {
+            var index: Int64
+            /// The place among the session's events of what it was recorded with.
+            var event: Int
+            var cause: String
+            var way: String
+            @Null var chosen: String?
+            /// Whether a person gave it although load or presence spoke against it.
+            var override: Bool
+            @Null var cursorBefore: String?
+            @Null var cursorAfter: String?
+            /// Members against whom nothing spoke, in list order.
+            var candidates: [String]
+            /// Every member, in list order.
+            var roster: [String]
+            var rosterVersion: Int64
+
+            init(_ decision: Routing.Decision, index: Int64, event: Int) {
+                self.index = index
+                self.event = event
+                cause = decision.cause.word
+                way = "\(decision.way)"
+                chosen = decision.chosen.map { "\($0)" }
+                override = decision.isOverride
+                cursorBefore = decision.cursorBefore.map { "\($0)" }
+                cursorAfter = decision.cursorAfter.map { "\($0)" }
+                candidates = decision.candidates.filter { $0.reasons.isEmpty }.map { "\($0.agent)" }
+                roster = decision.candidates.map { "\($0.agent)" }
+                rosterVersion = Int64(clamping: decision.rosterVersion)
+            }
+        }
+        /// One thing that happened, in the history's words.
+        package struct Event: Encodable {
+            var index: Int64
+            var kind: String
+            var from: String
+            /// Telegram's number of a customer's message.
+            var message: Int64?
+            /// Who acted.
+            var agent: String?
+            /// Who was given the session.
+            var to: String?
+            /// What an agent wrote; why a customer is out of reach.
+            var text: String?
+            package var delivery: String?
+            var opening: String?
+
+            init(_ view: Item, _ item: HistoryItem) {
+                index = item.index
+                kind = view.kind
+                from = view.from
+                agent = view.agent?.id
+                to = view.to?.id ?? item.decision?.chosen.map { "\($0)" }
+                if case .inbound(let inbound) = item.what { message = inbound.messageID }
+                if case .outbound(let outbound) = item.what { text = outbound.text.string }
+                if case .unreachable(let why) = item.what { text = why.word }
+                delivery = view.delivery
+                opening = view.opening
+            }
+        }
+        package var id: String
+        package var project: String
+        package var user: String
+        package var state: String
+        package var version: Int64
+        @Null package var owner: String?
+        /// False when there was more than one answer holds; its history has the rest.
+        package var whole: Bool
+        /// Telegram's message numbers, in the order in which they arrived.
+        package var messages: [Int64]
+        /// Everything that happened, in its order.
+        package var events: [Event]
+        package var decisions: [Decision]
+
+        package init(
+            id: String, project: String, user: String, state: String, version: Int64,
+            owner: String?, whole: Bool, messages: [Int64], events: [Event], decisions: [Decision]
+        ) {
+            self.id = id
+            self.project = project
+            self.user = user
+            self.state = state
+            self.version = version
+            self.owner = owner
+            self.whole = whole
+            self.messages = messages
+            self.events = events
+            self.decisions = decisions
+        }
     }
 }

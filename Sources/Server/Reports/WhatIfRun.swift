@@ -1,22 +1,21 @@
 import Replica
 import Routing
 import Storage
-import Wire
 
 /// Plays a stretch of this node's journal twice, as it was and under other rules. Slow; on a
 /// thread of its own.
-struct WhatIfRun: Sendable {
+package struct WhatIfRun: Sendable {
     /// Bounds of a run.
-    enum Limits {
+    package enum Limits {
         /// Entries from the base through the end of the stretch, whole batches.
-        static let entries = 500_000
+        package static let entries = 500_000
         /// Sessions whose histories are compared with what was played.
         static let compared = 5_000
         /// Items of a history that are looked at.
         static let history = 1_000
     }
     /// Why there is no report.
-    enum Failure: Error {
+    package enum Failure: Error {
         /// The journal begins later; nil: it has not begun.
         case begins(LogTime?)
         /// The project whose rules are to change was not there when the stretch begins, as far as
@@ -34,7 +33,7 @@ struct WhatIfRun: Sendable {
         case ended
     }
     /// What a run found.
-    struct Result: Sendable {
+    package struct Result: Sendable {
         var report: WhatIf.Report
         var coverage: JournalStore.Coverage
         /// Entries from the base on.
@@ -45,16 +44,27 @@ struct WhatIfRun: Sendable {
         var unlikeRecord = 0
     }
 
-    let project: ProjectID
+    package let project: ProjectID
     /// The project's sessions now.
-    var sessions = VisibleSessions()
-    let span: Range<LogTime>
-    let changes: RuleChanges
+    package var sessions: VisibleSessions
+    package let span: Range<LogTime>
+    package let changes: RuleChanges
     /// Whether the node ends; asked again and again, for a run may take minutes.
-    let isEnding: @Sendable () -> Bool
+    package let isEnding: @Sendable () -> Bool
+
+    package init(
+        project: ProjectID, sessions: VisibleSessions = VisibleSessions(), span: Range<LogTime>,
+        changes: RuleChanges, isEnding: @escaping @Sendable () -> Bool
+    ) {
+        self.project = project
+        self.sessions = sessions
+        self.span = span
+        self.changes = changes
+        self.isEnding = isEnding
+    }
 
     /// Plays, and compares what was played as it was with what histories tell.
-    func run(_ journal: JournalStore, _ reader: StateReader) throws(Failure) -> Result {
+    package func run(_ journal: JournalStore, _ reader: StateReader) throws(Failure) -> Result {
         do {
             try goOn()
             let coverage = try journal.coverage()

@@ -3,14 +3,14 @@ import Glibc
 import Storage
 
 /// A snapshot's file, read or written in parts. Any thread; calls don't wait for each other.
-final class SnapshotFile: Sendable {
+package final class SnapshotFile: Sendable {
     /// Where it is.
     let path: String
     private let descriptor: Int32
     private static let hashStep = 1 << 20
 
     /// Opens a file that is there.
-    static func open(_ path: String) throws(StorageError) -> SnapshotFile {
+    package static func open(_ path: String) throws(StorageError) -> SnapshotFile {
         try SnapshotFile(path, O_RDONLY)
     }
     /// Makes a file, empty.
@@ -33,7 +33,7 @@ final class SnapshotFile: Sendable {
     }
 
     /// How long it is.
-    func size() throws(StorageError) -> UInt64 {
+    package func size() throws(StorageError) -> UInt64 {
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw SnapshotFile.error(path, "examining") }
         return UInt64(status.st_size)
@@ -79,7 +79,7 @@ final class SnapshotFile: Sendable {
     }
 
     /// SHA-256 of all of it.
-    func hash() throws(StorageError) -> [UInt8] {
+    package func hash() throws(StorageError) -> [UInt8] {
         let stream = SHA256Stream()
         var offset: UInt64 = 0
         while true {

@@ -1,7 +1,5 @@
-import Raft
 import Storage
 import Transport
-import Wire
 
 /// A copy of state.db that may be sent; its file goes with the last one who holds it. Loop's thread
 /// only, but for the file.

@@ -1,5 +1,4 @@
 import Raft
-import Transport
 
 /// A connection for one snapshot, whose ends change hands: first it waits for what the peer wants,
 /// then a giver or a taker has it. Loop's thread only.

@@ -1,7 +1,6 @@
 import Raft
 import Storage
 import Transport
-import Wire
 
 /// Gathers a snapshot in the data directory. One at a time; what a broken transfer has brought
 /// stays for a while, and one of the same file goes on from there. Loop's thread only.

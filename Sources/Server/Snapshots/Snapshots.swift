@@ -1,8 +1,6 @@
 import Raft
-import Replica
 import Storage
 import Transport
-import Wire
 
 /// A node's copies of state.db for others, its transfers, and what it takes itself. Loop's thread
 /// only.

@@ -1,13 +1,12 @@
 import HTTP
 import Raft
+import Replica
 import Wire
 
 /// How new an answer must be: at least what the sender saw elsewhere, or what is decided now.
-extension Node {
-    /// The request header with the log index that the answering node must have applied.
-    static let atLeastHeader = "Roundhouse-At-Least"
+extension APIServer {
     /// Requests without a known caller that wait for a quorum.
-    var waitingStrangers: Int { quotas.anonymousWaits.used }
+    package var waitingStrangers: Int { quotas.anonymousWaits.used }
 
     /// Goes on once this node may answer: it has applied the index that the request carries, and
     /// everything that was decided when the request came if that says `fresh=1`, or if its
@@ -16,17 +15,17 @@ extension Node {
         _ exchange: Exchange, about subject: Text? = nil,
         _ proceed: @escaping (Result<Void, Problem>) -> Void
     ) {
-        guard let text = exchange.request.header(Node.atLeastHeader) else {
+        guard let text = exchange.request.header(Agreed.atLeastHeader) else {
             return whenFresh(exchange, subject, proceed)
         }
         guard let index = UInt64(text.string) else {
             return proceed(
-                .failure(.invalid("\(Node.atLeastHeader) must be a log index, digits only.")))
+                .failure(.invalid("\(Agreed.atLeastHeader) must be a log index, digits only.")))
         }
         guard LogIndex(index) > appliedIndex else { return whenFresh(exchange, subject, proceed) }
         var ticket = quotas.waits.take(for: requester(of: exchange))
         guard ticket != nil else { return proceed(.failure(.behind)) }
-        indexWaits.wait(for: LogIndex(index), latency: commitLatency) { [self] isApplied in
+        node.waitUntilApplied(LogIndex(index)) { [self] isApplied in
             ticket = nil
             guard isApplied else { return proceed(.failure(.behind)) }
             whenFresh(exchange, subject, proceed)
@@ -63,18 +62,17 @@ extension Node {
         let requester = requester(of: exchange)
         var ticket =
             switch requester {
-            case .account: quotas.waits.take(for: requester)
+            case .accountNumber: quotas.waits.take(for: requester)
             case .network: quotas.anonymousWaits.take(for: requester)
             }
         guard ticket != nil else { return proceed(.failure(.overloaded)) }
-        ask(within: .seconds(configuration.limits.commandSeconds)) { replica, request, deadline in
-            replica.readRequested(request, deadline: deadline)
-        } completion: { [self] answer in
+        node.confirmRead { [self] answer in
             ticket = nil
             switch answer {
             case .readable: proceed(.success(()))
             case .refused(.overloaded): proceed(.failure(.overloaded))
-            case .refused, .unknown, .applied: proceed(.failure(isRetired ? .ending : .noQuorum))
+            case .refused, .unknown, .applied:
+                proceed(.failure(node.isRetired ? .ending : .noQuorum))
             }
         }
     }

@@ -1,38 +1,5 @@
 import Wire
 
-/// What the whole cluster does alike: which commands `apply` takes, what it does with them, and how
-/// rows look. Replicated, raised by a command, never lowered.
-///
-/// A release knows every level up to `newest`. At a lower level it does what the releases of that
-/// level did, to the byte: nodes of two releases stay equal until the level is raised.
-public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
-    /// The number, from 1 on.
-    public let rawValue: UInt32
-    /// The level with this number.
-    public init(rawValue: UInt32) { self.rawValue = rawValue }
-    /// The level with this number.
-    public init(_ rawValue: UInt32) { self.rawValue = rawValue }
-
-    /// What was before there were levels; who says nothing of levels knows this one.
-    public static let first = FeatureLevel(1)
-    /// The whole contract of routing.
-    public static let second = FeatureLevel(2)
-    /// Limits on shared resources, and a log time that an operator can correct.
-    public static let third = FeatureLevel(3)
-    /// The highest level that this release applies.
-    public static let newest = FeatureLevel.third
-
-    /// The level after this one.
-    var next: FeatureLevel { FeatureLevel(rawValue + 1) }
-    /// Order of the numbers.
-    public static func < (a: FeatureLevel, b: FeatureLevel) -> Bool { a.rawValue < b.rawValue }
-}
-
-extension FeatureLevel: CustomStringConvertible {
-    /// The number.
-    public var description: String { "\(rawValue)" }
-}
-
 extension FeatureLevel: Coded {
     func encode(into writer: inout ByteWriter) { writer.put(rawValue) }
     init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.take()) }

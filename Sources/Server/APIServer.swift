@@ -1,0 +1,74 @@
+import Crypto
+import Raft
+import Routing
+import Transport
+import Wire
+
+/// Handles the HTTP requests of one node. Each endpoint file adds its routes in an extension and
+/// reaches the node through `node` and `services`. Loop's thread only.
+package final class APIServer: NodeDelegate, @unchecked Sendable {
+    // Other threads only carry a reference to `loop.post`.
+    let node: NodeHandle
+    let services: NodeServices
+    /// Authenticates start tokens; on the loop only.
+    let tokenKey: HMACKey
+    /// Makes fingerprints of visitors; on the loop only.
+    let visitorKey: HMACKey
+    var passwordGate: PasswordGate
+    let quotas: Quotas
+    /// Lets operators' tools change the cluster.
+    var operatorGate: OperatorGate
+    /// Tells people's clicks from machines'.
+    var clickFlags = ClickFlags()
+    /// Unsealed webhook secrets, by project; dropped when the project changes.
+    var webhookSecrets: [ProjectID: Text] = [:]
+    /// The rules about texts, by project; dropped when the project changes.
+    var moderators: [ProjectID: Moderator] = [:]
+    /// Links clicked lately, by path; all dropped when a link or a project changes.
+    var preparedLinks: [[UInt8]: PreparedLink] = [:]
+    var typing = TypingPace()
+    var routes = Router()
+
+    /// The handlers of a node that is starting.
+    package init(node: NodeHandle, services: NodeServices) {
+        self.node = node
+        self.services = services
+        let (secrets, configuration) = (services.secrets, services.configuration)
+        tokenKey = HMACKey(secrets.tokenKey)
+        visitorKey = HMACKey(secrets.visitorKey)
+        operatorGate = OperatorGate(key: secrets.operatorKey)
+        passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
+        quotas = Quotas(configuration.limits)
+        addRoutes()
+    }
+
+    // MARK: Short names for what most handlers use
+
+    var state: RoutingState { _read { yield node.state } }
+    var appliedIndex: LogIndex { node.appliedIndex }
+    var logTime: LogTime { node.logTime }
+    var metrics: Metrics {
+        _read { yield node.metrics }
+        _modify { yield &node.metrics }
+    }
+    var configuration: NodeConfiguration { _read { yield services.configuration } }
+    var secrets: Secrets { _read { yield services.secrets } }
+    var loop: EventLoop { services.loop }
+    var log: Log { services.log }
+    var stores: Stores { services.stores }
+    var workers: Workers { services.workers }
+
+    // MARK: Changes in the node
+
+    package func projectChanged(_ id: ProjectID) {
+        webhookSecrets[id] = nil
+        moderators[id] = nil
+        preparedLinks = [:]
+    }
+
+    package func linkChanged() { preparedLinks = [:] }
+
+    package func membersChanged(count: Int) { passwordGate.share(among: count) }
+
+    package func nodeRetired() { (preparedLinks, moderators) = ([:], [:]) }
+}

@@ -1,0 +1,9 @@
+/// Names and limits on which nodes and their clients agree.
+package enum Agreed {
+    /// Longest password taken; a longer one is refused before it is hashed.
+    package static let maxPasswordBytes = 1024
+    /// The request header with the log index that the answering node must have applied.
+    package static let atLeastHeader = "Roundhouse-At-Least"
+    /// Longest public URL.
+    package static let maxURLBytes = 512
+}

@@ -1,0 +1,87 @@
+import Raft
+import Replica
+import Routing
+import Storage
+import Wire
+
+/// Readiness and the body of `/status`.
+extension Node {
+    /// A node that has applied all but this many committed entries is caught up.
+    static let caughtUpWithin: UInt64 = 1000
+
+    /// Why requests should go elsewhere; nil when they need not.
+    var whyNotReady: String? {
+        let status = replica.status
+        if isStopping { return "shutting down" }
+        if disk.room == .full { return disk.text }
+        if status.lacksRoom { return "the disks of a majority are full" }
+        guard status.configuration.contains(configuration.node) else {
+            return "not a member yet; `roundhouse members add` makes it one"
+        }
+        guard isVoter else { return "catching up before it may vote" }
+        guard status.leader != nil else { return "no leader" }
+        if status.isSuspended { return "the nodes' states differ" }
+        if status.role == .leader && officeEpoch == nil { return "taking office" }
+        // The leader tells of no more commits than it knows to be here: what others have applied
+        // says how far there is to go.
+        let tip = status.role == .leader ? status.commit : status.heard
+        guard let tip else { return "catching up" }
+        if status.applied.rawValue + Node.caughtUpWithin < max(tip, status.commit).rawValue {
+            return "catching up"
+        }
+        if state.agents.isEmpty && configuration.bootstrap != nil {
+            return "making the first administrator"
+        }
+        return nil
+    }
+
+    var statusView: StatusView {
+        let status = replica.status
+        let reason = whyNotReady
+        let report = replica.clockReport
+        return StatusView(
+            cluster: configuration.cluster.string, node: configuration.node.rawValue,
+            version: Roundhouse.version, role: "\(status.role)", leader: status.leader?.rawValue,
+            term: status.term.rawValue, commit: status.commit.rawValue,
+            applied: status.applied.rawValue, durable: status.durable.rawValue,
+            last: status.last.rawValue, base: logBase.rawValue,
+            digest: String(status.digest, radix: 16),
+            stateWritten: stores.state.writtenIndex.rawValue,
+            statePendingRows: stores.state.pendingRows, spooledClicks: stores.spool.count,
+            waitingRequests: waitingRequests, consoles: live.count,
+            connections: publicFront?.openConnections ?? 0,
+            reachablePeers: peers.reachable.map(\.rawValue),
+            members: status.members.map { member in
+                StatusView.Member(
+                    id: member.id.rawValue, match: member.match.rawValue,
+                    lag: status.last.rawValue - min(status.last.rawValue, member.match.rawValue))
+            }, membership: membership(status),
+            isMembershipCommitted: status.isConfigurationCommitted, disk: "\(disk.room)",
+            diskFreeBytes: disk.free, storageNotes: storageNotes,
+            ready: reason == nil,
+            reason: reason, logTime: logTime.text,
+            publicURL: configuration.publicListener.baseURL, level: status.level.rawValue,
+            newestLevel: configuration.newestLevel.rawValue,
+            erasedThrough: state.erasedThrough(at: configuration.node.rawValue),
+            lastErasure: state.lastErasure,
+            electionTimeoutMilliseconds: milliseconds(status.electionTimeout),
+            clocks: report.clocks.map {
+                StatusView.Clock(node: $0.node.rawValue, skewMilliseconds: $0.skewMilliseconds)
+            }, logTimeSkewMilliseconds: report.logSkewMilliseconds,
+            clockNotes: ClockFinding.all(in: report).map { "\($0.text) \($0.fix)" })
+    }
+
+    private func membership(_ status: Replica.Status) -> [StatusView.Membership] {
+        status.configuration.members.map { member in
+            let address = status.configuration.address(of: member)
+            return StatusView.Membership(
+                node: member.rawValue, peer: address.map { String(decoding: $0, as: UTF8.self) },
+                isVoter: status.configuration.voters.contains(member),
+                isReachable: member == configuration.node || peers.isUp(member),
+                newestLevel: status.newestLevels.first { $0.id == member }?.newest.rawValue)
+        }
+    }
+
+    /// Trouble with the disk or the rows that does not keep the node from serving.
+    var storageNotes: [String] { [disk.text, repair.text].compactMap(\.self) }
+}

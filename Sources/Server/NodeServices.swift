@@ -1,0 +1,72 @@
+import Transport
+
+/// The parts of a node, other than its replicated state, that HTTP handlers use.
+package struct NodeServices {
+    /// The node's configuration file.
+    package let configuration: NodeConfiguration
+    /// The keys derived from the cluster key.
+    package let secrets: Secrets
+    /// The event loop.
+    package let loop: EventLoop
+    /// The node's log output.
+    package let log: Log
+    /// Measures stalls of the loop.
+    package let stalls: StallWatch
+    /// Random for each node that the process makes.
+    package let incarnation: UInt64
+    /// A password hash to check for an unknown login, so that both cases take equally long.
+    package let decoyHash: String
+    /// Whether the public listener uses TLS.
+    package let usesTLS: Bool
+    /// The databases.
+    package let stores: Stores
+    /// Threads for work that would stall the loop.
+    package let workers: Workers
+    /// Replaces unreadable rows with a peer's.
+    package let repair: Repair
+    /// Pushes changes to consoles.
+    package let live: LiveHub
+    /// Stores clicks and forwards them to the leader.
+    package let clicks: ClickIntake
+    /// Converts business hours to UTC.
+    package let hours: HoursResolver
+    /// Moves a bot's webhook to a live node.
+    package let frontDoor: FrontDoorWatch
+    /// Calls setWebhook and getWebhookInfo.
+    package let webhooks: WebhookRegistrar
+    /// Holds and sends agents' files.
+    package let fileSender: FileSender
+    /// Downloads files from Telegram.
+    package let botFiles: BotFiles
+    /// Asks Telegram about a bot, for checkups.
+    package let botInquiries: BotInquiries
+    /// Answers callback queries.
+    package let callbackAnswers: CallbackAnswers
+    /// Sends typing indicators on its own connections, so that they never delay a message.
+    package let typingClient: BotClient
+
+    init(of node: Node) {
+        let client = node.delivery.client
+        configuration = node.configuration
+        secrets = node.secrets
+        loop = node.loop
+        log = node.log
+        stalls = node.host.stalls
+        incarnation = node.incarnation
+        decoyHash = node.host.decoyHash
+        usesTLS = node.host.publicTLS != nil
+        stores = node.stores
+        workers = node.workers
+        repair = node.repair
+        live = node.live
+        clicks = node.clicks
+        hours = node.hours
+        frontDoor = node.frontDoor
+        webhooks = node.webhooks
+        fileSender = node.fileSender
+        botFiles = BotFiles(client: client)
+        botInquiries = BotInquiries(loop: node.loop, client: client)
+        callbackAnswers = CallbackAnswers(client: client)
+        typingClient = client.sibling(maxConnections: 2, answerBytes: 64 << 10)
+    }
+}

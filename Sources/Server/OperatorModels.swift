@@ -1,0 +1,237 @@
+// The bodies that operators' commands and the operations listener exchange.
+
+/// The body of `/status`.
+package struct StatusView: Codable {
+    package struct Member: Codable {
+        package var id: UInt64
+        package var match: UInt64
+        package var lag: UInt64
+
+        package init(id: UInt64, match: UInt64, lag: UInt64) {
+            self.id = id
+            self.match = match
+            self.lag = lag
+        }
+    }
+    /// How far a node's wall clock is ahead of the cluster's time.
+    package struct Clock: Codable {
+        package var node: UInt64
+        package var skewMilliseconds: Int64
+
+        package init(node: UInt64, skewMilliseconds: Int64) {
+            self.node = node
+            self.skewMilliseconds = skewMilliseconds
+        }
+    }
+    /// Who takes part, by the newest entry in this node's log that says so.
+    package struct Membership: Codable {
+        package var node: UInt64
+        package var peer: String?
+        package var isVoter: Bool
+        package var isReachable: Bool
+        /// The highest feature level that it applies, as far as the node asked can tell.
+        package var newestLevel: UInt32?
+
+        package init(
+            node: UInt64, peer: String? = nil, isVoter: Bool, isReachable: Bool,
+            newestLevel: UInt32? = nil
+        ) {
+            self.node = node
+            self.peer = peer
+            self.isVoter = isVoter
+            self.isReachable = isReachable
+            self.newestLevel = newestLevel
+        }
+    }
+    package var cluster: String
+    package var node: UInt64
+    package var version: String
+    package var role: String
+    package var leader: UInt64?
+    package var term: UInt64
+    package var commit: UInt64
+    package var applied: UInt64
+    package var durable: UInt64
+    package var last: UInt64
+    /// Just before the first entry of the log.
+    package var base: UInt64
+    package var digest: String
+    package var stateWritten: UInt64
+    package var statePendingRows: Int
+    package var spooledClicks: Int
+    package var waitingRequests: Int
+    package var consoles: Int
+    package var connections: Int
+    package var reachablePeers: [UInt64]
+    package var members: [Member]
+    package var membership: [Membership]
+    package var isMembershipCommitted: Bool
+    /// The room of the disk: ok, low or full. Nil from a release that does not watch it.
+    package var disk: String?
+    package var diskFreeBytes: UInt64?
+    /// What is wrong with the disk, or with the rows on it.
+    package var storageNotes: [String]?
+    package var ready: Bool
+    package var reason: String?
+    package var logTime: String
+    package var publicURL: String
+    /// The feature level in force, and the highest that this node applies.
+    package var level: UInt32?
+    package var newestLevel: UInt32?
+    /// Up to which log index nothing erased is in this node's files, and up to where customers
+    /// were erased. Nil from a release that erases nobody.
+    package var erasedThrough: Int64?
+    package var lastErasure: Int64?
+    /// The following are nil from release 0.1.0.
+    package var electionTimeoutMilliseconds: Int64?
+    package var clocks: [Clock]?
+    package var logTimeSkewMilliseconds: Int64?
+    package var clockNotes: [String]?
+
+    package init(
+        cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,
+        term: UInt64, commit: UInt64, applied: UInt64, durable: UInt64, last: UInt64, base: UInt64,
+        digest: String, stateWritten: UInt64, statePendingRows: Int, spooledClicks: Int,
+        waitingRequests: Int, consoles: Int, connections: Int, reachablePeers: [UInt64],
+        members: [Member], membership: [Membership], isMembershipCommitted: Bool,
+        disk: String? = nil, diskFreeBytes: UInt64? = nil, storageNotes: [String]? = nil,
+        ready: Bool, reason: String? = nil, logTime: String, publicURL: String,
+        level: UInt32? = nil, newestLevel: UInt32? = nil, erasedThrough: Int64? = nil,
+        lastErasure: Int64? = nil, electionTimeoutMilliseconds: Int64? = nil,
+        clocks: [Clock]? = nil, logTimeSkewMilliseconds: Int64? = nil, clockNotes: [String]? = nil
+    ) {
+        self.cluster = cluster
+        self.node = node
+        self.version = version
+        self.role = role
+        self.leader = leader
+        self.term = term
+        self.commit = commit
+        self.applied = applied
+        self.durable = durable
+        self.last = last
+        self.base = base
+        self.digest = digest
+        self.stateWritten = stateWritten
+        self.statePendingRows = statePendingRows
+        self.spooledClicks = spooledClicks
+        self.waitingRequests = waitingRequests
+        self.consoles = consoles
+        self.connections = connections
+        self.reachablePeers = reachablePeers
+        self.members = members
+        self.membership = membership
+        self.isMembershipCommitted = isMembershipCommitted
+        self.disk = disk
+        self.diskFreeBytes = diskFreeBytes
+        self.storageNotes = storageNotes
+        self.ready = ready
+        self.reason = reason
+        self.logTime = logTime
+        self.publicURL = publicURL
+        self.level = level
+        self.newestLevel = newestLevel
+        self.erasedThrough = erasedThrough
+        self.lastErasure = lastErasure
+        self.electionTimeoutMilliseconds = electionTimeoutMilliseconds
+        self.clocks = clocks
+        self.logTimeSkewMilliseconds = logTimeSkewMilliseconds
+        self.clockNotes = clockNotes
+    }
+}
+
+/// The body of `POST /members`.
+package struct MembersRequest: Codable {
+    /// A new member.
+    package struct Addition: Codable {
+        package var node: UInt64
+        package var peer: String
+
+        package init(node: UInt64, peer: String) {
+            self.node = node
+            self.peer = peer
+        }
+    }
+    package var add: Addition?
+    package var remove: UInt64?
+
+    package init(add: Addition? = nil, remove: UInt64? = nil) {
+        self.add = add
+        self.remove = remove
+    }
+}
+
+/// The body of `POST /transfer`.
+package struct TransferRequest: Codable {
+    package var to: UInt64?
+
+    package init(to: UInt64? = nil) {
+        self.to = to
+    }
+}
+
+/// The body of `POST /level`; without a level the highest that the node asked applies.
+package struct LevelRequest: Codable {
+    package var to: UInt32?
+
+    package init(to: UInt32? = nil) {
+        self.to = to
+    }
+}
+
+/// The body of `POST /password`. The tool hashes: the password itself passes no wire.
+package struct PasswordRequest: Codable {
+    package var login: String
+    package var passwordHash: String
+
+    package init(login: String, passwordHash: String) {
+        self.login = login
+        self.passwordHash = passwordHash
+    }
+}
+
+/// What a finished `POST /password` says.
+package struct PasswordAnswer: Codable {
+    package var login: String
+    package var isAdmin: Bool
+    package var index: UInt64
+
+    package init(login: String, isAdmin: Bool, index: UInt64) {
+        self.login = login
+        self.isAdmin = isAdmin
+        self.index = index
+    }
+}
+
+/// What a finished `POST /level` says.
+package struct LevelAnswer: Codable {
+    package var level: UInt32
+    package var index: UInt64
+
+    package init(level: UInt32, index: UInt64) {
+        self.level = level
+        self.index = index
+    }
+}
+
+/// The response to `POST /clock`.
+package struct ClockAnswer: Codable {
+    package var logTime: String
+    package var index: UInt64
+
+    package init(logTime: String, index: UInt64) {
+        self.logTime = logTime
+        self.index = index
+    }
+}
+
+/// What a finished request says: which member it was about, or which one leads now.
+package struct OperatorAnswer: Codable {
+    package var node: UInt64
+    package var index: UInt64
+
+    package init(node: UInt64, index: UInt64) {
+        self.node = node
+        self.index = index
+    }
+}

@@ -1,0 +1,17 @@
+/// A part of a report on links, as a table.
+package enum ReportPart: String, CaseIterable {
+    /// Clicks by value, or links side by side.
+    case breakdown
+    /// All clicks.
+    case totals
+    /// From click to completed.
+    case funnel
+    /// Whom it led here first, and last.
+    case attribution
+}
+
+/// A report that can be had as tables.
+package protocol ReportTables {
+    /// A part of it: the head, then the rows. Cells are as they are, not yet made safe.
+    func rows(_ part: ReportPart) -> [[String]]
+}
