@@ -43,37 +43,56 @@ let package = Package(
         .executable(name: "telegram-standin", targets: ["telegram-standin"]),
     ],
     targets: [
-        // Level 0: the system's C libraries.
+        // The system's C libraries.
         .target(name: "CLinux"),
         .target(name: "CChecksum"),
-        .target(name: "CAssets"),
         .systemLibrary(
             name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "COpenSSL", pkgConfig: "openssl", providers: [.apt(["libssl-dev"])]),
-        // Levels 1 to 3: the pure rooms.
+        // The pure modules: no clock, no I/O.
         room("Wire", ["CChecksum"], pure),
         room("Raft", ["Wire"], pure),
         room("Routing", ["Wire"], pure),
         room("HTTP", ["Wire"], pure),
         room("Telegram", ["Wire"], pure),
         room("Replica", ["Raft", "Routing", "Wire"], pure),
-        // Level 3: the outside world.
+        // The operating system, OpenSSL and SQLite.
         room("Crypto", ["COpenSSL"]),
         room("Transport", ["CLinux", "COpenSSL"]),
         room("Storage", ["CLinux", "CSQLite", "Raft", "Routing", "Wire"]),
-        // Level 4: the node.
+        // The console's files, compiled into the binary.
+        .plugin(name: "EmbedAssets", capability: .buildTool(), path: "Sources/EmbedAssets"),
         .target(
-            name: "Console", dependencies: ["CAssets"], exclude: ["README.md", "Assets"],
-            swiftSettings: strict),
+            name: "Console", exclude: ["README.md", "Assets"], swiftSettings: strict,
+            plugins: ["EmbedAssets"]),
+        // The node and its command-line client.
+        room("Base", ["Crypto", "Raft", "Transport", "Wire"]),
+        room("HTTPService", ["Base", "HTTP", "Transport", "Wire"]),
+        room("Peers", ["Base", "Crypto", "Raft", "Transport", "Wire"]),
+        room("AdminCLI", ["Base", "Crypto", "HTTP", "Routing", "Transport", "Wire"]),
+        room(
+            "APIModels",
+            ["Base", "Crypto", "HTTP", "Raft", "Replica", "Routing", "Telegram", "Wire"]),
+        room("Reports", ["APIModels", "Base", "HTTP", "Replica", "Routing", "Storage", "Wire"]),
+        room(
+            "NodeRuntime",
+            [
+                "APIModels", "Base", "Crypto", "HTTP", "HTTPService", "Peers", "Raft", "Replica",
+                "Routing", "Storage", "Telegram", "Transport", "Wire",
+            ]),
         room(
             "Server",
             [
-                "Wire", "Raft", "Routing", "HTTP", "Telegram", "Replica", "Crypto", "Transport",
-                "Storage", "Console",
+                "APIModels", "Base", "Console", "Crypto", "HTTP", "HTTPService", "NodeRuntime",
+                "Raft", "Replica", "Reports", "Routing", "Storage", "Telegram", "Transport", "Wire",
             ]),
-        // Level 5: the programs.
+        // The programs.
         .executableTarget(
-            name: "roundhouse", dependencies: ["Server", "Console"], swiftSettings: strict),
+            name: "roundhouse",
+            dependencies: [
+                "APIModels", "AdminCLI", "Base", "NodeRuntime", "Raft", "Replica", "Routing",
+                "Server", "Storage", "Transport", "Wire",
+            ], swiftSettings: strict),
         .executableTarget(
             name: "telegram-standin", dependencies: ["Wire", "HTTP", "Transport", "Telegram"],
             swiftSettings: strict),
@@ -118,8 +137,9 @@ let package = Package(
         tests(
             "ServerTests",
             [
-                "Server", "Console", "Crypto", "HTTP", "Raft", "Replica", "Routing", "Storage",
-                "Transport", "Wire",
+                "APIModels", "AdminCLI", "Base", "Crypto", "HTTP", "HTTPService", "NodeRuntime",
+                "Peers", "Raft", "Replica", "Reports", "Routing", "Server", "Storage", "Transport",
+                "Wire",
             ]),
         tests("TidyTests", []),
     ]

@@ -1,3 +1,5 @@
+import Base
+
 /// Encodes a JSON object with one long list, a part at a time.
 package struct JSONList {
     private var bytes: [UInt8]

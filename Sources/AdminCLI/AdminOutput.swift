@@ -1,3 +1,4 @@
+import Base
 import Wire
 
 /// What an administrator's command prints: tables for people, the API's documents for programs.

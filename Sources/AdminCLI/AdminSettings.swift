@@ -1,3 +1,4 @@
+import Base
 import Foundation
 
 /// Which node an administrator's command asks, and as whom: from options, else from the

@@ -1,4 +1,7 @@
+import Base
 import Crypto
+import HTTPService
+import Peers
 import Raft
 import Replica
 import Routing

@@ -1,6 +1,10 @@
+import APIModels
+import Base
 import Crypto
 import Glibc
 import HTTP
+import HTTPService
+import Peers
 import Raft
 import Replica
 import Routing

@@ -1,4 +1,6 @@
+import Base
 import Glibc
+import Peers
 import Raft
 import Storage
 import Transport

@@ -1,3 +1,4 @@
+import Base
 import Crypto
 import Raft
 import Wire
@@ -145,7 +146,7 @@ extension PeerHandshake.Levels {
     /// Reads what stands behind the random bytes; the first level for what does not.
     fileprivate init(_ bytes: ArraySlice<UInt8>) {
         var reader = ByteReader(Array(bytes))
-        answersProbes = false
+        self.init(answersProbes: false)
         guard let newest = try? reader.u32(), let inForce = try? reader.u32() else { return }
         self.newest = FeatureLevel(newest)
         self.inForce = FeatureLevel(inForce)

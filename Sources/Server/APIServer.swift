@@ -1,4 +1,7 @@
+import Base
 import Crypto
+import HTTPService
+import NodeRuntime
 import Raft
 import Routing
 import Transport

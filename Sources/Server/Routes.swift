@@ -1,5 +1,9 @@
+import APIModels
+import Base
 import Console
 import HTTP
+import HTTPService
+import NodeRuntime
 import Raft
 import Storage
 import Transport

@@ -1,5 +1,6 @@
+import AdminCLI
+import Base
 import Foundation
-import Server
 
 /// The commands of administrators, and those that work on a node's files.
 extension Program {

@@ -1,3 +1,6 @@
+import AdminCLI
+import Base
+import NodeRuntime
 import Server
 
 /// The commands about who takes part.

@@ -1,4 +1,7 @@
+import AdminCLI
+import Base
 import Glibc
+import NodeRuntime
 import Server
 
 /// The command line. Exit codes are those of sysexits.h; docs/COMMANDS.md tells them.

@@ -1,4 +1,6 @@
+import Base
 import HTTP
+import HTTPService
 import Telegram
 import Transport
 import Wire

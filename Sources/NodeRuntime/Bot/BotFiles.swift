@@ -1,4 +1,5 @@
 import HTTP
+import HTTPService
 import Telegram
 import Wire
 

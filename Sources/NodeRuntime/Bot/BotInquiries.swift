@@ -1,4 +1,5 @@
 import HTTP
+import HTTPService
 import Routing
 import Telegram
 import Transport

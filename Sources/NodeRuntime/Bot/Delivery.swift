@@ -1,4 +1,7 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
 import Replica
 import Routing
 import Telegram

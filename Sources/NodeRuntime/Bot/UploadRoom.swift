@@ -1,3 +1,4 @@
+import HTTPService
 import Routing
 
 /// The memory that a node gives to agents' files: what comes in, and what waits for its turn.

@@ -1,5 +1,7 @@
+import Base
 import Crypto
 import HTTP
+import HTTPService
 import Replica
 import Routing
 import Storage

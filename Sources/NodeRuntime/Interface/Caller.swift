@@ -1,4 +1,5 @@
 import HTTP
+import HTTPService
 import Routing
 
 /// Who asks: an agent whose sign-in is good, or an integration that acts for one.

@@ -1,3 +1,4 @@
+import HTTPService
 import Routing
 
 /// What a node calls in the layer above it: the handlers of its listeners. Loop's thread only.

@@ -1,3 +1,6 @@
+import APIModels
+import Base
+import Peers
 import Raft
 import Replica
 import Routing

@@ -1,3 +1,4 @@
+import Base
 import Transport
 
 /// The parts of a node, other than its replicated state, that HTTP handlers use.

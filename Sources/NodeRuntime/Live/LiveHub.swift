@@ -1,3 +1,6 @@
+import APIModels
+import Base
+import HTTPService
 import Raft
 import Replica
 import Routing

@@ -1,3 +1,4 @@
+import Base
 import Replica
 import Routing
 import Storage

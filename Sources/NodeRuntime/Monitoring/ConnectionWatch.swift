@@ -1,4 +1,6 @@
+import Base
 import Glibc
+import HTTPService
 import Transport
 
 /// Logs why connections are refused or can't be opened. Loop's thread only.

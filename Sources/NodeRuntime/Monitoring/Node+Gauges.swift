@@ -1,3 +1,6 @@
+import Base
+import HTTPService
+import Peers
 import Raft
 import Replica
 import Routing

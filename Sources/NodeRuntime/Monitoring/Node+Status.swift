@@ -1,3 +1,7 @@
+import APIModels
+import Base
+import HTTPService
+import Peers
 import Raft
 import Replica
 import Routing

@@ -1,3 +1,4 @@
+import Base
 import Transport
 
 /// Measures the iterations of the event loop and reports those that delay Raft. Loop's thread only.

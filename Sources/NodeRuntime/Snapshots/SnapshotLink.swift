@@ -1,3 +1,4 @@
+import Peers
 import Raft
 
 /// A connection for one snapshot, whose ends change hands: first it waits for what the peer wants,

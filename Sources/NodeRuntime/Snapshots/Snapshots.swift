@@ -1,3 +1,5 @@
+import Base
+import Peers
 import Raft
 import Storage
 import Transport

@@ -1,4 +1,6 @@
+import Base
 import Glibc
+import Peers
 
 /// Divides the process's file descriptors, so that connections to one listener can't take those
 /// that storage, peers and the other listeners need.

@@ -1,4 +1,6 @@
+import Base
 import Foundation
+import Peers
 import Raft
 
 /// With whom this node started the first time, kept beside its log: nodes that count different

@@ -1,5 +1,7 @@
+import Base
 import Foundation
 import Glibc
+import Peers
 import Routing
 import Storage
 import Transport

@@ -1,4 +1,7 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
 import Routing
 import Telegram
 import Wire

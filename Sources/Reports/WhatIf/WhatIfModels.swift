@@ -1,3 +1,5 @@
+import APIModels
+import Base
 import Routing
 import Storage
 

@@ -1,5 +1,10 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
+import NodeRuntime
 import Raft
+import Reports
 import Routing
 import Storage
 import Wire

@@ -1,4 +1,8 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
+import NodeRuntime
 import Routing
 import Wire
 

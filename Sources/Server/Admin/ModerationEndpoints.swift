@@ -1,4 +1,7 @@
+import APIModels
 import HTTP
+import HTTPService
+import NodeRuntime
 import Routing
 import Wire
 

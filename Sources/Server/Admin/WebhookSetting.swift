@@ -1,3 +1,6 @@
+import APIModels
+import Base
+import NodeRuntime
 import Raft
 import Routing
 import Telegram

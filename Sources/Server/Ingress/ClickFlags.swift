@@ -1,4 +1,5 @@
 import HTTP
+import NodeRuntime
 import Routing
 
 /// Tells people from previews, prefetches and crawlers by their requests.

@@ -1,6 +1,10 @@
+import Base
 import Crypto
 import HTTP
+import HTTPService
+import NodeRuntime
 import Raft
+import Reports
 import Routing
 import Telegram
 import Transport

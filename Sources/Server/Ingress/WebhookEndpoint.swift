@@ -1,5 +1,9 @@
+import APIModels
+import Base
 import Crypto
 import HTTP
+import HTTPService
+import NodeRuntime
 import Replica
 import Routing
 import Telegram

@@ -1,3 +1,7 @@
+import APIModels
+import HTTPService
+import NodeRuntime
+
 /// The tickets of one API request.
 final class HeldTickets {
     fileprivate var tickets: [Quota.Ticket] = []

@@ -1,3 +1,5 @@
+import HTTPService
+
 /// Orders password hashing so that requesters take turns: a long queue from one account or address
 /// delays another by one hash. Loop's thread only.
 final class PasswordQueue {

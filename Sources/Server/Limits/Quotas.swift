@@ -1,3 +1,5 @@
+import Base
+import HTTPService
 import Routing
 
 /// The per-account and per-address limits of one node. Loop's thread only.

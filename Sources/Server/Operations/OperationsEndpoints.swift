@@ -1,4 +1,7 @@
+import Base
 import HTTP
+import HTTPService
+import NodeRuntime
 
 /// What operators and their tools read: health, readiness, metrics, status.
 extension APIServer {

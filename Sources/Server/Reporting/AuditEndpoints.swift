@@ -1,4 +1,8 @@
+import APIModels
 import HTTP
+import HTTPService
+import NodeRuntime
+import Reports
 import Routing
 import Storage
 import Wire

@@ -1,3 +1,6 @@
+import APIModels
+import HTTPService
+import Reports
 import Routing
 import Storage
 import Wire

@@ -1,4 +1,9 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
+import NodeRuntime
+import Reports
 import Routing
 import Storage
 import Transport

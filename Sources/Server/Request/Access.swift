@@ -1,3 +1,5 @@
+import APIModels
+import NodeRuntime
 import Routing
 
 /// Who may use the operations for managers. A refusal never depends on whether something exists

@@ -1,5 +1,8 @@
+import APIModels
 import Crypto
 import HTTP
+import HTTPService
+import NodeRuntime
 import Routing
 import Wire
 

@@ -1,4 +1,7 @@
+import APIModels
 import HTTP
+import HTTPService
+import NodeRuntime
 
 /// Responses that are too large to build in one iteration of the loop, or to hold for every reader.
 extension APICall {

@@ -1,4 +1,8 @@
+import APIModels
+import Base
 import HTTP
+import HTTPService
+import NodeRuntime
 import Transport
 
 /// Work for a request that would stall the loop if it ran there in one piece.

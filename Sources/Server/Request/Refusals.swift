@@ -1,4 +1,6 @@
+import APIModels
 import HTTP
+import HTTPService
 import Routing
 import Wire
 

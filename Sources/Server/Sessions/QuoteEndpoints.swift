@@ -1,3 +1,5 @@
+import APIModels
+import NodeRuntime
 import Routing
 import Storage
 import Wire

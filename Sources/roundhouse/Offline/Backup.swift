@@ -1,4 +1,8 @@
+import APIModels
+import AdminCLI
+import Base
 import Foundation
+import NodeRuntime
 import Raft
 import Replica
 import Storage

@@ -1,4 +1,6 @@
+import Base
 import Glibc
+import NodeRuntime
 import Raft
 import Replica
 import Routing

@@ -1,4 +1,7 @@
+import APIModels
+import Base
 import Foundation
+import NodeRuntime
 import Raft
 import Replica
 import Routing

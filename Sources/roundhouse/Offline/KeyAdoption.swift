@@ -1,3 +1,5 @@
+import Base
+import NodeRuntime
 import Storage
 
 /// `roundhouse key adopt`: lets a data directory be used with a new cluster key after the original

@@ -3,7 +3,7 @@ import Telegram
 import Testing
 import Wire
 
-@testable import Server
+@testable import APIModels
 
 /// What a failed delivery is called in the API, and what it says to do.
 @Suite struct DeliveryWordsTests {

@@ -4,7 +4,9 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import APIModels
+@testable import Base
+@testable import NodeRuntime
 
 /// What is posted to hooks, how it is signed, where it may go, and what answers mean.
 @Suite struct HookPostTests {

@@ -3,6 +3,8 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import APIModels
+@testable import NodeRuntime
 @testable import Server
 
 /// What items of a history say of each other, by Telegram's numbers.

@@ -2,7 +2,8 @@ import HTTP
 import Testing
 import Wire
 
-@testable import Server
+@testable import AdminCLI
+@testable import Base
 
 /// What the administrator's command line reads, and how it writes.
 @Suite struct AdministrationTests {

@@ -5,7 +5,8 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import NodeRuntime
 
 /// A configuration as a test changes it.
 private func configuration(_ changes: (inout [String: Any]) -> Void = { _ in }) throws

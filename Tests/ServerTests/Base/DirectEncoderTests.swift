@@ -1,7 +1,8 @@
 import Foundation
 import Testing
 
-@testable import Server
+@testable import APIModels
+@testable import Base
 
 /// What the API writes is what Foundation's encoder would write, but for the order of fields.
 @Suite struct DirectEncoderTests {

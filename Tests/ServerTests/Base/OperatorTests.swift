@@ -3,7 +3,9 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import NodeRuntime
+@testable import Peers
 
 @Suite struct OperatorGateTests {
     private let key = [UInt8](repeating: 5, count: 32)

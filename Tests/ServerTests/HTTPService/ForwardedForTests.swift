@@ -1,7 +1,7 @@
 import Testing
 import Wire
 
-@testable import Server
+@testable import HTTPService
 
 @Suite struct ForwardedForTests {
     private static let trusted: Set<String> = ["10.0.0.1", "10.0.0.2", "2001:db8::9"]

@@ -3,7 +3,8 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import HTTPService
 
 /// Requests over few connections.
 @Suite struct ServiceClientTests {

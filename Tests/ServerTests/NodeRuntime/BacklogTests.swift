@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Server
+@testable import NodeRuntime
 
 @Suite struct BacklogTests {
     @Test func `writes are told at once while few rows wait`() {

@@ -2,7 +2,7 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import NodeRuntime
 
 @Suite struct ClickRunsTests {
     /// A click with as much text as is ever kept of one, or with less.

@@ -3,7 +3,7 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import NodeRuntime
 
 /// Business hours in UTC, from a zone and a week.
 @Suite struct HoursResolverTests {

@@ -4,7 +4,7 @@ import Wire
 
 @testable import Replica
 @testable import Routing
-@testable import Server
+@testable import NodeRuntime
 
 /// How far a node cuts its log for the sake of people: behind who was erased, and behind clicks
 /// that are too old.

@@ -1,7 +1,7 @@
 import Replica
 import Testing
 
-@testable import Server
+@testable import NodeRuntime
 
 @Suite struct RoomJudgeTests {
     /// Bytes in sixteenths of the mark, and what is judged then, one after the other.

@@ -1,7 +1,7 @@
 import Routing
 import Testing
 
-@testable import Server
+@testable import NodeRuntime
 
 /// Telegram's rates, on a clock of milliseconds.
 @Suite struct SendingPaceTests {

@@ -3,7 +3,7 @@ import Testing
 import Wire
 
 @testable import Routing
-@testable import Server
+@testable import NodeRuntime
 
 /// Who is told that a session is gone, whatever connection or node showed it to them.
 @Suite struct SightTests {

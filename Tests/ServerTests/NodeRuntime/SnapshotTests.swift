@@ -6,7 +6,8 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import NodeRuntime
 
 @Suite struct SnapshotMessageTests {
     static let header = SnapshotHeader(

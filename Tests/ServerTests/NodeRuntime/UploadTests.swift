@@ -4,7 +4,10 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import APIModels
+@testable import Base
+@testable import HTTPService
+@testable import NodeRuntime
 
 /// The memory for agents' files, and large bodies at the front.
 @Suite struct UploadTests {

@@ -3,7 +3,7 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import NodeRuntime
 
 /// What the leader makes of a webhook, as Telegram tells it.
 @Suite struct WebhookVerdictTests {

@@ -4,7 +4,7 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Peers
 
 /// Where nodes stand with feature levels, as their handshake tells.
 @Suite struct LevelHandshakeTests {

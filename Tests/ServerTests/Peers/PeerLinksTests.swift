@@ -3,7 +3,8 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import Peers
 
 /// Nodes that know each other, on one loop.
 final class LinkedNodes {

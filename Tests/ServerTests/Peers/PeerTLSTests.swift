@@ -4,7 +4,8 @@ import Testing
 import Transport
 import Wire
 
-@testable import Server
+@testable import Base
+@testable import Peers
 
 /// Certificates made by `cluster/certs` in a temporary directory, as an operator makes them.
 final class ClusterCertificates {
@@ -23,7 +24,7 @@ final class ClusterCertificates {
 
     func make(cluster: String = "demo", nodes: [Int], renew: Bool = false) throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-            .deletingLastPathComponent().deletingLastPathComponent()
+            .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         try run(
             [root.path + "/cluster/certs", "--cluster", cluster, "--directory", directory]
                 + nodes.map { "\($0)" } + (renew ? ["--renew"] : []))

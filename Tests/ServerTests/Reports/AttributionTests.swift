@@ -2,7 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
-@testable import Server
+@testable import Reports
 
 /// Whom a link led here first, and whom last.
 @Suite struct AttributionTests {

@@ -2,7 +2,8 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import APIModels
+@testable import Reports
 
 /// Which accounts the numbers call inactive.
 @Suite struct NumberModelTests {

@@ -2,7 +2,8 @@ import Routing
 import Testing
 import Wire
 
-@testable import Server
+@testable import APIModels
+@testable import Reports
 
 /// How clicks are counted, and what their user agents tell.
 @Suite struct ReportTests {

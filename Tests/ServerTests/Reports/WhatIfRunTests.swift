@@ -5,7 +5,7 @@ import Wire
 
 @testable import Replica
 @testable import Routing
-@testable import Server
+@testable import Reports
 @testable import Storage
 
 /// A what-if over a journal with a base and three batches.

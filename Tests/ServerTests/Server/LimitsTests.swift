@@ -2,6 +2,7 @@ import Routing
 import Testing
 import Wire
 
+@testable import HTTPService
 @testable import Server
 
 @Suite struct PasswordGateTests {

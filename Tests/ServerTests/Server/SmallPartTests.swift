@@ -5,6 +5,11 @@ import Routing
 import Testing
 import Wire
 
+@testable import Base
+@testable import HTTPService
+@testable import NodeRuntime
+@testable import Peers
+@testable import Reports
 @testable import Server
 
 @Suite struct VisitorAddressTests {
