@@ -1,5 +1,3 @@
-import CAssets
-
 /// The console's files, compiled into the binary, and what a node needs to serve them.
 public enum Asset {
     /// Every file: the path a browser asks for, its type, its bytes and its entity tag. The page
@@ -34,12 +32,9 @@ public enum Asset {
         return parts.joined(separator: ";")
     }
 
+    /// The files below `Assets`. The `EmbedAssets` build plugin generates `embeddedFiles()`.
     private static var files: [(name: String, bytes: [UInt8])] {
-        var files: [(String, [UInt8])] = []
-        while let file = asset_at(files.count)?.pointee {
-            files.append((String(cString: file.name), Array(String(cString: file.text).utf8)))
-        }
-        return files
+        embeddedFiles().map { name, text in (name, text.withUTF8Buffer { Array($0) }) }
     }
 
     /// The media type for a file name; every text of ours is UTF-8.

@@ -9,12 +9,11 @@ ASSETS = sorted((ROOM / "Assets").iterdir())
 SCRIPTS = [path for path in ASSETS if path.suffix == ".js"]
 
 
-def test_every_file_is_in_the_table():
-    source = (ROOM.parent / "CAssets/CAssets.c").read_text()
-    table = re.findall(r'{"([^"]+)", .*\n#embed "../Console/Assets/([^"]+)"', source)
-    assert table == [(path.name, path.name) for path in ASSETS]
-    # A zero byte would end the text.
-    assert not [path for path in ASSETS if b"\0" in path.read_bytes()]
+def test_every_file_can_be_embedded_unchanged():
+    # The build plugin puts each file into a raw Swift string literal, which must be UTF-8 and
+    # cannot hold control characters, a carriage return, or its own delimiter or escape.
+    unsafe = re.compile(r'[\x00-\x08\x0b-\x1f\x7f]|"""####|\\####')
+    assert [path for path in ASSETS if unsafe.search(path.read_bytes().decode())] == []
 
 
 def test_every_reference_exists():
