@@ -111,7 +111,7 @@ class MockNode:
     async def open(self) -> None:
         app = web.Application(middlewares=[self.outer], client_max_size=32 << 20)
         app.add_routes([
-            web.get("/", self.asset), web.get("/assets/{name}", self.asset),
+            web.get("/", self.asset), web.get("/assets/{name:.+}", self.asset),
             web.get("/readyz", self.readyz), web.get("/api/v1/live", self.live),
             web.post("/telegram/{project}", self.webhook),
             web.get("/api/v1/sessions/{id}/messages/{ordinal}/file", self.file),
@@ -159,8 +159,8 @@ class MockNode:
 
     async def asset(self, request):
         name = request.match_info.get("name", "index.html")
-        path = ROOM / "Assets" / pathlib.Path(name).name
-        if not path.exists():
+        path = (ROOM / "Assets" / name).resolve()
+        if not path.is_relative_to(ROOM / "Assets") or not path.is_file():
             raise web.HTTPNotFound
         return web.Response(body=path.read_bytes(), charset="utf-8",
                             content_type=TYPES[path.suffix[1:]], headers={

@@ -19,7 +19,7 @@ def test_a_managers_page_is_loaded_when_it_is_opened_and_says_when_it_is_not(off
     loaded = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
     assert [name for name in loaded if name.endswith("/desk.js")]
     assert not [name for name in loaded if name.endswith(("/projects.js", "/agents.js"))]
-    page.route("**/assets/projects.js", lambda route: route.abort())
+    page.route("**/assets/admin/projects/projects.js", lambda route: route.abort())
     page.get_by_role("link", name="Manage").click()
     expect(page.locator(".trouble")).to_contain_text("open this address in a new tab")
     page.get_by_role("link", name="Agents").click()

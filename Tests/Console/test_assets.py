@@ -5,7 +5,8 @@ import re
 import pytest
 from mock_node import ROOM, policy
 
-ASSETS = sorted((ROOM / "Assets").iterdir())
+FOLDER = ROOM / "Assets"
+ASSETS = sorted(path for path in FOLDER.rglob("[!.]*") if path.is_file())
 SCRIPTS = [path for path in ASSETS if path.suffix == ".js"]
 
 
@@ -17,11 +18,11 @@ def test_every_file_can_be_embedded_unchanged():
 
 
 def test_every_reference_exists():
-    names = {path.name for path in ASSETS}
-    reference = re.compile(r"""['"]/assets/([^'"]+)|(?:from |import\()'\./([^']+)'""")
     for path in ASSETS:
-        for name in reference.findall(path.read_text()):
-            assert (name[0] or name[1]) in names, f"{path.name} names {name}"
+        for name in re.findall(r"""['"]/assets/([^'"]+)""", path.read_text()):
+            assert FOLDER / name in ASSETS, f"{path.name} names {name}"
+        for name in re.findall(r"(?:from |import\()'([^']+\.js)'", path.read_text()):
+            assert (path.parent / name).resolve() in ASSETS, f"{path.name} imports {name}"
 
 
 def test_the_policy_allows_nothing_but_own_files():

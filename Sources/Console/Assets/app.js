@@ -1,17 +1,19 @@
 // The page: who is signed in, which view is shown, the bar at the top, the keyboard.
 
-import { get, post, whenSignedOut } from './api.js';
-import { openAdmin } from './admin.js';
-import { openDesk } from './desk.js';
-import { face, h, icon, set } from './dom.js';
-import { begin, end, whenArrived } from './load.js';
-import { arrived, goOn, pack, standBy, unpack } from './move.js';
-import { inform, tell } from './notice.js';
-import { presenceSwitch, settingsMenu } from './presence.js';
-import { chooseProject } from './sessions.js';
+import { get, post, whenSignedOut } from './lib/api.js';
+import { openAdmin } from './admin/admin.js';
+import { openDesk } from './inbox/desk.js';
+import { face, h, icon, set } from './lib/dom.js';
+import { begin, end, whenArrived } from './state/load.js';
+import { arrived, goOn, pack, standBy, unpack } from './state/move.js';
+import { inform, tell } from './lib/notice.js';
+import { presenceSwitch, settingsMenu } from './inbox/presence.js';
+import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
-import { LISTS, changed, isUnanswered, listed, project, reset, state, watch } from './store.js';
-import { applyTheme } from './theme.js';
+import {
+    LISTS, changed, isUnanswered, listed, project, reset, state, watch,
+} from './state/store.js';
+import { applyTheme } from './lib/theme.js';
 
 const page = document.getElementById('page');
 let view = null;

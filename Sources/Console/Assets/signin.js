@@ -1,8 +1,8 @@
 // Sign-in.
 
-import { post } from './api.js';
-import { h } from './dom.js';
-import { explain, trouble } from './notice.js';
+import { post } from './lib/api.js';
+import { h } from './lib/dom.js';
+import { explain, trouble } from './lib/notice.js';
 
 /** Shows the form; `onDone` runs when the node has set its cookie. */
 export function openSignIn(page, { onDone, message, problem, retry }) {

@@ -1,15 +1,16 @@
 // The area for managers and administrators.
 
-import { Problem } from './api.js';
-import { h, icon, set } from './dom.js';
-import { alertOf, trouble } from './notice.js';
-import { state } from './store.js';
+import { Problem } from '../lib/api.js';
+import { h, icon, set } from '../lib/dom.js';
+import { alertOf, trouble } from '../lib/notice.js';
+import { state } from '../state/store.js';
 
 // A part's module is loaded when it is opened: an agent's desk does not wait for any of them.
 const PARTS = [
-    ['projects', 'Projects', 'bot', async () => (await import('./projects.js')).openProjects],
+    ['projects', 'Projects', 'bot',
+        async () => (await import('./projects/projects.js')).openProjects],
     ['agents', 'Agents', 'people', async () => (await import('./agents.js')).openAgents],
-    ['links', 'Magic links', 'link', async () => (await import('./links.js')).openLinks],
+    ['links', 'Magic links', 'link', async () => (await import('./links/links.js')).openLinks],
     ['numbers', 'Numbers', 'list', async () => (await import('./numbers.js')).openNumbers],
     ['whatif', 'What if', 'reopen', async () => (await import('./whatif.js')).openWhatIf],
     ['tokens', 'API tokens', 'tools', async () => (await import('./tokens.js')).openTokens],

@@ -1,13 +1,13 @@
 // Agents' accounts: create, deactivate, reset a password.
 
 import { again, itemsIn, pageHead, table } from './admin.js';
-import { ask } from './actions.js';
-import { get, post, put } from './api.js';
-import { field, formDialog } from './dialog.js';
-import { h, icon } from './dom.js';
-import { alertOf, tell } from './notice.js';
-import { state } from './store.js';
-import { presenceName } from './words.js';
+import { ask } from '../inbox/actions.js';
+import { get, post, put } from '../lib/api.js';
+import { field, formDialog } from '../lib/dialog.js';
+import { h, icon } from '../lib/dom.js';
+import { alertOf, tell } from '../lib/notice.js';
+import { state } from '../state/store.js';
+import { presenceName } from '../lib/words.js';
 
 /** Shows the accounts. */
 export async function openAgents(page) {

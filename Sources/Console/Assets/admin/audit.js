@@ -1,12 +1,12 @@
 // The audit log: who changed what of the configuration.
 
 import { itemsIn, pageHead, table } from './admin.js';
-import { get } from './api.js';
-import { changeList } from './conflict.js';
-import { field, select } from './dialog.js';
-import { full, h } from './dom.js';
-import { trouble } from './notice.js';
-import { state } from './store.js';
+import { get } from '../lib/api.js';
+import { changeList } from '../lib/conflict.js';
+import { field, select } from '../lib/dialog.js';
+import { full, h } from '../lib/dom.js';
+import { trouble } from '../lib/notice.js';
+import { state } from '../state/store.js';
 
 const ACTS = {
     createdAgent: 'Created the account', changedAgent: 'Changed the account',

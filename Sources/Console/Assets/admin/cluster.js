@@ -1,8 +1,8 @@
 // The cluster as this node sees it.
 
 import { pageHead, table } from './admin.js';
-import { get } from './api.js';
-import { h } from './dom.js';
+import { get } from '../lib/api.js';
+import { h } from '../lib/dom.js';
 
 const EVERY = 3_000;
 

@@ -1,11 +1,11 @@
 // Numbers for managers: a project and its agents over a span of time.
 
 import { pageHead, table } from './admin.js';
-import { get } from './api.js';
-import { field, select } from './dialog.js';
-import { full, h } from './dom.js';
-import { trouble } from './notice.js';
-import { state } from './store.js';
+import { get } from '../lib/api.js';
+import { field, select } from '../lib/dialog.js';
+import { full, h } from '../lib/dom.js';
+import { trouble } from '../lib/notice.js';
+import { state } from '../state/store.js';
 
 const HOUR = 3_600_000;
 const SPANS = [['24', 'Last 24 hours'], ['168', 'Last 7 days'], ['720', 'Last 30 days']];

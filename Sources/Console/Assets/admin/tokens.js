@@ -1,12 +1,12 @@
 // API tokens for integrations: made, shown once, revoked. For administrators.
 
 import { again, itemsIn, pageHead, table } from './admin.js';
-import { ask } from './actions.js';
-import { get, post, remove } from './api.js';
-import { field, formDialog, secretDialog, select } from './dialog.js';
-import { full, h, icon } from './dom.js';
-import { alertOf, tell } from './notice.js';
-import { state } from './store.js';
+import { ask } from '../inbox/actions.js';
+import { get, post, remove } from '../lib/api.js';
+import { field, formDialog, secretDialog, select } from '../lib/dialog.js';
+import { full, h, icon } from '../lib/dom.js';
+import { alertOf, tell } from '../lib/notice.js';
+import { state } from '../state/store.js';
 
 const SCOPES = [
     ['read', 'Read', 'looks at everything that the agent may see'],

@@ -1,12 +1,12 @@
 // What-if: how a time would have looked under other rules. For managers of a project.
 
 import { pageHead } from './admin.js';
-import { call, get } from './api.js';
-import { field, select } from './dialog.js';
-import { h, icon } from './dom.js';
-import { explain } from './notice.js';
-import { BALANCES, MODES, OFFLINE, SCOPES, offlineValue } from './projectform.js';
-import { state } from './store.js';
+import { call, get } from '../lib/api.js';
+import { field, select } from '../lib/dialog.js';
+import { h, icon } from '../lib/dom.js';
+import { explain } from '../lib/notice.js';
+import { BALANCES, MODES, OFFLINE, SCOPES, offlineValue } from './projects/projectform.js';
+import { state } from '../state/store.js';
 import { whatIfReport } from './whatifreport.js';
 
 const HOUR = 3_600_000;

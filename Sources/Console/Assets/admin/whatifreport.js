@@ -1,7 +1,7 @@
 // The report of a what-if: figures side by side, who was given what, and which sessions differ.
 
 import { table } from './admin.js';
-import { full, h } from './dom.js';
+import { full, h } from '../lib/dom.js';
 
 /** The report as elements. */
 export function whatIfReport(data) {

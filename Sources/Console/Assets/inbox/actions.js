@@ -1,15 +1,15 @@
 // What one can do with a session: claim, transfer, give back, complete, reopen.
 
-import { post } from './api.js';
-import { dialog, field, formDialog } from './dialog.js';
-import { h } from './dom.js';
-import { loadTalk, refreshBlockers, reply } from './load.js';
-import { alertOf, inform, tell } from './notice.js';
+import { post } from '../lib/api.js';
+import { dialog, field, formDialog } from '../lib/dialog.js';
+import { h } from '../lib/dom.js';
+import { loadTalk, refreshBlockers, reply } from '../state/load.js';
+import { alertOf, inform, tell } from '../lib/notice.js';
 import {
     absorbSession, changed, forgetSession, isErased, isMine, isWritable, may, maySee, project,
     session as latest, state, talk,
-} from './store.js';
-import { presenceName, reasonTexts } from './words.js';
+} from '../state/store.js';
+import { presenceName, reasonTexts } from '../lib/words.js';
 
 const FAILED = {
     claim: 'Not claimed', 'give-back': 'Not given back', complete: 'Not completed',

@@ -1,8 +1,8 @@
 // Why this agent, or why nobody yet: each candidate with every reason.
 
-import { full, h, icon } from './dom.js';
-import { state } from './store.js';
-import { causeText, reasonTexts } from './words.js';
+import { full, h, icon } from '../lib/dom.js';
+import { state } from '../state/store.js';
+import { causeText, reasonTexts } from '../lib/words.js';
 
 /** The candidates of a decision, in list order, each with every reason against. */
 export function candidates(list) {

@@ -1,13 +1,13 @@
 // The agent's desk: the list at the left, the conversation, and why it is where it is.
 
-import { openConversation } from './conversation.js';
-import { h } from './dom.js';
+import { openConversation } from './conversation/conversation.js';
+import { h } from '../lib/dom.js';
 import { pressed } from './keys.js';
 import { openList } from './list.js';
-import { loadTalk } from './load.js';
+import { loadTalk } from '../state/load.js';
 import { openPanel } from './panel.js';
-import { state, watch } from './store.js';
-import { choice, choose } from './theme.js';
+import { state, watch } from '../state/store.js';
+import { choice, choose } from '../lib/theme.js';
 
 /** Builds the desk inside `main`; gives { routed, write, close }. */
 export function openDesk(main) {

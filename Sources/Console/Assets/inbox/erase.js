@@ -1,10 +1,10 @@
 // Erasing what is kept of a customer, for managers.
 
-import { call } from './api.js';
-import { formDialog } from './dialog.js';
-import { h } from './dom.js';
-import { tell } from './notice.js';
-import { isErased, isWritable, may } from './store.js';
+import { call } from '../lib/api.js';
+import { formDialog } from '../lib/dialog.js';
+import { h } from '../lib/dom.js';
+import { tell } from '../lib/notice.js';
+import { isErased, isWritable, may } from '../state/store.js';
 
 /** The button that begins it; nothing for others and for who is erased already. */
 export function eraseButton(session) {

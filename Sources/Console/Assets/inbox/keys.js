@@ -1,10 +1,10 @@
 // The single keys of the desk.
 
 import { act, transferDialog } from './actions.js';
-import { dialog } from './dialog.js';
-import { h } from './dom.js';
-import { LISTS, listed, session, state } from './store.js';
-import { choice, choose } from './theme.js';
+import { dialog } from '../lib/dialog.js';
+import { h } from '../lib/dom.js';
+import { LISTS, listed, session, state } from '../state/store.js';
+import { choice, choose } from '../lib/theme.js';
 
 /** The text that was written in last, and when; a pause of this long ends the writing. */
 let written = null;

@@ -1,13 +1,13 @@
 // The lists of sessions.
 
-import { face, h, icon, reconcile, set, since } from './dom.js';
-import { trouble } from './notice.js';
+import { face, h, icon, reconcile, set, since } from '../lib/dom.js';
+import { trouble } from '../lib/notice.js';
 import { searchDialog } from './search.js';
-import { loadList } from './sessions.js';
+import { loadList } from '../state/sessions.js';
 import {
     LISTS, isAlerted, isMine, isUnanswered, listed, manages, may, project, state,
-} from './store.js';
-import { said } from './words.js';
+} from '../state/store.js';
+import { said } from '../lib/words.js';
 
 const NAMES = {
     mine: ['Mine', 'inbox'], waiting: ['Waiting', 'clock'],

@@ -1,9 +1,9 @@
 // What is written about a session: tags, remarks for the team, notes for oneself.
 
-import { call, newKey, post } from './api.js';
-import { h, icon } from './dom.js';
-import { alertOf } from './notice.js';
-import { absorbSession, isWritable, may, project, talk } from './store.js';
+import { call, newKey, post } from '../lib/api.js';
+import { h, icon } from '../lib/dom.js';
+import { alertOf } from '../lib/notice.js';
+import { absorbSession, isWritable, may, project, talk } from '../state/store.js';
 
 /** The card's row in the panel; it is kept while one types. */
 export function aboutRow(each) {

@@ -1,11 +1,11 @@
 // The right column: the customer, where they came from, and why the session is where it is.
 
 import { blockersCard, decisionCard } from './decision.js';
-import { full, h, icon, reconcile } from './dom.js';
+import { full, h, icon, reconcile } from '../lib/dom.js';
 import { eraseButton } from './erase.js';
 import { aboutRow } from './notes.js';
-import { isMine, project, session, state, talk } from './store.js';
-import { reachOf } from './words.js';
+import { isMine, project, session, state, talk } from '../state/store.js';
+import { reachOf } from '../lib/words.js';
 
 const LANGUAGES = new Intl.DisplayNames(['en'], { type: 'language', fallback: 'code' });
 

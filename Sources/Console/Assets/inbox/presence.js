@@ -1,12 +1,12 @@
 // Presence: what the agent says (available or away), and what the cluster believes.
 
-import { put } from './api.js';
-import { h, icon, set } from './dom.js';
+import { put } from '../lib/api.js';
+import { h, icon, set } from '../lib/dom.js';
 import { showKeys } from './keys.js';
-import { alertOf } from './notice.js';
-import { changed, isWritable, state, watch } from './store.js';
-import { choice, choose } from './theme.js';
-import { presenceMeaning, presenceName } from './words.js';
+import { alertOf } from '../lib/notice.js';
+import { changed, isWritable, state, watch } from '../state/store.js';
+import { choice, choose } from '../lib/theme.js';
+import { presenceMeaning, presenceName } from '../lib/words.js';
 
 /** The switch in the bar, with what the cluster believes beside it. */
 export function presenceSwitch() {

@@ -1,13 +1,13 @@
 // Search over everything that this agent may see: what was said, by tag, status, agent, link, date
 // and project.
 
-import { itemsIn } from './admin.js';
-import { get } from './api.js';
-import { dialog, field, select } from './dialog.js';
-import { full, h, since } from './dom.js';
-import { explain } from './notice.js';
-import { enclosureName } from './places.js';
-import { project, state } from './store.js';
+import { itemsIn } from '../admin/admin.js';
+import { get } from '../lib/api.js';
+import { dialog, field, select } from '../lib/dialog.js';
+import { full, h, since } from '../lib/dom.js';
+import { explain } from '../lib/notice.js';
+import { enclosureName } from './conversation/places.js';
+import { project, state } from '../state/store.js';
 
 const STATUSES = [['', 'Any status'], ['unassigned', 'Waiting'], ['assigned', 'With an agent'],
     ['completed', 'Completed']];

@@ -1,8 +1,8 @@
 // Brings what the page shows: lists, conversations, and the live events that keep them current.
 
-import { call, get, newKey, post, probe } from './api.js';
+import { call, get, newKey, post, probe } from '../lib/api.js';
 import { Live } from './live.js';
-import { alertOf } from './notice.js';
+import { alertOf } from '../lib/notice.js';
 import { counted, inTurn, loadList } from './sessions.js';
 import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, changed, forgetSession,

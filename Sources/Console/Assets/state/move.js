@@ -2,8 +2,8 @@
 // cookie and nothing stored follows. So the page keeps a ticket for its sign-in while the node
 // lives, and takes along what only it has, behind the # that no server sees.
 
-import { get, hasSeen, newKey, post, seenIndex } from './api.js';
-import { h } from './dom.js';
+import { get, hasSeen, newKey, post, seenIndex } from '../lib/api.js';
+import { h } from '../lib/dom.js';
 import { hiddenSeconds, wasHidden } from './live.js';
 import { settle } from './load.js';
 import { aboutOf, isIdle, isWritable, state, talk } from './store.js';

@@ -1,6 +1,6 @@
 // Brings the lists of sessions, page by page.
 
-import { get } from './api.js';
+import { get } from '../lib/api.js';
 import { LISTS, absorbSession, beginList, changed, manages, state } from './store.js';
 
 /** Pages without a session that one sees, after which the agent is asked whether to go on. */

@@ -1,6 +1,6 @@
 // Sends one file to the node, and tells how far it is. The body is the file itself.
 
-import { hasSeen, Problem, seenIndex, signedOut } from './api.js';
+import { hasSeen, Problem, seenIndex, signedOut } from '../lib/api.js';
 
 /** Longer than the node waits for 20 MB, in milliseconds. */
 const PATIENCE = 400_000;

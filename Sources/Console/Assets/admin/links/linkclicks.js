@@ -1,9 +1,9 @@
 // The clicks on a link, one by one.
 
-import { table } from './admin.js';
-import { get } from './api.js';
-import { full, h } from './dom.js';
-import { trouble } from './notice.js';
+import { table } from '../admin.js';
+import { get } from '../../lib/api.js';
+import { full, h } from '../../lib/dom.js';
+import { trouble } from '../../lib/notice.js';
 
 const PAGE = 50;
 const KINDS = { human: 'Person', head: 'HEAD request', prefetch: 'Prefetch', bot: 'Bot' };

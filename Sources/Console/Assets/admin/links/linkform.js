@@ -1,13 +1,13 @@
 // The form of a magic link: where it leads, who has its sessions, and what it does with a click.
 
-import { itemsIn } from './admin.js';
-import { get, put } from './api.js';
-import { saving } from './conflict.js';
-import { field, select } from './dialog.js';
-import { h } from './dom.js';
+import { itemsIn } from '../admin.js';
+import { get, put } from '../../lib/api.js';
+import { saving } from '../../lib/conflict.js';
+import { field, select } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
 import { rulesField } from './linkrules.js';
-import { tell } from './notice.js';
-import { state } from './store.js';
+import { tell } from '../../lib/notice.js';
+import { state } from '../../state/store.js';
 
 const OPENS = [['web', 't.me, works everywhere'], ['app', 'Telegram app directly']];
 const ADDRESSES = [['whole', 'Whole'], ['truncated', 'The network alone (/24, /48)'],

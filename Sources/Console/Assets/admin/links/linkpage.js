@@ -1,8 +1,8 @@
 // One magic link: its settings, its address as a QR code, its report and its clicks.
 
-import { again, pageHead } from './admin.js';
-import { get } from './api.js';
-import { h, icon } from './dom.js';
+import { again, pageHead } from '../admin.js';
+import { get } from '../../lib/api.js';
+import { h, icon } from '../../lib/dom.js';
 import { clickList } from './linkclicks.js';
 import { linkForm } from './linkform.js';
 import { reportCard } from './linkreport.js';

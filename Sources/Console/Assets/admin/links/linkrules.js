@@ -1,7 +1,7 @@
 // What query parameters of a click decide: the project, a pool of it, and the language.
 
-import { select } from './dialog.js';
-import { h, icon } from './dom.js';
+import { select } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
 import { keeping } from './linkform.js';
 
 /** The rules in their order: { node, value() }. `poolsOf` gives a project's pools as choices. */

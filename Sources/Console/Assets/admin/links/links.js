@@ -1,13 +1,13 @@
 // Magic links: addresses that lead to a bot and say where a customer came from.
 
-import { again, itemsIn, pageHead, table } from './admin.js';
-import { get, post, put } from './api.js';
-import { field, formDialog, select } from './dialog.js';
-import { full, h, icon } from './dom.js';
+import { again, itemsIn, pageHead, table } from '../admin.js';
+import { get, post, put } from '../../lib/api.js';
+import { field, formDialog, select } from '../../lib/dialog.js';
+import { full, h, icon } from '../../lib/dom.js';
 import { openLink } from './linkpage.js';
 import { openComparison } from './linkreport.js';
-import { alertOf, inform, tell } from './notice.js';
-import { state } from './store.js';
+import { alertOf, inform, tell } from '../../lib/notice.js';
+import { state } from '../../state/store.js';
 
 /** Shows the links, one link, or all links of a project side by side ("compare"). */
 export async function openLinks(page, item) {

@@ -1,8 +1,8 @@
 // The checkup of a project: ten checks with verdict, evidence and what to do.
 
-import { get } from './api.js';
-import { full, h, icon, set } from './dom.js';
-import { trouble } from './notice.js';
+import { get } from '../../lib/api.js';
+import { full, h, icon, set } from '../../lib/dom.js';
+import { trouble } from '../../lib/notice.js';
 
 const VERDICTS = {
     ok: ['Good', 'check'], warning: ['Look at it', 'warn'], problem: ['Problem', 'warn'],

@@ -1,11 +1,11 @@
 // What a project's desk says and files by: tags, canned replies, automatic messages.
 
-import { get, put } from './api.js';
-import { saving } from './conflict.js';
-import { field } from './dialog.js';
-import { h, icon } from './dom.js';
-import { readMe } from './load.js';
-import { tell } from './notice.js';
+import { get, put } from '../../lib/api.js';
+import { saving } from '../../lib/conflict.js';
+import { field } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
+import { readMe } from '../../state/load.js';
+import { tell } from '../../lib/notice.js';
 
 /** The card with all of it; `reload` loads the page anew. */
 export async function openDeskBook(id, reload) {

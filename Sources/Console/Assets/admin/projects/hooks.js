@@ -1,10 +1,10 @@
 // Where a project's events are posted to, and how that goes.
 
-import { again, itemsIn } from './admin.js';
-import { call, get, post, put } from './api.js';
-import { field, formDialog, secretDialog } from './dialog.js';
-import { full, h, icon } from './dom.js';
-import { alertOf, tell } from './notice.js';
+import { again, itemsIn } from '../admin.js';
+import { call, get, post, put } from '../../lib/api.js';
+import { field, formDialog, secretDialog } from '../../lib/dialog.js';
+import { full, h, icon } from '../../lib/dom.js';
+import { alertOf, tell } from '../../lib/notice.js';
 
 const EVENTS = [['session.assigned', 'A session is given to an agent'],
     ['session.completed', 'A session ends'], ['link.clicked', 'Somebody clicks on a link']];

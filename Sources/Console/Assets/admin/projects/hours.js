@@ -1,7 +1,7 @@
 // When a project is open: a zone, and spans of the week.
 
-import { field, select } from './dialog.js';
-import { h, icon } from './dom.js';
+import { field, select } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
 
 const DAYS = [['mon', 'Monday'], ['tue', 'Tuesday'], ['wed', 'Wednesday'], ['thu', 'Thursday'],
     ['fri', 'Friday'], ['sat', 'Saturday'], ['sun', 'Sunday']];

@@ -1,13 +1,13 @@
 // A project's ordered list of members, with their permissions.
 
-import { itemsIn } from './admin.js';
-import { get, put } from './api.js';
-import { saving } from './conflict.js';
-import { select } from './dialog.js';
-import { h, icon, set } from './dom.js';
-import { readMe } from './load.js';
-import { tell } from './notice.js';
-import { state } from './store.js';
+import { itemsIn } from '../admin.js';
+import { get, put } from '../../lib/api.js';
+import { saving } from '../../lib/conflict.js';
+import { select } from '../../lib/dialog.js';
+import { h, icon, set } from '../../lib/dom.js';
+import { readMe } from '../../state/load.js';
+import { tell } from '../../lib/notice.js';
+import { state } from '../../state/store.js';
 
 const PERMISSIONS = [
     ['view', 'View', 'sees all sessions'], ['reply', 'Reply', 'answers and is given sessions'],

@@ -1,10 +1,10 @@
 // What a project does not want said, by customers or to them.
 
-import { get, put } from './api.js';
-import { saving } from './conflict.js';
-import { select } from './dialog.js';
-import { h, icon } from './dom.js';
-import { tell } from './notice.js';
+import { get, put } from '../../lib/api.js';
+import { saving } from '../../lib/conflict.js';
+import { select } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
+import { tell } from '../../lib/notice.js';
 
 const MATCHES = [['word', 'Whole words'], ['pattern', 'Pattern']];
 const DIRECTIONS = [['both', 'Both ways'], ['in', 'By customers'], ['out', 'By agents']];

@@ -1,12 +1,12 @@
 // The form of a project's settings.
 
-import { post, put } from './api.js';
-import { saving } from './conflict.js';
-import { field, select } from './dialog.js';
-import { h } from './dom.js';
+import { post, put } from '../../lib/api.js';
+import { saving } from '../../lib/conflict.js';
+import { field, select } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
 import { hoursField } from './hours.js';
-import { readMe } from './load.js';
-import { tell } from './notice.js';
+import { readMe } from '../../state/load.js';
+import { tell } from '../../lib/notice.js';
 
 /** The modes by their names for people. */
 export const MODES = [['roundRobin', 'Round robin'], ['onlineFirst', 'Online first']];

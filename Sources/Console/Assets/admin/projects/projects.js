@@ -1,15 +1,15 @@
 // Projects: the list, and one project's settings, members, webhook and checkup.
 
-import { again, itemsIn, pageHead, table } from './admin.js';
-import { get } from './api.js';
+import { again, itemsIn, pageHead, table } from '../admin.js';
+import { get } from '../../lib/api.js';
 import { openCheckup } from './checkup.js';
 import { openDeskBook } from './deskbook.js';
-import { h, icon } from './dom.js';
+import { h, icon } from '../../lib/dom.js';
 import { openHooks } from './hooks.js';
 import { openMembers } from './members.js';
 import { openModeration } from './moderation.js';
 import { MODES, settingsForm } from './projectform.js';
-import { state } from './store.js';
+import { state } from '../../state/store.js';
 import { webhookCard } from './webhook.js';
 
 /** Shows the list, or one project ("new" for the empty form). */

@@ -1,9 +1,9 @@
 // A project's webhook: where Telegram delivers, who pointed it there, and how to point it here.
 
-import { call } from './api.js';
-import { field } from './dialog.js';
-import { full, h } from './dom.js';
-import { explain, tell } from './notice.js';
+import { call } from '../../lib/api.js';
+import { field } from '../../lib/dialog.js';
+import { full, h } from '../../lib/dom.js';
+import { explain, tell } from '../../lib/notice.js';
 
 /** The card: where the webhook is, and a form that registers another address. */
 export function webhookCard(id, found) {

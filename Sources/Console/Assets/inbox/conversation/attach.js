@@ -1,12 +1,12 @@
 // Files to be sent with the next answer: chosen, dropped or pasted, each a row of a strip with its
 // name, size and a small picture. The text that is being written is the caption of the first.
 
-import { newKey, Problem } from './api.js';
-import { h, icon, reconcile } from './dom.js';
+import { newKey, Problem } from '../../lib/api.js';
+import { h, icon, reconcile } from '../../lib/dom.js';
 import { sizeText } from './files.js';
-import { alertOf, explain } from './notice.js';
-import { changed, isWritable, session, talk } from './store.js';
-import { sendFile } from './upload.js';
+import { alertOf, explain } from '../../lib/notice.js';
+import { changed, isWritable, session, talk } from '../../state/store.js';
+import { sendFile } from '../../state/upload.js';
 
 /** What Telegram takes from bots as photos, and gives back to them as documents, in bytes. */
 const PHOTO = 10 * 1024 * 1024;

@@ -1,10 +1,10 @@
 // Canned replies: a choice that ends up in the answer's box, filled in and still to be edited.
 
-import { get } from './api.js';
-import { dialog } from './dialog.js';
-import { h } from './dom.js';
-import { alertOf } from './notice.js';
-import { state } from './store.js';
+import { get } from '../../lib/api.js';
+import { dialog } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { alertOf } from '../../lib/notice.js';
+import { state } from '../../state/store.js';
 
 /** Shows the canned replies of a session's project; `take` gets the text of the chosen one. */
 export async function chooseCanned(id, take) {

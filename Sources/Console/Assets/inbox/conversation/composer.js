@@ -1,16 +1,18 @@
 // The answer: a text, kept as a draft per session until the log has it.
 
-import { answer, isSureOf, takeOff } from './actions.js';
-import { post, Problem } from './api.js';
+import { answer, isSureOf, takeOff } from '../actions.js';
+import { post, Problem } from '../../lib/api.js';
 import { CAPTION, openAttachments } from './attach.js';
 import { chooseCanned } from './canned.js';
-import { h, icon, set } from './dom.js';
+import { h, icon, set } from '../../lib/dom.js';
 import { read } from './format.js';
-import { alertOf } from './notice.js';
+import { alertOf } from '../../lib/notice.js';
 import { replyBar } from './quotes.js';
-import { changed, isErased, isMine, isWritable, may, session, state, talk } from './store.js';
-import { choice } from './theme.js';
-import { reachOf } from './words.js';
+import {
+    changed, isErased, isMine, isWritable, may, session, state, talk,
+} from '../../state/store.js';
+import { choice } from '../../lib/theme.js';
+import { reachOf } from '../../lib/words.js';
 
 /** Telegram's limit for one message; longer answers are split. */
 const MESSAGE = 4_096;

@@ -1,14 +1,14 @@
 // The middle: who writes, what can be done, what was said, and the answer.
 
-import { act, actionsFor } from './actions.js';
+import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
-import { face, h, icon, reconcile, since } from './dom.js';
+import { face, h, icon, reconcile, since } from '../../lib/dom.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
-import { loadOlder, loadTalk } from './load.js';
-import { explain, trouble } from './notice.js';
+import { loadOlder, loadTalk } from '../../state/load.js';
+import { explain, trouble } from '../../lib/notice.js';
 import {
     changed, isAlerted, isMine, isWritable, itemsOf, project, session, state, talk,
-} from './store.js';
+} from '../../state/store.js';
 import { timelineRow, timelineRows } from './timeline.js';
 
 const NEAR_END = 80;

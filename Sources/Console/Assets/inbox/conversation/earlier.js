@@ -1,8 +1,8 @@
 // What the customer and the desk said in sessions before this one: shown above it, to read alone.
 
-import { get } from './api.js';
-import { alertOf } from './notice.js';
-import { changed, session, talk } from './store.js';
+import { get } from '../../lib/api.js';
+import { alertOf } from '../../lib/notice.js';
+import { changed, session, talk } from '../../state/store.js';
 import { timelineRows } from './timeline.js';
 
 const PAGE = 50;

@@ -1,9 +1,9 @@
 // The file in a message: pictures as thumbnails that open large, sounds and films with a player,
 // everything else as a link that saves it. The node brings each from Telegram when it is asked for.
 
-import { dialog } from './dialog.js';
-import { h } from './dom.js';
-import { kindName } from './words.js';
+import { dialog } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { kindName } from '../../lib/words.js';
 
 /** What the Bot API gives to bots, in bytes. */
 const LIMIT = 20 * 1024 * 1024;

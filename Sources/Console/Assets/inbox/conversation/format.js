@@ -6,7 +6,7 @@
 //     lines of code
 //     ```
 
-import { h } from './dom.js';
+import { h } from '../../lib/dom.js';
 
 /** The most entities of one message. */
 const LIMIT = 100;

@@ -1,14 +1,14 @@
 // What an agent does with a message of theirs: changes it, deletes it, takes it back. The way to
 // Telegram is that of every message; the old words stay in the conversation for the desk.
 
-import { ask } from './actions.js';
-import { put, remove } from './api.js';
-import { field, formDialog } from './dialog.js';
-import { h } from './dom.js';
+import { ask } from '../actions.js';
+import { put, remove } from '../../lib/api.js';
+import { field, formDialog } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
 import { formatted, read, written } from './format.js';
-import { alertOf } from './notice.js';
+import { alertOf } from '../../lib/notice.js';
 import { replyButton } from './quotes.js';
-import { isWritable, state } from './store.js';
+import { isWritable, state } from '../../state/store.js';
 
 /** What became of messages: by their ordinal, { shown, isDeleted, items }. */
 export function revisionsOf(items) {

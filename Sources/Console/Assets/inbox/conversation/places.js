@@ -1,7 +1,7 @@
 // Places and people in messages of customers: a link to a map, a number to copy.
 
-import { h } from './dom.js';
-import { alertOf } from './notice.js';
+import { h } from '../../lib/dom.js';
+import { alertOf } from '../../lib/notice.js';
 
 const MAP = 'https://www.openstreetmap.org/';
 

@@ -1,11 +1,11 @@
 // What messages say of each other: which one is answered or changed, and the way there. Customers'
 // messages name others by Telegram's numbers; the node tells ordinals where it looked for them.
 
-import { h, icon } from './dom.js';
-import { loadOlder } from './load.js';
+import { h, icon } from '../../lib/dom.js';
+import { loadOlder } from '../../state/load.js';
 import { enclosureName } from './places.js';
-import { changed, isWritable, session, state, talk } from './store.js';
-import { kindName } from './words.js';
+import { changed, isWritable, session, state, talk } from '../../state/store.js';
+import { kindName } from '../../lib/words.js';
 
 /** The most of a message that a quotation shows, in characters. */
 const LENGTH = 90;

@@ -1,17 +1,17 @@
 // What happened in a session, in order: messages as bubbles, everything else as one line.
 
-import { answer } from './actions.js';
-import { decisionCard } from './decision.js';
-import { clock, day, full, h, icon } from './dom.js';
+import { answer } from '../actions.js';
+import { decisionCard } from '../decision.js';
+import { clock, day, full, h, icon } from '../../lib/dom.js';
 import { fileOf } from './files.js';
 import { formatted } from './format.js';
-import { resend } from './load.js';
+import { resend } from '../../state/load.js';
 import { messageTools, revisionsOf, wordsNow } from './messages.js';
-import { alertOf, explain } from './notice.js';
+import { alertOf, explain } from '../../lib/notice.js';
 import { enclosureOf } from './places.js';
 import { albumsOf, isAnswerable, quoteOf, quoter } from './quotes.js';
-import { changed, isWritable, itemsOf, state, talk } from './store.js';
-import { kindName, reachOf } from './words.js';
+import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
+import { kindName, reachOf } from '../../lib/words.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
