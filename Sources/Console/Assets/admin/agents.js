@@ -1,9 +1,8 @@
 // Agents' accounts: create, deactivate, reset a password.
 
-import { again, itemsIn, pageHead, table } from './admin.js';
-import { ask } from '../inbox/actions.js';
-import { get, post, put } from '../lib/api.js';
-import { field, formDialog } from '../lib/dialog.js';
+import { again, pageHead, table } from './page.js';
+import { get, itemsIn, post, put } from '../lib/api.js';
+import { ask, field, formDialog } from '../lib/dialog.js';
 import { h, icon } from '../lib/dom.js';
 import { alertOf, tell } from '../lib/notice.js';
 import { state } from '../state/store.js';

@@ -1,7 +1,7 @@
 // The audit log: who changed what of the configuration.
 
-import { itemsIn, pageHead, table } from './admin.js';
-import { get } from '../lib/api.js';
+import { pageHead, table } from './page.js';
+import { get, itemsIn } from '../lib/api.js';
 import { changeList } from '../lib/conflict.js';
 import { field, select } from '../lib/dialog.js';
 import { full, h } from '../lib/dom.js';

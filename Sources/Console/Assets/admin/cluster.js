@@ -1,6 +1,6 @@
 // The cluster as this node sees it.
 
-import { pageHead, table } from './admin.js';
+import { pageHead, table } from './page.js';
 import { get } from '../lib/api.js';
 import { h } from '../lib/dom.js';
 

@@ -1,6 +1,6 @@
 // Numbers for managers: a project and its agents over a span of time.
 
-import { pageHead, table } from './admin.js';
+import { pageHead, table } from './page.js';
 import { get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { full, h } from '../lib/dom.js';

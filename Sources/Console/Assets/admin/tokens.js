@@ -1,9 +1,8 @@
 // API tokens for integrations: made, shown once, revoked. For administrators.
 
-import { again, itemsIn, pageHead, table } from './admin.js';
-import { ask } from '../inbox/actions.js';
-import { get, post, remove } from '../lib/api.js';
-import { field, formDialog, secretDialog, select } from '../lib/dialog.js';
+import { again, pageHead, table } from './page.js';
+import { get, itemsIn, post, remove } from '../lib/api.js';
+import { ask, field, formDialog, secretDialog, select } from '../lib/dialog.js';
 import { full, h, icon } from '../lib/dom.js';
 import { alertOf, tell } from '../lib/notice.js';
 import { state } from '../state/store.js';

@@ -1,6 +1,6 @@
 // What-if: how a time would have looked under other rules. For managers of a project.
 
-import { pageHead } from './admin.js';
+import { pageHead } from './page.js';
 import { call, get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { h, icon } from '../lib/dom.js';

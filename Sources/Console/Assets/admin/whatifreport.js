@@ -1,6 +1,6 @@
 // The report of a what-if: figures side by side, who was given what, and which sessions differ.
 
-import { table } from './admin.js';
+import { table } from './page.js';
 import { full, h } from '../lib/dom.js';
 
 /** The report as elements. */

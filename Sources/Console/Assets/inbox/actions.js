@@ -1,7 +1,7 @@
 // What one can do with a session: claim, transfer, give back, complete, reopen.
 
 import { post } from '../lib/api.js';
-import { dialog, field, formDialog } from '../lib/dialog.js';
+import { ask, field, formDialog } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { loadTalk, refreshBlockers, reply } from '../state/load.js';
 import { alertOf, inform, tell } from '../lib/notice.js';
@@ -196,16 +196,4 @@ export function takeOff(id, problem) {
     const one = talk(id);
     one.pending = one.pending.filter((each) => each.problem !== problem);
     changed();
-}
-
-/** Asks before something that cannot be taken back; gives whether it was confirmed. */
-export function ask(title, text, verb) {
-    return new Promise((resolve) => {
-        const node = dialog(title, h('p', text), h('footer',
-            h('button', { type: 'button', onclick: () => node.close() }, 'Cancel'),
-            h('button.danger', {
-                type: 'button', onclick: () => { resolve(true); node.close(); },
-            }, verb)));
-        node.addEventListener('close', () => resolve(false));
-    });
 }

@@ -1,8 +1,7 @@
 // Search over everything that this agent may see: what was said, by tag, status, agent, link, date
 // and project.
 
-import { itemsIn } from '../admin/admin.js';
-import { get } from '../lib/api.js';
+import { get, itemsIn } from '../lib/api.js';
 import { dialog, field, select } from '../lib/dialog.js';
 import { full, h, since } from '../lib/dom.js';
 import { explain } from '../lib/notice.js';

@@ -119,6 +119,9 @@ export const put = (path, body, etag) => call('PUT', path, body, { etag });
 /** Deletes. */
 export const remove = (path) => call('DELETE', path);
 
+/** The list in an answer, which may be bare or under `items`. */
+export const itemsIn = (data) => (Array.isArray(data) ? data : data?.items ?? []);
+
 /** Whether the node has a leader and is caught up: 'ready', 'readOnly' or 'unreachable'. */
 export async function probe() {
     try {

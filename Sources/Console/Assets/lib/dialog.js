@@ -50,6 +50,18 @@ export function formDialog(title, fields, { verb, submit, reload, isDanger = fal
     return node;
 }
 
+/** Asks before something that cannot be taken back; gives whether it was confirmed. */
+export function ask(title, text, verb) {
+    return new Promise((resolve) => {
+        const node = dialog(title, h('p', text), h('footer',
+            h('button', { type: 'button', onclick: () => node.close() }, 'Cancel'),
+            h('button.danger', {
+                type: 'button', onclick: () => { resolve(true); node.close(); },
+            }, verb)));
+        node.addEventListener('close', () => resolve(false));
+    });
+}
+
 /** Shows what nobody can show again, to be copied. */
 export function secretDialog(title, words, label, value) {
     const text = h('input.secret', {

@@ -1,6 +1,6 @@
 // The clicks on a link, one by one.
 
-import { table } from '../admin.js';
+import { table } from '../page.js';
 import { get } from '../../lib/api.js';
 import { full, h } from '../../lib/dom.js';
 import { trouble } from '../../lib/notice.js';

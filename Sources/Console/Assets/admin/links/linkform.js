@@ -1,11 +1,10 @@
 // The form of a magic link: where it leads, who has its sessions, and what it does with a click.
 
-import { itemsIn } from '../admin.js';
-import { get, put } from '../../lib/api.js';
+import { get, itemsIn, put } from '../../lib/api.js';
 import { saving } from '../../lib/conflict.js';
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { rulesField } from './linkrules.js';
+import { keeping, rulesField } from './linkrules.js';
 import { tell } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
 
@@ -64,12 +63,6 @@ const NOBODY = { agents: [], tags: [] };
 async function poolsOf(project) {
     const pools = itemsIn((await get(`/projects/${project}/pools`)).data);
     return [['', 'None'], ...pools.map((each) => [each.id, each.name])];
-}
-
-/** A choice that also shows what is chosen and no more there. */
-export function keeping(choices, value) {
-    return !value || choices.some(([key]) => key === value) ? choices
-        : [...choices, [value, `Removed (${value})`]];
 }
 
 function basics(link, pools) {

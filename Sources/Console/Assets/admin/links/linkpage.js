@@ -1,12 +1,12 @@
 // One magic link: its settings, its address as a QR code, its report and its clicks.
 
-import { again, pageHead } from '../admin.js';
+import { again, pageHead } from '../page.js';
 import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { clickList } from './linkclicks.js';
 import { linkForm } from './linkform.js';
 import { reportCard } from './linkreport.js';
-import { address, copy } from './links.js';
+import { address, copy } from './address.js';
 
 /** Shows a link. */
 export async function openLink(page, id) {

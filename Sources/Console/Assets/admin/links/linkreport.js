@@ -1,6 +1,6 @@
 // What became of the clicks: the report on one link, and all links of a project side by side.
 
-import { pageHead, table } from '../admin.js';
+import { pageHead, table } from '../page.js';
 import { get } from '../../lib/api.js';
 import { field, select } from '../../lib/dialog.js';
 import { full, h } from '../../lib/dom.js';

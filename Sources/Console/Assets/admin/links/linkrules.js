@@ -2,7 +2,6 @@
 
 import { select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
-import { keeping } from './linkform.js';
 
 /** The rules in their order: { node, value() }. `poolsOf` gives a project's pools as choices. */
 export function rulesField(link, projects, poolsOf) {
@@ -69,4 +68,10 @@ function valueOf(node) {
     if (of('pool')) rule.pool = of('pool');
     if (of('language')) rule.language = of('language');
     return rule;
+}
+
+/** A choice that also shows what is chosen and no more there. */
+export function keeping(choices, value) {
+    return !value || choices.some(([key]) => key === value) ? choices
+        : [...choices, [value, `Removed (${value})`]];
 }

@@ -1,12 +1,13 @@
 // Magic links: addresses that lead to a bot and say where a customer came from.
 
-import { again, itemsIn, pageHead, table } from '../admin.js';
-import { get, post, put } from '../../lib/api.js';
+import { again, pageHead, table } from '../page.js';
+import { get, itemsIn, post, put } from '../../lib/api.js';
 import { field, formDialog, select } from '../../lib/dialog.js';
 import { full, h, icon } from '../../lib/dom.js';
+import { address, copy } from './address.js';
 import { openLink } from './linkpage.js';
 import { openComparison } from './linkreport.js';
-import { alertOf, inform, tell } from '../../lib/notice.js';
+import { alertOf, tell } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
 
 /** Shows the links, one link, or all links of a project side by side ("compare"). */
@@ -27,9 +28,6 @@ export async function openLinks(page, item) {
             ['No links yet', 'Create one; its address works on every node at once.']));
     return null;
 }
-
-/** What visitors open. */
-export const address = (link) => link.url ?? `${location.origin}/${link.code}`;
 
 function row(link, draw) {
     const isOver = link.expires && new Date(link.expires) < new Date();
@@ -60,16 +58,6 @@ function row(link, draw) {
 
 const projectName = (id) => state.me.projects.find((each) => each.id === id)?.name
     ?? `project ${id}`;
-
-/** Copies an address, or says that one has to do it. */
-export async function copy(text) {
-    try {
-        await navigator.clipboard.writeText(text);
-        tell('Address copied', { detail: text });
-    } catch {
-        inform('Copy it by hand', { detail: text });
-    }
-}
 
 async function change(link, what, draw) {
     try {

@@ -1,7 +1,7 @@
 // Where a project's events are posted to, and how that goes.
 
-import { again, itemsIn } from '../admin.js';
-import { call, get, post, put } from '../../lib/api.js';
+import { again } from '../page.js';
+import { call, get, itemsIn, post, put } from '../../lib/api.js';
 import { field, formDialog, secretDialog } from '../../lib/dialog.js';
 import { full, h, icon } from '../../lib/dom.js';
 import { alertOf, tell } from '../../lib/notice.js';

@@ -1,7 +1,6 @@
 // A project's ordered list of members, with their permissions.
 
-import { itemsIn } from '../admin.js';
-import { get, put } from '../../lib/api.js';
+import { get, itemsIn, put } from '../../lib/api.js';
 import { saving } from '../../lib/conflict.js';
 import { select } from '../../lib/dialog.js';
 import { h, icon, set } from '../../lib/dom.js';

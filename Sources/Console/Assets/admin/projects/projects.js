@@ -1,7 +1,7 @@
 // Projects: the list, and one project's settings, members, webhook and checkup.
 
-import { again, itemsIn, pageHead, table } from '../admin.js';
-import { get } from '../../lib/api.js';
+import { again, pageHead, table } from '../page.js';
+import { get, itemsIn } from '../../lib/api.js';
 import { openCheckup } from './checkup.js';
 import { openDeskBook } from './deskbook.js';
 import { h, icon } from '../../lib/dom.js';

@@ -1,9 +1,8 @@
 // What an agent does with a message of theirs: changes it, deletes it, takes it back. The way to
 // Telegram is that of every message; the old words stay in the conversation for the desk.
 
-import { ask } from '../actions.js';
 import { put, remove } from '../../lib/api.js';
-import { field, formDialog } from '../../lib/dialog.js';
+import { ask, field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { formatted, read, written } from './format.js';
 import { alertOf } from '../../lib/notice.js';
