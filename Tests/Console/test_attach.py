@@ -3,8 +3,7 @@
 import pytest
 from mock_actions import PNG
 from playwright.sync_api import expect
-from test_desk import open_session
-from test_messages import shows
+from steps import open_session, shows
 
 pytestmark = pytest.mark.mock
 

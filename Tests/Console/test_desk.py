@@ -1,18 +1,9 @@
 """An agent's day, through the page, against a mock or a real node."""
 
 from playwright.sync_api import expect
+from steps import open_session, send
 
 CHOSEN = ".session[aria-current]"
-
-
-def send(page, text):
-    page.get_by_role("textbox", name="Answer").fill(text)
-    page.get_by_role("textbox", name="Answer").press("Enter")
-
-
-def open_session(page, name):
-    page.locator(".session", has_text=name).click()
-    expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
 
 
 def test_wrong_password_is_said_and_the_right_one_opens_the_desk(office):

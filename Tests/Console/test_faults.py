@@ -5,7 +5,7 @@ import asyncio
 import mock_actions
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session, send
+from steps import open_session, send
 
 pytestmark = pytest.mark.mock
 

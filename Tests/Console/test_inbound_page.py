@@ -2,8 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session, send
-from test_messages import shows
+from steps import open_session, send, shows
 
 pytestmark = pytest.mark.mock
 

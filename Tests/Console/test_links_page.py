@@ -3,8 +3,8 @@
 import re
 
 import pytest
+from accessibility import CONTRAST, NAMES
 from playwright.sync_api import expect
-from test_access import CONTRAST, NAMES
 
 POOL = {"id": "77", "name": "Night shift"}
 

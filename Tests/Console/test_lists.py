@@ -5,8 +5,7 @@ import re
 import mock_actions
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session
-from test_slow_answers import hold
+from steps import hold, open_session
 
 COMPLETED = re.compile(r"/sessions\?list=completed")
 

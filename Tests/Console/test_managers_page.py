@@ -2,7 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session
+from steps import open_session
 
 pytestmark = pytest.mark.mock
 

@@ -2,19 +2,9 @@
 
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session, send
+from steps import send, shows
 
 pytestmark = pytest.mark.mock
-
-
-def shows(office, node, text, kind="text", **more):
-    """A customer's message of any kind comes; gives Ana's page with it open."""
-    office.add_agent("Ana")
-    page = office.desk_of("Ana")
-    node.do(lambda desk: desk.customer_writes(
-        office.project, 77, "Marta Kowalska", text, kind=kind, **more))
-    open_session(page, "Marta Kowalska")
-    return page
 
 
 def test_a_photo_is_a_thumbnail_that_opens_large(office, node):

@@ -1,12 +1,7 @@
 """Private notes, team remarks, tags, canned replies and search, through the page."""
 
 from playwright.sync_api import expect
-from test_desk import open_session
-
-
-def tell_desk(office, **changes):
-    """Changes what the project's desk says and files by."""
-    office.admin.call("PUT", f"/api/v1/projects/{office.project}/desk", changes)
+from steps import open_session, tell_desk
 
 
 def about(page):

@@ -4,8 +4,7 @@ import re
 
 import pytest
 from playwright.sync_api import expect
-from test_desk import open_session
-from test_notes import tell_desk
+from steps import hold, open_session, tell_desk
 
 pytestmark = pytest.mark.mock
 
@@ -22,19 +21,6 @@ def desk(office, node):
     open_session(page, "First One")
     expect(page.locator(".message.theirs")).to_have_count(1)
     return page
-
-
-def hold(page, address):
-    """Keeps requests back; gives the way to let them go on, which later ones do by themselves."""
-    held = []
-    is_over = []
-    page.route(address, lambda route: route.continue_() if is_over else held.append(route))
-
-    def let_go(how=lambda route: route.continue_()):
-        is_over.append(True)
-        for route in held:
-            how(route)
-    return let_go
 
 
 def first(node):

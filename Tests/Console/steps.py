@@ -1,0 +1,41 @@
+"""Test steps that several test files share."""
+
+from playwright.sync_api import expect
+
+
+def send(page, text):
+    page.get_by_role("textbox", name="Answer").fill(text)
+    page.get_by_role("textbox", name="Answer").press("Enter")
+
+
+def open_session(page, name):
+    page.locator(".session", has_text=name).click()
+    expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
+
+
+def shows(office, node, text, kind="text", **more):
+    """A customer's message of any kind comes; gives Ana's page with it open."""
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    node.do(lambda desk: desk.customer_writes(
+        office.project, 77, "Marta Kowalska", text, kind=kind, **more))
+    open_session(page, "Marta Kowalska")
+    return page
+
+
+def tell_desk(office, **changes):
+    """Changes what the project's desk says and files by."""
+    office.admin.call("PUT", f"/api/v1/projects/{office.project}/desk", changes)
+
+
+def hold(page, address):
+    """Keeps requests back; gives the way to let them go on, which later ones do by themselves."""
+    held = []
+    is_over = []
+    page.route(address, lambda route: route.continue_() if is_over else held.append(route))
+
+    def let_go(how=lambda route: route.continue_()):
+        is_over.append(True)
+        for route in held:
+            how(route)
+    return let_go
