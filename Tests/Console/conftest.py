@@ -14,7 +14,7 @@ import sys
 import pytest
 
 HERE = pathlib.Path(__file__).parent
-sys.path[:0] = [str(HERE), str(HERE.parent)]
+sys.path[:0] = [str(HERE), str(HERE / "mock"), str(HERE.parent)]
 
 from mock_node import MockNode  # noqa: E402
 from office import Client, Office  # noqa: E402

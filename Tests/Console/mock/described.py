@@ -17,7 +17,7 @@ from collections.abc import Mapping
 import jsonschema_rs
 import yaml
 
-PATH = pathlib.Path(__file__).resolve().parents[2] / "docs" / "openapi.yaml"
+PATH = pathlib.Path(__file__).resolve().parents[3] / "docs" / "openapi.yaml"
 
 
 @dataclasses.dataclass

@@ -1,6 +1,6 @@
 """A mock node: serves the console's own files and the REST and WebSocket interface over aiohttp.
 
-    python3 Tests/Console/mock_node.py --port 8090 --demo
+    python3 Tests/Console/mock/mock_node.py --port 8090 --demo
 
 then sign in as ana / ana-password or admin / admin-password. Tests run it on a thread.
 """
@@ -25,7 +25,7 @@ import mock_links
 import mock_live
 from mock_desk import Desk, Refused
 
-ROOM = pathlib.Path(__file__).resolve().parents[2] / "Sources" / "Console"
+ROOM = pathlib.Path(__file__).resolve().parents[3] / "Sources" / "Console"
 TYPES = {"html": "text/html", "css": "text/css", "js": "text/javascript", "svg": "image/svg+xml"}
 
 
