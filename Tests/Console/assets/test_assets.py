@@ -21,8 +21,6 @@ def test_every_reference_exists():
     for path in ASSETS:
         for name in re.findall(r"""['"]/assets/([^'"]+)""", path.read_text()):
             assert FOLDER / name in ASSETS, f"{path.name} names {name}"
-        for name in re.findall(r"(?:from |import\()'([^']+\.js)'", path.read_text()):
-            assert (path.parent / name).resolve() in ASSETS, f"{path.name} imports {name}"
 
 
 def test_the_policy_allows_nothing_but_own_files():

@@ -1,0 +1,82 @@
+"""The console's JavaScript modules have no import cycle, and their imports point one way."""
+
+import graphlib
+import pathlib
+import re
+
+import pytest
+from mock_node import ROOM
+
+ASSETS = ROOM / "Assets"
+# The layers that each layer may import besides itself. "entry" is the top of the Assets folder.
+LOWER_LAYERS = {
+    "entry": {"inbox", "admin", "state", "lib"},
+    "inbox": {"state", "lib"},
+    "admin": {"state", "lib"},
+    "state": {"lib"},
+    "lib": set(),
+}
+STATIC_IMPORT = re.compile(
+    r"""^\s*(?:import\s*|(?:import|export)\b[\w\s{},*$]*?\bfrom\s*)['"]([^'"]+)['"]""",
+    re.MULTILINE)
+# The group is empty when the argument is not a plain string.
+DYNAMIC_IMPORT = re.compile(r"""\bimport\s*\(\s*(?:['"]([^'"]+)['"]\s*\))?""")
+
+
+def specifiers(source: str) -> list[str]:
+    return STATIC_IMPORT.findall(source) + DYNAMIC_IMPORT.findall(source)
+
+
+def layer(module: pathlib.Path) -> str:
+    parts = module.relative_to(ASSETS).parts
+    return parts[0] if len(parts) > 1 else "entry"
+
+
+@pytest.fixture(scope="module")
+def imports() -> dict[pathlib.Path, list[pathlib.Path]]:
+    """Maps each module to the modules that it imports, statically or dynamically."""
+    graph = {module: [] for module in sorted(ASSETS.rglob("[!.]*.js"))}
+    for module, targets in graph.items():
+        for specifier in specifiers(module.read_text()):
+            assert specifier.startswith(("./", "../")), (
+                f"{module} has an import that is not a literal relative path")
+            target = (module.parent / specifier).resolve()
+            assert target in graph, f"{module} imports {specifier}, which does not exist"
+            targets.append(target)
+    return graph
+
+
+@pytest.mark.parametrize(("source", "expected"), [
+    ("import { a } from './a.js';", ["./a.js"]),
+    ("import {\n    a, b as c,\n} from '../a.js';", ["../a.js"]),
+    ('import * as a from "./a.js";', ["./a.js"]),
+    ("import './a.js';", ["./a.js"]),
+    ("export { a } from './a.js';", ["./a.js"]),
+    ("const load = async () => (await import('./a.js')).open;", ["./a.js"]),
+    ("import(`./${name}.js`);", [""]),
+    ("export const text = 'a';", []),
+])
+def test_every_form_of_import_is_recognised(source, expected):
+    assert specifiers(source) == expected
+
+
+def test_there_is_no_import_cycle(imports):
+    try:
+        graphlib.TopologicalSorter(imports).prepare()
+    except graphlib.CycleError as error:
+        cycle = [str(module.relative_to(ASSETS)) for module in reversed(error.args[1])]
+        pytest.fail("import cycle: " + " -> ".join(cycle))
+
+
+def test_imports_point_to_lower_layers(imports):
+    assert {layer(module) for module in imports} == set(LOWER_LAYERS)
+    forbidden = [
+        f"{module.relative_to(ASSETS)} imports {target.relative_to(ASSETS)}"
+        for module, targets in imports.items() for target in targets
+        if layer(target) not in {layer(module), *LOWER_LAYERS[layer(module)]}]
+    assert forbidden == []
+
+
+def test_every_module_but_the_entry_point_is_imported(imports):
+    imported = {target for targets in imports.values() for target in targets}
+    assert set(imports) - imported == {ASSETS / "app.js"}
