@@ -1,0 +1,101 @@
+// What is written about a session: tags, remarks for the team, notes for oneself.
+
+import { call, newKey, post } from '../lib/api.js';
+import { h, icon } from '../lib/dom.js';
+import { alertOf } from '../lib/notice.js';
+import { absorbSession, isWritable, may, project, talk } from '../state/store.js';
+
+/** The card's row in the panel; it is kept while one types. */
+export function aboutRow(each) {
+    const tags = each.tags ?? [];
+    return {
+        key: 'about', each, part: aboutPart,
+        stamp: JSON.stringify([each.id, tags, project(each.project).tags,
+            project(each.project).permissions, isWritable()]),
+    };
+}
+
+function aboutPart({ each }) {
+    return h('section.card', h('h2', 'Tags and notes'), tagList(each), writing(each));
+}
+
+function tagList(each) {
+    const set = each.tags ?? [];
+    const mayTag = may(each.project, 'reply', 'manage');
+    const known = project(each.project).tags ?? [];
+    const others = mayTag ? known.filter((tag) => !set.includes(tag)) : [];
+    if (!set.length && !others.length) return null;
+    const toggle = (tag, isSet) => h(isSet ? 'button.tag.set' : 'button.tag', {
+        type: 'button', 'aria-pressed': String(isSet), disabled: !mayTag || !isWritable(),
+        onclick: async (click) => {
+            const button = click.currentTarget;
+            button.disabled = true;
+            try {
+                const change = isSet ? { remove: [tag] } : { add: [tag] };
+                const { data, index } = await post(`/sessions/${each.id}/tags`, change);
+                if (data) absorbSession(data, index);
+            } catch (problem) {
+                alertOf(problem, 'Not tagged');
+                button.disabled = !isWritable();
+            }
+        },
+    }, isSet && icon('check'), tag);
+    return h('div.tagset', { role: 'group', 'aria-label': 'Tags' },
+        set.map((tag) => toggle(tag, true)), others.map((tag) => toggle(tag, false)));
+}
+
+/** Where one writes about the session that is shown: { one, text }. */
+let field = null;
+
+function writing(each) {
+    const one = talk(each.id);
+    const text = h('textarea', {
+        rows: 2, maxlength: 1000, dir: 'auto', 'aria-label': 'About this session',
+        placeholder: 'The customer sees nothing of this',
+        oninput: () => { one.about = text.value; },
+    });
+    text.value = one.about;
+    field = { one, text };
+    const write = (kind) => () => {
+        const words = text.value.trim();
+        if (!words) {
+            text.focus();
+            return;
+        }
+        // What is written from now on is another note.
+        redraft(one, '');
+        send(one, kind, words);
+    };
+    const isOff = !isWritable();
+    return h('div.about', text, h('footer',
+        h('button', {
+            type: 'button', disabled: isOff, onclick: write('notes'),
+            title: 'Nobody else can ever read it; others see that there is a note',
+        }, 'Note for me'),
+        h('button', {
+            type: 'button', disabled: isOff, onclick: write('remarks'),
+            title: 'All who see the session can read it',
+        }, 'Remark for the team')));
+}
+
+function redraft(one, words) {
+    one.about = words;
+    if (field.one === one) field.text.value = words;
+}
+
+/** Sends a note or remark; words that may have arrived are sent again under their old key. */
+async function send(one, kind, words) {
+    const stamp = `${kind} ${words}`;
+    const key = one.unsure?.stamp === stamp ? one.unsure.key : newKey();
+    one.unsure = null;
+    one.notes.push(words);
+    try {
+        await call('POST', `/sessions/${one.id}/${kind}`, { text: words }, { key });
+    } catch (problem) {
+        if (problem.isUncertain) one.unsure = { stamp, key };
+        redraft(one, [words, one.about].filter(Boolean).join('\n'));
+        alertOf(problem, problem.isUncertain
+            ? 'Perhaps not written. Press again: it is written once' : 'Not written');
+    }
+    one.notes.splice(one.notes.indexOf(words), 1);
+}

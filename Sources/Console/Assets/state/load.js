@@ -1,0 +1,294 @@
+// Brings what the page shows: lists, conversations, and the live events that keep them current.
+
+import { call, get, newKey, post, probe } from '../lib/api.js';
+import { Live } from './live.js';
+import { alertOf } from '../lib/notice.js';
+import { counted, inTurn, loadList } from './sessions.js';
+import {
+    LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, changed, forgetSession,
+    isAlerted, isIdle, isMine, itemsOf, newer, session, state, talk,
+} from './store.js';
+
+const PAGE = 50;
+/** Conversations kept in memory for quick switching. */
+const KEPT_TALKS = 30;
+/** Pause before it is looked again whether a message arrived, in milliseconds. */
+const SETTLE_AGAIN = 2_000;
+
+let live = null;
+let detailTimer = null;
+let wasLost = false;
+let onArrival = () => {};
+
+/** Names who is told of news for this agent: ('assigned'|'message'|'alerted', session). */
+export function whenArrived(callback) {
+    onArrival = callback;
+}
+
+/** Loads who we are and the lists that need attention, then follows the log. */
+export async function begin() {
+    const { data, index } = await get('/me');
+    absorbMe(data);
+    const indexes = await Promise.all(counted().map((name) => loadList(name)));
+    live = new Live({ message: received, state: linked, probe: check });
+    live.start(Math.min(index, ...indexes.filter(Number.isFinite)));
+}
+
+/** Stops following. */
+export function end() {
+    live?.stop();
+    live = null;
+    clearTimeout(detailTimer);
+    detailTimer = null;
+}
+
+/** Reads anew who we are and what we may do; gives the log index of it, NaN where it failed. */
+export async function readMe() {
+    const { data, index } = await get('/me').catch(() => ({}));
+    // Somebody else may have signed in meanwhile.
+    if (!data || data.agent.id !== state.me?.agent.id) return NaN;
+    absorbMe(data);
+    return Number(index);
+}
+
+/** Loads a conversation, or brings it up to date. */
+export async function loadTalk(id) {
+    const one = talk(id);
+    // What is on its way may be older than what there is to be read now.
+    one.isWantedAnew = one.isLoading;
+    if (one.isLoading) return;
+    one.isLoading = true;
+    one.problem = null;
+    trim(id);
+    try {
+        await Promise.all([loadDetail(one), loadHistory(one)]);
+        one.isLoaded = true;
+    } catch (problem) {
+        one.problem = problem;
+        if (isKept(one) && [403, 404].includes(problem.status)) forgetSession(id);
+    } finally {
+        loaded(one);
+    }
+}
+
+/** Ends a reading of a conversation, and begins the next if one was asked for meanwhile. */
+function loaded(one) {
+    one.isLoading = false;
+    changed();
+    if (one.isWantedAnew && isKept(one)) loadTalk(one.id);
+}
+
+/** Whether a conversation is still that of this page: another agent may have signed in since. */
+const isKept = (one) => state.talks.get(one.id) === one;
+
+async function loadHistory(one, more = {}) {
+    const { before } = more;
+    const query = new URLSearchParams({ limit: PAGE, ...more });
+    const { data } = await get(`/sessions/${one.id}/history?${query}`);
+    // Meanwhile it may have begun anew behind a gap.
+    if (!isKept(one) || (before && before !== one.next)) return;
+    const oldest = Math.min(...data.items.map((item) => Number(item.ordinal)));
+    const older = [...one.items.keys()].filter((ordinal) => Number(ordinal) < oldest);
+    // From `next` on all is here, unless something was missed; before it are single items at most.
+    // What lies before a gap is read again when somebody goes back that far.
+    const from = Number(one.next ?? 0);
+    const isWhole = one.isLoaded
+        && older.filter((ordinal) => Number(ordinal) >= from).length === oldest - from;
+    if (data.next && !isWhole) {
+        for (const ordinal of older) one.items.delete(ordinal);
+        one.earlier = null;
+    }
+    if (!isWhole || !older.length) one.next = data.next;
+    for (const item of data.items) absorbItem(one.id, item, Number(data.index));
+    changed();
+}
+
+/** Loads the page of history before the oldest item shown. */
+export async function loadOlder(id) {
+    const one = talk(id);
+    if (!one.next || one.isLoading) return;
+    one.isLoading = true;
+    changed();
+    try {
+        await loadHistory(one, { before: one.next });
+    } catch (problem) {
+        alertOf(problem, 'Older messages were not loaded');
+    } finally {
+        loaded(one);
+    }
+}
+
+async function loadDetail(one) {
+    const { data, index } = await get(`/sessions/${one.id}`);
+    if (!isKept(one)) return;
+    const { decision, blockers, ...rest } = data;
+    absorbSession(rest, index);
+    one.decision = newer(one.decision, decision ?? null);
+    one.blockers = rest.state === 'unassigned' ? blockers ?? null : null;
+    changed();
+}
+
+/** Reads anew why a session waits, a moment later: presence often changes in bursts. */
+export function refreshBlockers() {
+    if (detailTimer) return;
+    detailTimer = setTimeout(async () => {
+        detailTimer = null;
+        const one = state.talks.get(state.route.id);
+        // What fails here is read again at the next event or opening.
+        if (one?.isLoaded) await loadDetail(one).catch(() => {});
+    }, 400);
+}
+
+function trim(keep) {
+    for (const [id, one] of state.talks) {
+        if (state.talks.size <= KEPT_TALKS) return;
+        if (id !== keep && isIdle(one)) state.talks.delete(id);
+    }
+}
+
+function received(message) {
+    switch (message.type) {
+    case 'hello':
+        state.node = message.node;
+        if (wasLost) catchUp();
+        wasLost = false;
+        break;
+    case 'session':
+        sessionChanged(message.session, Number(message.index));
+        break;
+    case 'gone':
+        forgetSession(message.session, Number(message.index));
+        break;
+    case 'item':
+        absorbItem(message.session, message.item, Number(message.index));
+        break;
+    case 'project':
+        absorbProject(message.project, Number(message.index));
+        break;
+    case 'agent':
+        absorbAgent(message.agent);
+        if (state.talks.get(state.route.id)?.blockers) refreshBlockers();
+        break;
+    case 'refresh':
+        refresh();
+        break;
+    case 'signedOut':
+        dispatchEvent(new CustomEvent('signedout'));
+        break;
+    }
+}
+
+function sessionChanged(session, index) {
+    const told = absorbSession(session, index);
+    if (!told) return;
+    const { before } = told;
+    if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
+    if (isMine(session)) {
+        if (!before || !isMine(before)) onArrival('assigned', session);
+        else if (session.unread > before.unread) onArrival('message', session);
+    }
+    const isTurned = before?.state !== session.state || before?.owner?.id !== session.owner?.id;
+    if (session.id === state.route.id && isTurned) refreshBlockers();
+}
+
+/** Everything anew: the node no longer has what we missed, or we may see other sessions now. */
+const refresh = inTurn(async () => {
+    const me = live ? await readMe() : NaN;
+    if (!live) return;
+    // The open one stays until it is read again: somebody may be writing there.
+    for (const id of [...state.sessions.keys()]) {
+        if (id !== state.route.id) state.sessions.delete(id);
+    }
+    const isBegun = ({ isLoaded, isLoading, problem }) => isLoaded || isLoading || problem;
+    const names = LISTS.filter((each) => counted().includes(each) || isBegun(state.lists[each]));
+    const indexes = [me, ...await Promise.all(names.map((name) => loadList(name)))];
+    if (indexes.every(Number.isFinite)) live?.didRead(Math.min(...indexes));
+    for (const [id, one] of state.talks) {
+        if (id !== state.route.id && isIdle(one)) state.talks.delete(id);
+    }
+    if (state.route.id) await loadTalk(state.route.id);
+});
+
+/** After an interruption: the node tells which sessions changed, their histories are read. */
+function catchUp() {
+    for (const one of state.talks.values()) {
+        if (one.pending.length) settle(one);
+        else if (one.id === state.route.id) loadTalk(one.id);
+    }
+}
+
+/** Looks whether what was sent arrived, where that is not known: with all that was decided. */
+export async function settle(one) {
+    if (one.isSettling) return;
+    one.isSettling = true;
+    // A page that was left, or has been signed out, looks no more.
+    while (state.talks.get(one.id) === one) {
+        try {
+            await loadHistory(one, { fresh: 1 });
+            break;
+        } catch (problem) {
+            if (problem.status === 403 || problem.status === 404) break;
+            await new Promise((done) => { setTimeout(done, SETTLE_AGAIN); });
+        }
+    }
+    one.isSettling = false;
+    for (const each of one.pending) if (each.state === 'unknown') each.state = 'lost';
+    changed();
+}
+
+function linked(next) {
+    // A refused handshake looks like a broken one; only a call tells whether the sign-in ended.
+    if (next === 'lost') {
+        wasLost = true;
+        get('/me').catch(() => {});
+    }
+    if (state.link === next) return;
+    state.link = next;
+    changed();
+    if (next === 'live') check();
+}
+
+async function check() {
+    const answer = await probe();
+    if (!live) return;
+    if (answer === 'unreachable') live.fail();
+    const isReadOnly = answer === 'readOnly';
+    if (answer !== 'unreachable' && state.isReadOnly !== isReadOnly) {
+        state.isReadOnly = isReadOnly;
+        changed();
+    }
+}
+
+/**
+ * Sends an answer, which shows at once; `more`: { entities, replyTo, confirm: although a rule
+ * speaks }. One that may have arrived is sent again under its old `key`, so that it comes once.
+ */
+export async function reply(id, text, { key = newKey(), ...more } = {}) {
+    const one = talk(id);
+    const newest = itemsOf(one).at(-1);
+    const pending = {
+        key, text, state: 'posting', ...more,
+        at: new Date().toISOString(), after: Number(newest?.ordinal ?? -1),
+    };
+    one.pending.push(pending);
+    changed();
+    try {
+        // A waiting session is claimed with it: as it is shown here, or not at all.
+        const etag = session(id)?.version;
+        const words = { text, ...more };
+        const { data } = await call('POST', `/sessions/${id}/reply`, words, { etag, key });
+        pending.outbox = data.outbox;
+        pending.state = 'accepted';
+        const isShown = itemsOf(one).some((item) => item.outbox === pending.outbox);
+        if (isShown) one.pending = one.pending.filter((each) => each !== pending);
+    } catch (problem) {
+        pending.state = problem.isUncertain ? 'unknown' : 'refused';
+        pending.problem = problem;
+        if (problem.isUncertain && state.link === 'live') settle(one);
+    }
+    changed();
+    return pending.problem ?? null;
+}
+
+/** Asks for a message to be sent again; its new state comes with the events. */
+export const resend = (item) => post(`/outbox/${item.outbox}/resend`);

@@ -1,0 +1,47 @@
+"""The console's files keep the rules that the browser's policy and the house set."""
+
+import re
+
+import pytest
+from mock_node import ROOM, policy
+
+FOLDER = ROOM / "Assets"
+ASSETS = sorted(path for path in FOLDER.rglob("[!.]*") if path.is_file())
+SCRIPTS = [path for path in ASSETS if path.suffix == ".js"]
+
+
+def test_every_file_can_be_embedded_unchanged():
+    # The build plugin puts each file into a raw Swift string literal, which must be UTF-8 and
+    # cannot hold control characters, a carriage return, or its own delimiter or escape.
+    unsafe = re.compile(r'[\x00-\x08\x0b-\x1f\x7f]|"""####|\\####')
+    assert [path for path in ASSETS if unsafe.search(path.read_bytes().decode())] == []
+
+
+def test_every_reference_exists():
+    for path in ASSETS:
+        for name in re.findall(r"""['"]/assets/([^'"]+)""", path.read_text()):
+            assert FOLDER / name in ASSETS, f"{path.name} names {name}"
+
+
+def test_the_policy_allows_nothing_but_own_files():
+    assert "default-src 'none'" in policy()
+    assert "unsafe" not in policy() and "http" not in policy() and "*" not in policy()
+
+
+@pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: path.name)
+def test_text_never_becomes_markup(path):
+    banned = r"innerHTML|outerHTML|insertAdjacentHTML|document\.write|eval\(|new Function"
+    assert not re.search(banned, path.read_text())
+
+
+@pytest.mark.parametrize("path", ASSETS, ids=lambda path: path.name)
+def test_files_are_short_and_load_nothing_foreign(path):
+    lines = path.read_text().splitlines()
+    assert len(lines) < 300
+    if path.suffix in (".js", ".css"):
+        long = [number for number, line in enumerate(lines, 1) if len(line) > 100]
+        assert long == []
+    text = path.read_text()
+    foreign = re.findall(r"https?://(?!t\.me/|www\.w3\.org/|www\.openstreetmap\.org/)[a-z]", text)
+    assert foreign == []
+    assert not re.search(r"<[^>]+\sstyle=|<script(?![^>]*src=)|\son\w+=\"", text)
