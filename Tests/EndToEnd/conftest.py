@@ -9,6 +9,7 @@ import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(ROOT / "Tests"))
+sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "support"))
 sys.path.insert(0, str(ROOT / "cluster"))
 sys.path.insert(0, str(ROOT / "chaos" / "failover"))
 sys.path.append(str(ROOT / "chaos"))

@@ -9,7 +9,7 @@ from driver.api import request
 from driver.processes import get_json
 from openapi_spec_validator import validate
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 METHODS = {"get", "post", "put", "patch", "delete"}
 # What only the operations listener says; it is no part of the API.
 OTHER_LISTENER = {"OperatorEndpoints.swift"}
@@ -24,7 +24,7 @@ def description():
 def codes_in_sources():
     """Every code that an answer under /api/v1 can have."""
     codes = set()
-    for path in (ROOT / "Sources" / "Server").rglob("*.swift"):
+    for path in (ROOT / "Sources").rglob("*.swift"):
         if path.name not in OTHER_LISTENER:
             text = path.read_text()
             codes |= set(re.findall(r'Problem\((?:[^"()]|\([^()]*\))*"(\w+)", "', text))

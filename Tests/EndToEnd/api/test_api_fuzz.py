@@ -12,7 +12,7 @@ from schemathesis.specs.openapi.checks import (
     content_type_conformance, response_headers_conformance, response_schema_conformance,
     status_code_conformance)
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 REQUESTS_OF_AN_OPERATION = 15
 CONFORMANCE = [
     status_code_conformance, content_type_conformance, response_headers_conformance,

@@ -6,12 +6,12 @@ import time
 import urllib.request
 
 import pytest
+from clicks import BROWSER, clicks_on_disk
 from desk import Desk, new_user
 from driver.api import request
 from driver.processes import binary
 from driver.waiting import wait_until
 from storm.shim import Shim, build
-from test_click_retention import BROWSER, clicks_on_disk
 
 DAY = 86_400
 

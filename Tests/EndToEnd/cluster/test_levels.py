@@ -19,7 +19,7 @@ OUTDATED = 76
 # Beyond the update ids and users of the fixture.
 NEW = 10_000
 NOT_NOW = 75
-FIXTURES = pathlib.Path(__file__).resolve().parent.parent / "Fixtures"
+FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
 # The level that is not released yet: what this build writes it must open.
 NEWEST = "newest"

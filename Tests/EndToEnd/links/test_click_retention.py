@@ -1,9 +1,9 @@
 """Clicks that are older than their project keeps them leave the disk by themselves."""
 
-import sqlite3
 import subprocess
 import sys
 
+from clicks import BROWSER, clicks_on_disk
 from desk import Desk
 from driver.api import request
 from driver.processes import ROOT, binary
@@ -13,21 +13,7 @@ from driver.waiting import free_ports, wait_until
 sys.path.insert(0, str(ROOT / "chaos"))
 from storm.shim import Shim, build  # noqa: E402
 
-BROWSER = {
-    "User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0",
-    "Accept": "text/html"}
-CLICKS = "t8"
 DAY = 86_400
-
-
-def clicks_on_disk(node):
-    """How many rows of clicks a running node has in state.db."""
-    [path] = [*node.data.glob("state.db"), *node.data.glob("state-*.db")]
-    database = sqlite3.connect(f"file:{path}?mode=ro", uri=True)
-    try:
-        return database.execute(f"SELECT count(*) FROM {CLICKS}").fetchone()[0]
-    finally:
-        database.close()
 
 
 def test_the_leader_lets_clicks_go_that_are_too_old_and_keeps_the_others(new_cluster, tmp_path):

@@ -13,7 +13,7 @@ from driver.seeding import SECRET
 from driver.waiting import wait_until
 from make_fixture import KEY
 
-FIXTURES = pathlib.Path(__file__).resolve().parent.parent / "Fixtures"
+FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 OTHER_KEY = "5a" * 32
 EX_IOERR, EX_TEMPFAIL, EX_CONFIG = 74, 75, 78
 

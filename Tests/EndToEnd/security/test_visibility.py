@@ -23,7 +23,7 @@ from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 from twin_worlds import BROWSER, HIDDEN_WORDS, UNUSED_ID, WORDS, World
 
-DESCRIPTION = pathlib.Path(__file__).resolve().parents[2] / "docs" / "openapi.yaml"
+DESCRIPTION = pathlib.Path(__file__).resolve().parents[3] / "docs" / "openapi.yaml"
 SEEDS = range(int(os.environ.get("VISIBILITY_SEEDS", "1")))
 # These replace or end the caller's sign-in. The live feed has its own tests below.
 NOT_COMPARED = {"/sign-in", "/sign-in/move", "/sign-out", "/me/move", "/live"}

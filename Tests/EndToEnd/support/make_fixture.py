@@ -1,6 +1,6 @@
 """Writes the data directory of the present release's newest feature level to Tests/Fixtures.
 
-    make build && python3 Tests/EndToEnd/make_fixture.py
+    make build && python3 Tests/EndToEnd/support/make_fixture.py
 
 To be run once, with the last build before a level is released; test_levels.py opens what is there.
 """
@@ -12,7 +12,7 @@ import sys
 import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parent.parent / "cluster")]
+sys.path[:0] = [str(HERE), str(HERE.parents[2] / "cluster")]
 
 from desk import Desk  # noqa: E402
 from driver import telegram  # noqa: E402
@@ -124,4 +124,4 @@ def make(base):
 
 
 if __name__ == "__main__":
-    print(make(HERE.parent / "Fixtures"))
+    print(make(HERE.parents[1] / "Fixtures"))
