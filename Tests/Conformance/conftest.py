@@ -1,6 +1,8 @@
-"""Puts the cluster's driver on the path, which knows where the built programs are."""
+"""Builds the programs that the conformance tests run."""
 
-import pathlib
-import sys
+import builds
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "cluster"))
+
+def pytest_configure(config):
+    if not (config.option.collectonly or config.option.help):
+        builds.update("http-probe", "telegram-standin")

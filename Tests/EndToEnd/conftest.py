@@ -8,12 +8,11 @@ import sys
 import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(ROOT / "Tests"))
 sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "support"))
-sys.path.insert(0, str(ROOT / "cluster"))
 sys.path.insert(0, str(ROOT / "chaos" / "failover"))
 sys.path.append(str(ROOT / "chaos"))
 
+import builds  # noqa: E402
 from desk import Desk  # noqa: E402
 from driver.configuration import make_cluster  # noqa: E402
 from driver.processes import Cluster  # noqa: E402
@@ -29,6 +28,8 @@ LAG_SECONDS = 0.06
 
 def pytest_configure(config):
     """A test that hangs fails by its name; one that measures time runs with none beside it."""
+    if not (config.option.collectonly or config.option.help):
+        builds.update("roundhouse", "telegram-standin")
     config.pluginmanager.import_plugin("browsers")
     config.addinivalue_line("markers", "alone: what it measures is time, so nothing runs beside it")
     if config.pluginmanager.hasplugin("timeout"):

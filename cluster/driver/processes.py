@@ -1,11 +1,13 @@
 """Nodes as processes: start, stop, kill -9, restart, and what they say of themselves."""
 
+import functools
 import json
 import os
 import pathlib
 import shutil
 import signal
 import subprocess
+import sys
 import urllib.error
 import urllib.request
 
@@ -20,12 +22,31 @@ STOP_SECONDS = 15
 
 
 def binary(name):
-    """The path of a built program: of ROUNDHOUSE_BIN, else of the first build that has it."""
-    folders = [os.environ.get("ROUNDHOUSE_BIN"), *BUILDS]
-    for folder in folders:
-        if folder and (pathlib.Path(folder) / name).exists():
-            return str(pathlib.Path(folder) / name)
+    """The path of a built program. With ROUNDHOUSE_BIN, which every test run sets, only that
+    folder is searched. Otherwise the first build that has the program is used."""
+    if folder := os.environ.get("ROUNDHOUSE_BIN"):
+        path = pathlib.Path(folder) / name
+        if not path.exists():
+            raise FileNotFoundError(f"{name} is not in {folder}, which ROUNDHOUSE_BIN names")
+        return str(path)
+    for folder in BUILDS:
+        if (folder / name).exists():
+            if name == "roundhouse":
+                _warn_if_stale(folder / name)
+            return str(folder / name)
     raise FileNotFoundError(f"{name} is not built; make build does it")
+
+
+@functools.cache
+def _warn_if_stale(program: pathlib.Path) -> None:
+    """Only a warning, because a running cluster must stay controllable while sources are edited."""
+    built = program.stat().st_mtime
+    for path in (ROOT / "Sources").rglob("*"):
+        is_input = path.suffix != ".md" and "telegram-standin" not in path.parts
+        if is_input and path.is_file() and path.stat().st_mtime > built:
+            print(f"warning: {program} is older than {path.relative_to(ROOT)}; run make build",
+                  file=sys.stderr)
+            return
 
 
 def bound_to_parent(command):
