@@ -64,15 +64,20 @@ import Testing
             in: SourceTree.files("swift").filter { $0.path.hasPrefix("Tests/") && $0.path != here })
     }
 
-    @Test("Python tests don't sleep and don't skip")
+    /// The only way to skip a test is to raise `NeedsRoot`, which Tests/conftest.py handles.
+    @Test("Python tests don't sleep, and skip only for lack of root")
     func pythonTests() {
         let bans = [
-            "time.sleep(", "asyncio.sleep(", "pytest.mark.skip", "pytest.skip(", "mark.xfail",
+            "time.sleep(", "asyncio.sleep(", "mark.skip", "pytest.skip", "importorskip",
+            "unittest.skip", "SkipTest", "mark.xfail", "pytest.xfail",
         ]
         for file in SourceTree.files("py") where file.path.hasPrefix("Tests/") {
             for (number, line) in file.lines.enumerated() {
                 for ban in bans where line.contains(ban) {
                     Issue.record("\(file.path):\(number + 1) has \(ban)")
+                }
+                if line.contains(".outcome = "), file.path != "Tests/conftest.py" {
+                    Issue.record("\(file.path):\(number + 1) changes the outcome of a test")
                 }
             }
         }

@@ -39,6 +39,13 @@ SHOWN_PROBLEMS = 20
 # So little is kept of the log that a node that was away for some seconds needs a snapshot.
 LIMITS = {"trailingEntries": 300, "diskReserveMiB": 16}
 JUDGING_BYTES = 8 << 30
+# Why a fault is left out, by the ability that it needs.
+REQUIREMENTS = {
+    "delay": "needs root to install a C compiler",
+    "shim": "needs root to install libfaketime and a C compiler",
+    "members": "needs root to create network namespaces",
+    "disks": "needs root and loop devices to mount small file systems",
+}
 
 
 class Run:
@@ -294,9 +301,13 @@ def abilities(network):
     return able
 
 
-def write_junit(path, problems, seconds):
-    """The checks as test cases, for whoever counts them."""
-    suite = ElementTree.Element("testsuite", name="chaos", tests=str(len(problems)))
+def write_junit(path, problems, seconds, left_out=()):
+    """The checks as test cases, and a skipped case for each fault that was left out."""
+    suite = ElementTree.Element(
+        "testsuite", name="chaos", tests=str(len(problems) + len(left_out)))
+    for name in left_out:
+        case = ElementTree.SubElement(suite, "testcase", classname="chaos", name=f"fault {name}")
+        ElementTree.SubElement(case, "skipped", message=REQUIREMENTS[KINDS[name].needs])
     for name, found in problems.items():
         case = ElementTree.SubElement(
             suite, "testcase", classname="chaos", name=name, time=f"{seconds / len(problems):.1f}")
@@ -314,7 +325,9 @@ def main():
         sys.exit(f"chaos/run: no network namespaces here: {why_not}")
     arguments.network = arguments.network or ("proxies" if why_not else "namespaces")
     arguments.able = abilities(arguments.network)
-    arguments.faults = choose_faults(arguments)
+    chosen = choose_faults(arguments)
+    left_out = [name for name in KINDS if name not in chosen] if arguments.faults == "all" else []
+    arguments.faults = chosen
     if arguments.network == "namespaces":
         namespaces.enter()
     directory = arguments.directory or tempfile.mkdtemp(prefix="roundhouse-storm-")
@@ -323,6 +336,8 @@ def main():
     def say(text):
         print(text, flush=True)
 
+    for name in left_out:
+        say(f"the fault {name} is left out: it {REQUIREMENTS[KINDS[name].needs]}")
     summary, problems = Run(arguments, directory, say).run()
     for name, found in problems.items():
         for text in found[:SHOWN_PROBLEMS]:
@@ -330,7 +345,7 @@ def main():
         if len(found) > SHOWN_PROBLEMS:
             say(f"{name}: and {len(found) - SHOWN_PROBLEMS} more")
     if arguments.junit:
-        write_junit(arguments.junit, problems, time.monotonic() - begun)
+        write_junit(arguments.junit, problems, time.monotonic() - begun, left_out)
     line = json.dumps(summary, separators=(",", ":"))
     if arguments.report:
         pathlib.Path(arguments.report).write_text(line + "\n")

@@ -7,6 +7,8 @@ import shutil
 import struct
 import subprocess
 
+from driver.privileges import NeedsRoot
+
 HERE = pathlib.Path(__file__).resolve().parent
 _FATAL, _DELAY, _ERRORS, _SYNCS = 0, 8, 16, 24
 _BYTES = 32
@@ -37,7 +39,7 @@ class Shim:
 
     def __init__(self, library, path):
         if not faketime():
-            raise FileNotFoundError("libfaketime is missing; cluster/prepare chaos installs it")
+            raise NeedsRoot("to install libfaketime (cluster/prepare chaos)")
         pathlib.Path(path).write_bytes(bytes(_BYTES))
         with open(path, "r+b") as file:
             self._map = mmap.mmap(file.fileno(), _BYTES)

@@ -11,6 +11,7 @@ import pytest
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import request
+from driver.privileges import NeedsRoot
 from driver.processes import ROOT, binary
 from driver.waiting import wait_until
 
@@ -29,7 +30,8 @@ CLONE_NEWNS = 0x00020000
 @pytest.fixture(scope="module")
 def disks(tmp_path_factory):
     """A small filesystem for each of three nodes, in mounts that end with this process."""
-    assert can_mount(), "needs root and loop devices, like the chaos run's full disks"
+    if os.geteuid() != 0 or not can_mount():
+        raise NeedsRoot("and loop devices to mount small file systems")
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS) != 0:
         raise OSError(ctypes.get_errno(), "no mounts of our own")
     subprocess.run(["mount", "--make-rprivate", "/"], check=True)
