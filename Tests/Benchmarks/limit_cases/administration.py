@@ -5,12 +5,12 @@ import functools
 from driver.waiting import pause, wait_until
 
 from .operation import Operation, case
-from .world import ESCAPED, LONG_TAGS, PASSWORD, World, canned, hours, in_parallel
+from .world import ESCAPED, LONG_TAGS, PASSWORD, Json, World, canned, hours, in_parallel
 
 EVENTS = ["session.assigned", "session.completed", "link.clicked"]
 
 
-def moderation_rules(count: int) -> dict:
+def moderation_rules(count: int) -> Json:
     """Patterns of the greatest length that almost match any run of digits."""
     return {"rules": [
         {"text": "#" * 60 + f"x{n:03}", "match": "pattern", "direction": "both", "action": "flag"}
@@ -84,7 +84,7 @@ def desk(world: World, op: Operation) -> None:
         op.over("a welcome of 4,097 bytes", project, body={"welcome": "w" * 4097})
 
 
-def pool_body(world: World) -> dict:
+def pool_body(world: World) -> Json:
     return {"name": f"{next(world.numbers)}".ljust(100, "p"), "only": world.member_rule()}
 
 
@@ -116,7 +116,7 @@ def one_pool(world: World, op: Operation) -> None:
     op.worst("a pool of 1,000 agents", pools(world)[0], body=pool_body(world))
 
 
-def hook_body(world: World, url_bytes: int = 1024) -> dict:
+def hook_body(world: World, url_bytes: int = 1024) -> Json:
     """A hook that the stand-in answers with an error, so that its deliveries wait."""
     return {"url": f"{world.standin.url}/".ljust(url_bytes, "h"), "events": EVENTS}
 

@@ -1,6 +1,8 @@
 """Cases for the two unauthenticated entry points: Telegram's webhook and the redirect of a link."""
 
+import functools
 import socket
+from typing import Any
 
 from .administration import moderation_rules
 from .operation import Operation, case
@@ -17,7 +19,7 @@ def webhook(world: World, op: Operation) -> None:
         ["welcome", "privacyNotice", "nobodyAvailable", "outOfHours"], "{customer}" * 409))
     world.call("PUT", f"/projects/{project}/moderation", moderation_rules(200))
 
-    def message(text: str = "Hello", **fields: object) -> bytes:
+    def message(text: str = "Hello", **fields: Any) -> bytes:
         return world.update(next(world.numbers), text, **fields)
 
     def repeated(field: str) -> bytes:
@@ -41,7 +43,7 @@ def webhook(world: World, op: Operation) -> None:
         "150,000 unknown fields with escapes": repeated('"\\n":0,'),
     }
     for label, body in inputs.items():
-        op.measure(label, lambda body=body: world.webhook(body, project))
+        op.measure(label, functools.partial(world.webhook, body, project))
     op.measure("over: 1 MiB + 1", lambda: world.webhook(b" " * (WEBHOOK_BYTES + 1), project), [413])
     op.measure("over: arrays nested 500,000 deep", lambda: world.webhook(
         b'{"update_id":1,"x":' + b"[" * 500_000 + b"]" * 500_000 + b"}", project), [200, 400])
@@ -56,7 +58,7 @@ def click(world: World, op: Operation) -> None:
         "an Accept-Language of 15 KB": (path, {"Accept-Language": "a;q=0.1," * 1900}),
     }
     for label, (target, headers) in inputs.items():
-        op.measure(label, lambda t=target, h=headers: world.send("GET", t, headers=h), [302])
+        op.measure(label, functools.partial(world.send, "GET", target, headers=headers), [302])
     op.measure("over: 16 KiB of headers",
                lambda: world.send("GET", path, headers={"Referer": "r" * HEAD_BYTES}), [431])
 

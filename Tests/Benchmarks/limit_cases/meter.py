@@ -5,7 +5,7 @@ import re
 import signal
 import threading
 from collections.abc import Callable, Container
-from typing import Self
+from typing import Any, Self
 
 from driver.processes import Cluster, Node, get_json
 from driver.waiting import wait_until
@@ -31,9 +31,10 @@ def loop_cpu_ms(node: Node) -> float:
     return int(pathlib.Path(f"/proc/{node.pid()}/schedstat").read_text().split()[0]) / 1e6
 
 
-def stalls(node: Node) -> dict:
+def stalls(node: Node) -> dict[str, Any]:
     """The node's record of its longest iterations."""
-    return get_json(node.operations, "/stalls", TIMEOUT_SECONDS)
+    record: dict[str, Any] = get_json(node.operations, "/stalls", TIMEOUT_SECONDS)
+    return record
 
 
 class Meter:
@@ -78,7 +79,7 @@ class Meter:
             wait_until(
                 f"node {node.number} applies {commit}",
                 lambda node=node: node.status()["applied"] >= commit, TIMEOUT_SECONDS, 0.005)
-        return max(each["term"] for each in status)
+        return max(int(each["term"]) for each in status)
 
     def measure(self, name: str, label: str, action: Callable[[], tuple[int, bytes]],
                 expected: Container[int], may_elect: bool = False) -> bytes:

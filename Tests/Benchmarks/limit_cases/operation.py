@@ -5,16 +5,18 @@ import json
 import re
 import urllib.parse
 from collections.abc import Callable, Container
+from typing import Any
 
 import yaml
 from driver.api import Api
 from driver.processes import ROOT
 
 from .meter import Meter
-from .world import BODY_BYTES, HEAD_BYTES, World, encode
+from .world import BODY_BYTES, HEAD_BYTES, Json, World, encode
 
 ACCEPTED = range(200, 300)
 METHODS = ("get", "put", "post", "delete", "patch")
+CaseFunction = Callable[[World, "Operation"], None]
 
 
 @dataclasses.dataclass
@@ -30,16 +32,16 @@ class Route:
 class Case:
     """Prepares and sends the inputs of one operation."""
 
-    run: Callable[[World, "Operation"], None]
+    run: CaseFunction
     is_last: bool
 
 
 CASES: dict[str, Case] = {}
 
 
-def case(*names: str, is_last: bool = False) -> Callable:
+def case(*names: str, is_last: bool = False) -> Callable[[CaseFunction], CaseFunction]:
     """Registers a function for these operation ids; `is_last` if it disturbs other cases."""
-    def register(run: Callable) -> Callable:
+    def register(run: CaseFunction) -> CaseFunction:
         CASES.update({name: Case(run, is_last) for name in names})
         return run
     return register
@@ -70,31 +72,34 @@ class Operation:
         self.route = route
         self.world = world
         self.meter = meter
-        self.ids: tuple | None = None
+        self.ids: tuple[object, ...] | None = None
 
-    def worst(self, label: str, *ids: object, **request: object) -> None:
+    def worst(self, label: str, *ids: object, **request: Any) -> None:
         """Sends an input that must be accepted. A JSON response must be complete."""
         self.ids = ids
         body = self.send(label, ids, ACCEPTED, **request)
         if body.startswith((b"{", b"[")):
             json.loads(body)
 
-    def over(self, label: str, *ids: object, status: int = 422, **request: object) -> None:
+    def over(self, label: str, *ids: object, status: int = 422, **request: Any) -> None:
         """Sends an input just past a limit, which must be refused."""
         self.send(f"over: {label}", ids, expected=[status], **request)
 
-    def send(self, label: str, ids: tuple, expected: Container[int], body: object = None,
-             query: dict | None = None, headers: dict | None = None,
+    def send(self, label: str, ids: tuple[object, ...], expected: Container[int],
+             body: object = None, query: Json | None = None, headers: dict[str, str] | None = None,
              caller: Api | None = None, then: Callable[[], None] = lambda: None) -> bytes:
         """Sends one request, as the administrator unless there is a `caller`. `then` waits for the
         background work that the request starts, so that it is measured too."""
+        route = self.route
+        if route is None:
+            raise RuntimeError(f"{self.name} is not an operation of docs/openapi.yaml")
         values = iter(ids)
-        path = re.sub(r"\{\w+\}", lambda _: str(next(values)), self.route.path)
+        path = re.sub(r"\{\w+\}", lambda _: str(next(values)), route.path)
         target = f"{path}?{urllib.parse.urlencode(query)}" if query else path
-        data = None if self.route.method == "GET" else encode({} if body is None else body)
+        data = None if route.method == "GET" else encode({} if body is None else body)
 
         def action() -> tuple[int, bytes]:
-            result = self.world.send(self.route.method, target, data, headers, caller)
+            result = self.world.send(route.method, target, data, headers, caller)
             if result[0] in ACCEPTED:
                 then()
             return result

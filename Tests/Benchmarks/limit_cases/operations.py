@@ -1,5 +1,6 @@
 """Cases for the operations listener. The status of a command is its exit code."""
 
+import functools
 import subprocess
 
 from driver.api import request
@@ -44,4 +45,4 @@ def change(world: World, op: Operation) -> None:
     if len(world.cluster.nodes) > 1 or op.name in ("/password", "/level"):
         for arguments in commands[op.name]:
             op.measure(" ".join(word for word in arguments[:2] if not word[0].isdigit()),
-                       lambda arguments=arguments: run(arguments), [0], op.name == "/transfer")
+                       functools.partial(run, arguments), [0], op.name == "/transfer")

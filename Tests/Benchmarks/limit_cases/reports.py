@@ -51,7 +51,7 @@ def clicked_link(world: World) -> str:
 
     in_parallel(click, range(CLICKS))
     wait_until("the clicks are stored", lambda: world.node.status()["spooledClicks"] == 0, 60)
-    return link["id"]
+    return str(link["id"])
 
 
 @case("listClicks")

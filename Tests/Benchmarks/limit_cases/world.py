@@ -9,6 +9,7 @@ import itertools
 import json
 import string
 from collections.abc import Callable, Iterable
+from typing import Any, TypeVar
 
 from driver import telegram
 from driver.api import Api, request
@@ -16,6 +17,10 @@ from driver.processes import Cluster
 from driver.seeding import ALL_PERMISSIONS, SECRET, TOKEN, administrator
 from driver.standin import StandIn
 from driver.waiting import wait_until
+
+Json = dict[str, Any]
+Item = TypeVar("Item")
+Result = TypeVar("Result")
 
 API = "/api/v1"
 BOT = "limits_test_bot"
@@ -38,26 +43,26 @@ def encode(body: object) -> bytes:
     return json.dumps(body, separators=(",", ":"), ensure_ascii=False).encode()
 
 
-def in_parallel(action: Callable, items: Iterable) -> list:
+def in_parallel(action: Callable[[Item], Result], items: Iterable[Item]) -> list[Result]:
     """The results of an action on each item, eight at a time."""
     with concurrent.futures.ThreadPoolExecutor(8) as pool:
         return list(pool.map(action, items))
 
 
-def links_in_text(count: int, url_bytes: int) -> list[dict]:
+def links_in_text(count: int, url_bytes: int) -> list[Json]:
     """Entities that link the first characters of a text."""
     url = "https://example.org/".ljust(url_bytes, "u")
     return [{"type": "text_link", "offset": n, "length": 1, "url": url} for n in range(count)]
 
 
-def hours(spans: int) -> dict:
+def hours(spans: int) -> Json:
     """Opening hours with this many spans."""
     return {"zone": "Europe/Vienna", "week": [
         {"day": DAYS[n % 7], "from": f"{n // 7:02}:00", "to": f"{n // 7:02}:30"}
         for n in range(spans)]}
 
 
-def canned(count: int, text: str) -> list[dict]:
+def canned(count: int, text: str) -> list[Json]:
     """Canned replies with the longest names."""
     return [{"name": f"{n:03}".ljust(64, "n"), "text": text} for n in range(count)]
 
@@ -75,7 +80,8 @@ class World:
         standin.post("/standin/bots", {"token": TOKEN, "username": BOT})
 
     def send(self, method: str, target: str, data: bytes | None = None,
-             headers: dict | None = None, caller: Api | None = None) -> tuple[int, bytes]:
+             headers: dict[str, str] | None = None,
+             caller: Api | None = None) -> tuple[int, bytes]:
         """One request to the public listener; returns its status and body."""
         fields = {
             "Origin": self.node.url, "Cookie": (caller or self.admin).cookie or "",
@@ -83,7 +89,7 @@ class World:
         answer = request(self.node.url, method, target, fields, data, timeout=120)
         return answer.status, answer.body
 
-    def call(self, method: str, path: str, body: object = None) -> dict:
+    def call(self, method: str, path: str, body: object = None) -> Json:
         """A request that prepares a case; it is repeated while the cluster is busy."""
         key = {"Idempotency-Key": f"{next(self.numbers)}"}
         data = None if method == "GET" else encode({} if body is None else body)
@@ -102,15 +108,15 @@ class World:
         for part in parts:
             getattr(self, part)
 
-    def get(self, path: str) -> dict:
+    def get(self, path: str) -> Json:
         """Reads JSON as the administrator."""
         return self.call("GET", path)
 
-    def new_agent(self) -> dict:
+    def new_agent(self) -> Json:
         """An agent with the longest login and name."""
         return self.call("POST", "/agents", self.agent_body())
 
-    def agent_body(self) -> dict:
+    def agent_body(self) -> Json:
         """The longest fields of a new agent."""
         return {"login": f"{next(self.numbers)}".ljust(64, "l"), "name": ESCAPED * 100,
                 "password": PASSWORD}
@@ -127,7 +133,7 @@ class World:
         return [self.me, *in_parallel(lambda _: self.new_agent()["id"], range(MEMBERS - 1))]
 
     @functools.cached_property
-    def members(self) -> list[dict]:
+    def members(self) -> list[Json]:
         """The longest member list, with as many tags as fit into a body."""
         members = [
             {"agent": agent, "permissions": ["reply"], "tags": (TAGS * 2)[place % 64:][:48]}
@@ -135,7 +141,7 @@ class World:
         members[0]["permissions"] = ALL_PERMISSIONS
         return members
 
-    def project_body(self) -> dict:
+    def project_body(self) -> Json:
         """Sessions wait, so that each one is explained for every member."""
         return {"name": ESCAPED * 100, "botUsername": f"other{next(self.numbers)}_bot",
                 "token": TOKEN, "webhookSecret": SECRET,
@@ -144,7 +150,7 @@ class World:
 
     def new_project(self, **settings: object) -> str:
         """A project with the longest member list."""
-        project = self.call("POST", "/projects", {**self.project_body(), **settings})["id"]
+        project: str = self.call("POST", "/projects", {**self.project_body(), **settings})["id"]
         self.call("PUT", f"/projects/{project}/members", self.members)
         return project
 
@@ -161,11 +167,11 @@ class World:
         """Twenty projects of 1,000 members."""
         return [self.project, *(self.new_project() for _ in range(19))]
 
-    def member_rule(self) -> dict:
+    def member_rule(self) -> Json:
         """The longest rule of a pool or of a link's preference."""
         return {"agents": self.agents, "tags": LONG_TAGS}
 
-    def link_body(self, rules: int = 32) -> dict:
+    def link_body(self, rules: int = 32) -> Json:
         """The longest fields of a link."""
         return {
             "project": self.project, "code": f"{next(self.numbers)}".ljust(64, "c"),
@@ -175,7 +181,7 @@ class World:
                       for n in range(rules)]}
 
     @functools.cached_property
-    def links(self) -> list[dict]:
+    def links(self) -> list[Json]:
         """A full page of the largest links."""
         bodies = [self.link_body() for _ in range(1000)]
         return in_parallel(lambda body: self.call("POST", "/links", body), bodies)
@@ -197,24 +203,25 @@ class World:
         """Posts an update until it is acknowledged, as Telegram does."""
         wait_until("the update is acknowledged", lambda: self.webhook(body)[0] == 200, 60)
 
-    def waiting_session(self, **content: object) -> dict:
+    def waiting_session(self, **content: object) -> Json:
         """The session of a new customer, whom the stand-in knows."""
         user, project = next(self.numbers), self.project
         self.standin.post(
             f"/standin/customers/{user}/send", {"bot": BOT, **(content or {"text": "Hello"})})
 
-        def found() -> dict | None:
+        def found() -> Json | None:
             items = self.get(f"/sessions?list=all&project={project}&limit=1")["items"]
             return next((each for each in items if each["customer"]["id"] == str(user)), None)
 
-        return wait_until("the session opens", found, 60)
+        session: Json = wait_until("the session opens", found, 60)
+        return session
 
-    def act(self, verb: str, session: dict, **fields: object) -> dict:
+    def act(self, verb: str, session: Json, **fields: object) -> Json:
         """Changes a session's state."""
         return self.call(
             "POST", f"/sessions/{session['id']}/{verb}", {"version": session["version"], **fields})
 
-    def own_session(self) -> dict:
+    def own_session(self) -> Json:
         """A new session of the administrator's."""
         return self.act("transfer", self.waiting_session(), to=self.me, confirm=True)
 
@@ -226,7 +233,7 @@ class World:
             self.update(next(self.numbers), "word " * 819, ESCAPED * 64) for _ in range(250)])
 
     @functools.cached_property
-    def long_session(self) -> dict:
+    def long_session(self) -> Json:
         """A session with a page of the largest messages."""
         session = self.own_session()
         for _ in range(200):
