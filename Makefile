@@ -13,12 +13,13 @@ PYTHON := .venv/bin/python
 PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
-.PHONY: help run build test lagging sim mutations failover chaos bench scale catchup crowd
+.PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: limits fuzz lint format clean venv
 
 help:
 	@echo 'make run        three nodes with simulated customers; Ctrl-C ends everything'
 	@echo 'make build      the release build: .build/release/roundhouse'
+	@echo 'make check      the tests whose file, suite or name matches T=<pattern>, on the debug build'
 	@echo 'make test       every test; the last line counts them'
 	@echo 'make lagging    the end-to-end tests three times, with each node behind in turn'
 	@echo 'make failover   kill the leader KILLS=5 times under load and check what came of it'
@@ -31,7 +32,7 @@ help:
 	@echo 'make sim        whole simulated clusters under faults: SEEDS=500 of SECONDS=30 each'
 	@echo 'make mutations  deliberate bugs, each of which the simulation must find'
 	@echo 'make fuzz       fuzz the parsers for FUZZ_SECONDS=60'
-	@echo 'make lint       formatting and style only'
+	@echo 'make lint       swift format, TidyTests, and ruff, mypy and Biome for new files'
 	@echo 'make format     rewrite the Swift sources in the project'"'"'s format'
 	@echo 'make clean      remove what was built and every local cluster'
 
@@ -46,6 +47,10 @@ venv: .venv/.done
 .venv/.done: Tests/requirements.txt
 	@cluster/prepare test
 	@Tests/venv
+
+check:
+	@cluster/prepare build
+	@python3 Tests/check.py "$$T"
 
 test:
 	@cluster/prepare build
@@ -62,8 +67,8 @@ mutations:
 
 lagging: build venv
 	@for node in 1 2 3; do \
-	    LAGGING_NODE=$$node $(PYTHON) -m pytest -q -p no:cacheprovider -m 'not alone' \
-	        -n 8 --dist loadfile Tests/EndToEnd || exit; \
+	    LAGGING_NODE=$$node ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
+	        $(PYTHON) -m pytest -q -m 'not alone' -n 8 --dist loadfile Tests/EndToEnd || exit; \
 	done
 
 failover: build
@@ -102,7 +107,7 @@ fuzz:
 
 lint: venv
 	@cluster/prepare build
-	@python3 Tests/run.py lint
+	@$(PYTHON) Tests/Lint/lint.py $(SWIFT_PATHS)
 
 format:
 	@swift format --in-place --recursive --parallel $(SWIFT_PATHS)

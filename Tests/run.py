@@ -1,9 +1,10 @@
 """Runs every test of the project, stage by stage, and counts them at the end.
 
-`run.py` runs all, `run.py lint` only what needs no build. Full output goes to .build/test-logs;
-the terminal shows one line per stage and, for a stage that failed, its reasons.
+Full output goes to .build/test-logs; the terminal shows one line per stage and, for a stage that
+failed, its reasons. The linters and TidyTests are not run here but by `make lint`.
 """
 
+import collections
 import concurrent.futures
 import os
 import pathlib
@@ -13,24 +14,28 @@ import sys
 import time
 import xml.etree.ElementTree as ElementTree
 
+import builds
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LOGS = ROOT / ".build" / "test-logs"
-# One optimised build serves every stage (decision 32). It has a folder of its own, since its flags
-# would have `make build` begin anew.
-SCRATCH = ROOT / ".build" / "tests"
-BUILD = ["-c", "release", "--scratch-path", str(SCRATCH)]
-PROGRAMS = SCRATCH / "release"
+PROGRAMS = builds.OPTIMISED
 PYTHON = ROOT / ".venv" / "bin" / "python"
 # The compiler and the simulation spend a tenth of their time in malloc. Nodes have their own.
 QUICK_MALLOC = ["GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000"
                 ":glibc.malloc.top_pad=67108864"]
 # Without a place for it, each process of pytest spends ten seconds on rewriting assertions.
 BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONTWRITEBYTECODE": ""}
-SWIFT_PATHS = ["Package.swift", "Sources", "Tests", "chaos"]
+# The stages use the programs of the stage "build" and do not build them again.
+BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS), builds.BUILT: "roundhouse,telegram-standin,http-probe"}
+# A command with this prefix gets only the processor time that the other stages leave.
+IDLE = ["chrt", "--idle", "0"]
+# .ci/run sets this variable: every skipped test then counts as failed.
+MAY_SKIP = not os.environ.get("ROUNDHOUSE_NO_SKIPS")
 END_TO_END, OTHER_FOLDERS = ["Tests/EndToEnd"], ["Tests/Conformance", "Tests/Chaos"]
-SIMULATED_SEEDS, SIMULATED_SECONDS = 500, 30
 SHOWN_FAILURE_LINES = 60
-CHAOS_SEED, CHAOS_MINUTES = 1, 2
+# Short seeded runs. Long runs belong to `make sim` and `make chaos`.
+SIMULATED_SEEDS, SIMULATED_SECONDS = 100, 30
+CHAOS_SEED, CHAOS_MINUTES = 1, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
 
@@ -46,6 +51,7 @@ class Stage:
         self.passed = 0
         self.failed = 0
         self.failures = []
+        self.skips = collections.Counter()
         self.output = ""
 
     def run(self):
@@ -54,8 +60,7 @@ class Stage:
         if self.report:
             self.report.unlink(missing_ok=True)
         log = LOGS / (self.name.replace(" ", "-") + ".log")
-        # What was just built is what is tested, also beside an older release build.
-        environment = dict(os.environ, ROUNDHOUSE_BIN=str(PROGRAMS), **BYTECODE)
+        environment = dict(os.environ, **BINARIES, **BYTECODE)
         with open(log, "wb") as sink:
             # Through env, so that a program that is missing is a failure like any other.
             process = subprocess.Popen(
@@ -80,10 +85,14 @@ class Stage:
             if case.find("failure") is not None or case.find("error") is not None:
                 self.failed += 1
                 self.failures.append(f"{case.get('classname')}: {case.get('name')}")
-            elif case.find("skipped") is not None:
-                # There are no skipped tests here: one that did not run did not pass.
-                self.failed += 1
-                self.failures.append(f"{case.get('classname')}: {case.get('name')} (skipped)")
+            elif (skip := case.find("skipped")) is not None:
+                reason = skip.get("message", "")
+                if MAY_SKIP and reason.startswith("needs root"):
+                    self.skips[reason] += 1
+                else:
+                    self.failed += 1
+                    self.failures.append(
+                        f"{case.get('classname')}: {case.get('name')} (skipped: {reason})")
             else:
                 self.passed += 1
 
@@ -91,8 +100,10 @@ class Stage:
         verdict = "ok" if status == 0 and self.failed == 0 else "FAILED"
         counts = verdict
         if self.report or self.is_test:
-            counts = f"{self.passed} passed, {self.failed} failed"
-        print(f"{self.name:<22} {counts:<28} {seconds:5.0f} s, {busy:4.0f} s of CPU", flush=True)
+            counts = summary([self])
+        print(f"{self.name:<22} {counts:<34} {seconds:5.0f} s, {busy:4.0f} s of CPU", flush=True)
+        for reason, count in self.skips.items():
+            print(f"  {count} skipped: {reason}", flush=True)
         if verdict == "ok":
             return
         for failure in self.failures:
@@ -107,15 +118,12 @@ class Stage:
         return [line for line in lines if telling.search(line)] or lines
 
 
-def lint_stage():
-    """Formatting and style: no build is needed."""
-    lint = ["swift", "format", "lint", "--strict", "--recursive", "--parallel", *SWIFT_PATHS]
-    return Stage("format", lint)
-
-
-def ruff_stage() -> Stage:
-    """Lints the Python files that Tests/ruff.toml does not exempt."""
-    return Stage("ruff", [PYTHON, "-m", "ruff", "check", "--no-cache", "--config=Tests/ruff.toml"])
+def summary(stages: list[Stage]) -> str:
+    """The counts as "N passed, M failed", followed by the number of skipped tests if any."""
+    passed = sum(stage.passed for stage in stages)
+    failed = sum(stage.failed for stage in stages)
+    skipped = sum(stage.skips.total() for stage in stages)
+    return f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else "")
 
 
 def pytest_stage(name, options, folders):
@@ -123,16 +131,15 @@ def pytest_stage(name, options, folders):
     report = LOGS / (name.replace(" ", "-") + ".xml")
     return Stage(
         name,
-        [PYTHON, "-m", "pytest", "-q", "-p", "no:cacheprovider", *options,
-         "--junitxml", str(report), *folders],
+        [PYTHON, "-m", "pytest", "-q", *options, "--junitxml", str(report), *folders],
         report)
 
 
-def build_stage(name, *options):
+def build_stage(name, *options, prefix=()):
     """Builds the programs, and with them what the options say."""
     # The tests' index for editors costs more and must stay: the package manager finds tests by it.
-    flags = ["-debug-info-format", "none", "-Xswiftc", "-enable-testing"]
-    return Stage(name, [*QUICK_MALLOC, "swift", "build", *BUILD, *flags, *options])
+    arguments = builds.ARGUMENTS[PROGRAMS]
+    return Stage(name, [*QUICK_MALLOC, *prefix, "swift", "build", *arguments, *options])
 
 
 def rounds_after_build():
@@ -141,8 +148,8 @@ def rounds_after_build():
     swift_report, chaos_report = LOGS / "swift.xml", LOGS / "chaos.xml"
     units = Stage(
         "swift test",
-        ["swift", "test", *BUILD, "--skip-build", "--disable-xctest",
-         "--xunit-output", swift_report],
+        ["swift", "test", *builds.LOCATION_OF_OPTIMISED, "--skip-build", "--disable-xctest",
+         "--skip", r"^TidyTests\.", "--xunit-output", swift_report],
         swift_report)
     chaos = Stage(
         "chaos",
@@ -152,18 +159,17 @@ def rounds_after_build():
     end_to_end = pytest_stage(
         "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
     conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
-    # These measure time, so the simulation gets only what they leave of the processors.
     alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END)
     simulation = Stage(
         "simulation",
-        [*QUICK_MALLOC, "chrt", "--idle", "0", PROGRAMS / "roundhouse-sim",
+        [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",
          "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
         is_test=True)
-    build = build_stage("build of tests", "--build-tests")
-    yield [[build], [chaos], [conformance]]
+    build = build_stage("build of tests", "--build-tests", prefix=IDLE)
+    # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
+    yield [[end_to_end, alone], [build, simulation]]
     # After a build that failed, the tests of the one before would pass.
-    yield [[end_to_end]] if build.failed else [[units, end_to_end]]
-    yield [[simulation], [alone]]
+    yield [[chaos], [conformance], [] if build.failed else [units]]
 
 
 def run_side_by_side(lanes):
@@ -178,10 +184,11 @@ def run_everything():
     build, packages = build_stage("build"), Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage(
-        "fuzzer", ["chrt", "--idle", "0", "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"],
-        is_test=True)
+        "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
-    beside = [lint_stage(), packages, ruff_stage(), pytest_stage("console", [], ["Tests/Console"])]
+    beside = [
+        packages, pytest_stage("tooling", [], ["Tests/Tooling"]),
+        pytest_stage("console", [], ["Tests/Console"])]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         for lanes in rounds_after_build():
@@ -190,17 +197,14 @@ def run_everything():
 
 
 def main():
-    """Runs the stages asked for and gives the exit status."""
+    """Runs the stages and gives the exit status."""
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
-    linters = [[lint_stage(), ruff_stage()]]
-    done = run_side_by_side(linters) if sys.argv[1:] == ["lint"] else run_everything()
-    passed = sum(stage.passed for stage in done)
-    failed = sum(stage.failed for stage in done)
+    done = run_everything()
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)
     print(f"took {minutes} min {seconds} s")
-    print(f"{passed} passed, {failed} failed", flush=True)
-    return 1 if failed else 0
+    print(summary(done), flush=True)
+    return 1 if any(stage.failed for stage in done) else 0
 
 
 if __name__ == "__main__":

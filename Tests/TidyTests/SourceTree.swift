@@ -44,8 +44,9 @@ struct SourceTree {
         }
     }
 
-    /// The repository's root, found from this file's place in it.
-    static let root = URL(fileURLWithPath: #filePath)
+    /// The repository's root, found from this file's place in it. `make lint` compiles this file
+    /// through a symbolic link.
+    static let root = URL(fileURLWithPath: #filePath).resolvingSymlinksInPath()
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
     /// The folders that hold the project's own text.
