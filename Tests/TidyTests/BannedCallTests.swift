@@ -99,10 +99,10 @@ import Testing
         }
     }
 
-    @Test("The system's randomness enters through Crypto and Server alone")
+    @Test("The system's randomness enters through Crypto alone")
     func randomness() {
         for file in SourceTree.files("swift") {
-            guard let room = file.room, !["Crypto", "Server"].contains(room) else { continue }
+            guard let room = file.room, room != "Crypto" else { continue }
             for (number, line) in file.code where line.contains("RAND_bytes") {
                 Issue.record("\(file.path):\(number) draws randomness")
             }

@@ -1,82 +1,66 @@
 import Foundation
 import Testing
 
-/// The plan of docs/ARCHITECTURE.md, checked against what files import.
+/// The modules under Sources: what they import, against Package.swift and the architecture page.
 @Suite struct LayeringTests {
-    /// A room: its level, the rooms that it may import, and the modules from outside.
-    struct Room: Sendable {
-        let level: Int
-        let rooms: Set<String>
-        let outside: Set<String>
-    }
-
-    private static let system: Set<String> = ["Foundation", "Glibc", "Dispatch", "Synchronization"]
-
-    /// What each room may import. Pure rooms have nothing from outside.
-    static let plan: [String: Room] = [
-        "CLinux": Room(level: 0, rooms: [], outside: []),
-        "CChecksum": Room(level: 0, rooms: [], outside: []),
-        "CAssets": Room(level: 0, rooms: [], outside: []),
-        "CSQLite": Room(level: 0, rooms: [], outside: []),
-        "COpenSSL": Room(level: 0, rooms: [], outside: []),
-        "Wire": Room(level: 1, rooms: ["CChecksum"], outside: []),
-        "Raft": Room(level: 2, rooms: ["Wire"], outside: []),
-        "Routing": Room(level: 2, rooms: ["Wire"], outside: []),
-        "HTTP": Room(level: 2, rooms: ["Wire"], outside: []),
-        "Telegram": Room(level: 2, rooms: ["Wire"], outside: []),
-        "Replica": Room(level: 3, rooms: ["Raft", "Routing", "Wire"], outside: []),
-        "Crypto": Room(level: 3, rooms: ["COpenSSL"], outside: ["Glibc", "Synchronization"]),
-        "Transport": Room(
-            level: 3, rooms: ["CLinux", "COpenSSL"], outside: ["Glibc", "Synchronization"]),
-        "Storage": Room(
-            level: 3, rooms: ["CLinux", "CSQLite", "Raft", "Routing", "Wire"],
-            outside: ["Foundation", "Glibc", "Synchronization"]),
-        "Console": Room(level: 4, rooms: ["CAssets"], outside: []),
-        "Server": Room(
-            level: 4,
-            rooms: [
-                "Wire", "Raft", "Routing", "HTTP", "Telegram", "Replica", "Crypto", "Transport",
-                "Storage", "Console",
-            ], outside: system),
-        "roundhouse": Room(level: 5, rooms: ["Server", "Console"], outside: system),
-        "telegram-standin": Room(
-            level: 5, rooms: ["Wire", "HTTP", "Transport", "Telegram"], outside: system),
+    /// The modules from the bottom up. A module imports only modules of earlier layers.
+    static let layers = [
+        ["CLinux", "CChecksum", "CSQLite", "COpenSSL", "EmbedAssets"],
+        ["Wire", "Crypto", "Transport", "Console"],
+        ["Raft", "Routing", "HTTP", "Telegram"],
+        ["Replica", "Storage", "Base"],
+        ["HTTPService", "Peers", "AdminCLI", "APIModels"],
+        ["NodeRuntime", "Reports"],
+        ["Server"],
+        ["roundhouse", "telegram-standin"],
     ]
+    static let modules = layers.flatMap(\.self)
     static let pure = ["Wire", "Raft", "Routing", "HTTP", "Telegram", "Replica"]
+    private static let system: Set = ["Foundation", "Glibc", "Dispatch", "Synchronization"]
 
-    static let sources = SourceTree.files("swift").filter { $0.room != nil }
-
-    @Test("A file imports only what the plan of the house allows its room", arguments: sources)
-    func importsFollowThePlan(_ file: SourceTree.File) throws {
-        let name = try #require(file.room)
-        let room = try #require(Self.plan[name], "\(name) is not in the plan")
-        for (number, line) in file.code {
-            guard let module = Self.importedModule(line) else { continue }
-            #expect(
-                room.rooms.contains(module) || room.outside.contains(module),
-                "\(file.path):\(number) imports \(module)")
-        }
+    /// Everything that the files of each module import.
+    static let imports: [String: Set<String>] = SourceTree.files("swift").reduce(into: [:]) {
+        guard let module = $1.room else { return }
+        $0[module, default: []].formUnion($1.code.compactMap { importedModule($0.text) })
     }
 
-    @Test("Every room of the plan lies above the rooms that it imports")
-    func importsPointDownwards() {
-        for (name, room) in Self.plan {
-            for below in room.rooms {
-                // The console's files share level 4 with the server that serves them.
-                let isSibling = name == "Server" && below == "Console"
-                let level = Self.plan[below]?.level ?? .max
-                #expect(level < room.level || isSibling || name == "Crypto", "\(name) -> \(below)")
-            }
-        }
+    @Test("A module imports only lower layers and the system's libraries", arguments: modules)
+    func importsPointDownwards(_ module: String) {
+        let below = Self.layers.prefix { !$0.contains(module) }.flatMap(\.self)
+        let outside = module == "EmbedAssets" ? ["Foundation", "PackagePlugin"] : Self.system
+        #expect(Self.imports[module, default: []].subtracting(below).subtracting(outside) == [])
     }
 
-    @Test(
-        "Package.swift gives each room the dependencies of the plan", arguments: plan.keys.sorted())
-    func packageAgrees(_ name: String) throws {
-        let manifest = try #require(SourceTree.files.first { $0.path == "Package.swift" })
-        guard let declared = Self.declaredDependencies(of: name, in: manifest) else { return }
-        let planned = try #require(Self.plan[name]).rooms
-        #expect(declared.isSubset(of: planned), "declared beyond the plan")
+    @Test("A pure module imports only pure modules", arguments: pure)
+    func pureModulesImportNoSystem(_ module: String) throws {
+        #expect(try #require(Self.imports[module]).subtracting(Self.pure + ["CChecksum"]) == [])
+    }
+
+    @Test("The command-line client does not depend on the node")
+    func clientStandsAlone() throws {
+        let used = try Manifest.shared.get().reachable(from: "AdminCLI")
+        #expect(used.isDisjoint(with: ["Server", "NodeRuntime", "Storage", "Replica", "Peers"]))
+    }
+
+    @Test("Package.swift declares exactly what a module imports", arguments: modules)
+    func packageAgrees(_ module: String) throws {
+        let declared = try #require(Manifest.shared.get().dependencies[module])
+        #expect(declared == Self.imports[module, default: []].intersection(Self.modules))
+    }
+
+    @Test("The diagram shows the Swift modules' dependencies, except the indirect ones")
+    func diagramAgrees() throws {
+        let manifest = try Manifest.shared.get()
+        let shown = Set(Self.modules).subtracting(Self.layers[0])
+        var expected: Set<String> = []
+        for module in shown {
+            let direct = manifest.dependencies[module, default: []].intersection(shown)
+            let indirect = direct.flatMap(manifest.reachable)
+            expected.formUnion(direct.subtracting(indirect).map { "\(module) --> \($0)" })
+        }
+        let page = try #require(SourceTree.files.first { $0.path == "docs/ARCHITECTURE.md" })
+        let arrows = page.lines.filter { $0.contains(" --> ") }
+        #expect(Set(arrows.map { $0.trimmingCharacters(in: .whitespaces) }) == expected)
     }
 
     @Test("The package depends on no other package")
@@ -85,11 +69,11 @@ import Testing
         #expect(!manifest.lines.contains { $0.contains(".package(") })
     }
 
-    @Test("Every folder under Sources is a room of the plan")
+    @Test("Every folder under Sources is in a layer")
     func everyFolderIsARoom() throws {
         let names = try FileManager.default.contentsOfDirectory(
             atPath: SourceTree.root.appendingPathComponent("Sources").path)
-        #expect(Set(names).subtracting(Self.plan.keys).isEmpty)
+        #expect(Set(names) == Set(Self.modules))
     }
 
     @Test("The top level holds what was agreed and nothing else")
@@ -120,21 +104,5 @@ import Testing
     private static func isImportModifier(_ word: Substring) -> Bool {
         word.hasPrefix("@")
             || ["public", "package", "internal", "fileprivate", "private"].contains(word)
-    }
-
-    /// The quoted names after the target's own name, up to the end of its dependency list.
-    private static func declaredDependencies(
-        of name: String, in manifest: SourceTree.File
-    ) -> Set<String>? {
-        let text = manifest.lines.joined(separator: "\n")
-        for opening in ["room(\"\(name)\"", "room(\n            \"\(name)\""] {
-            guard let start = text.range(of: opening) else { continue }
-            let rest = text[start.upperBound...]
-            guard let end = rest.range(of: ")") else { return nil }
-            let pieces = rest[..<end.lowerBound].split(
-                separator: "\"", omittingEmptySubsequences: false)
-            return Set(pieces.enumerated().filter { $0.offset % 2 == 1 }.map { String($0.element) })
-        }
-        return nil
     }
 }

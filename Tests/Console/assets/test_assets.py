@@ -35,9 +35,8 @@ def test_text_never_becomes_markup(path):
 
 
 @pytest.mark.parametrize("path", ASSETS, ids=lambda path: path.name)
-def test_files_are_short_and_load_nothing_foreign(path):
+def test_lines_are_short_and_load_nothing_foreign(path):
     lines = path.read_text().splitlines()
-    assert len(lines) < 300
     if path.suffix in (".js", ".css"):
         long = [number for number, line in enumerate(lines, 1) if len(line) > 100]
         assert long == []

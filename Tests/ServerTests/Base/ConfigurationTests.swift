@@ -6,6 +6,7 @@ import Transport
 import Wire
 
 @testable import Base
+@testable import Peers
 @testable import NodeRuntime
 
 /// A configuration as a test changes it.

@@ -2,6 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
+@testable import APIModels
 @testable import Reports
 
 /// What is given out in several answers where one would be too large: nothing is missing and
