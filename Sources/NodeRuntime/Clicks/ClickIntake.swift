@@ -10,7 +10,8 @@ import Wire
 
 /// Clicks on their way from the browser into the log: kept in the spool first, then passed on,
 /// many in one entry, behind webhooks. Loop's thread only.
-package final class ClickIntake: @unchecked Sendable {  // other threads only carry it to `loop.post`
+package final class ClickIntake: @unchecked Sendable {
+    // Other threads only carry it to `loop.post`.
     /// Bounds of passing clicks on.
     package enum Limits {
         /// Rows of the spool read at once.
