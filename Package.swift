@@ -1,6 +1,6 @@
 // swift-tools-version: 6.2
-// Roundhouse has no package dependencies: the rooms below, Foundation, Dispatch and Glibc from the
-// toolchain, OpenSSL and SQLite from the system. docs/ARCHITECTURE.md says what each room is for.
+// Roundhouse has no package dependencies: the modules below, Foundation, Dispatch and Glibc from the
+// toolchain, OpenSSL and SQLite from the system. docs/ARCHITECTURE.md says what each module is for.
 import PackageDescription
 
 /// Settings of every Swift target: warnings stop the build.

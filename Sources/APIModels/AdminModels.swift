@@ -80,7 +80,7 @@ extension API {
                 }
             } else {
                 let after = try After(from: decoder)
-                guard (0...604_800).contains(after.afterSeconds) else {
+                guard (0...AssignOffline.maxSeconds).contains(after.afterSeconds) else {
                     throw DecodingError.dataCorrupted(
                         .init(codingPath: decoder.codingPath, debugDescription: "out of range"))
                 }

@@ -4,6 +4,6 @@ package enum Agreed {
     package static let maxPasswordBytes = 1024
     /// The request header with the log index that the answering node must have applied.
     package static let atLeastHeader = "Roundhouse-At-Least"
-    /// Longest public URL.
+    /// The longest public URL of a node.
     package static let maxURLBytes = 512
 }

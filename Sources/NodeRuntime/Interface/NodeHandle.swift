@@ -8,8 +8,6 @@ import Wire
 
 /// How HTTP handlers read and change the replicated state. `Node` itself is not visible outside
 /// this module. Loop's thread only.
-///
-/// This is a struct and not a protocol so that reading `state` borrows it and calls are inlined.
 package struct NodeHandle {
     /// A change to the cluster that an operator requests.
     package enum Operation {
@@ -26,8 +24,11 @@ package struct NodeHandle {
 
     // MARK: Reads
 
-    /// The routing state as applied on this node.
+    /// The routing state as applied on this node. Each read copies the struct, so the webhook and
+    /// click paths avoid it.
     package var state: RoutingState { _read { yield node.state } }
+    /// The feature level in force.
+    package var level: FeatureLevel { node.state.level }
     /// The index of the last applied entry.
     package var appliedIndex: LogIndex { node.appliedIndex }
     /// An estimate of log time now. Never use it for a routing decision.

@@ -79,7 +79,7 @@ extension RoutingState {
         facts.add("botUsername", settings.botUsername)
         facts.add("token", secret: settings.sealedToken)
         facts.add("webhookSecret", secret: settings.sealedSecret)
-        for field in ProjectSettings.fields {
+        for field in ProjectSettings.fields where field.since <= level {
             let name = Text(field.name)
             switch field.kind {
             case .flag(let path): facts.add(name, settings[keyPath: path])

@@ -141,3 +141,8 @@ extension Array: Coded where Element: Coded {
         for _ in 0..<count { append(try Element(from: &reader)) }
     }
 }
+
+extension FeatureLevel: Coded {
+    func encode(into writer: inout ByteWriter) { writer.put(rawValue) }
+    init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.take()) }
+}

@@ -41,6 +41,9 @@ public enum AssignOffline: Hashable, Sendable {
     case never
     /// After it has waited this many milliseconds.
     case after(milliseconds: Int64)
+
+    /// The longest wait that the API accepts, in seconds.
+    public static let maxSeconds = 604_800
 }
 
 /// Who of the list may be given sessions.
@@ -131,8 +134,7 @@ extension ProjectSettings {
     /// setting's default is the initial value of its property. The project's name and the bot's
     /// name and secrets have their own checks and are not listed.
     ///
-    /// Audit lines are replicated state, so a new entry must not appear in them at a released
-    /// feature level.
+    /// Give a new entry the unreleased feature level as `since`.
     public static let fields: [SettingField] = [
         SettingField("mode", .choice(\.mode)),
         SettingField("balance", .choice(\.balance)),

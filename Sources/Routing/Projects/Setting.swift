@@ -64,7 +64,17 @@ extension Command {
         case .updateAgent(let id, _, _): Setting(.agent, of: id)
         case .updateHook(let id, _, _, _), .removeHook(let id, _): Setting(.hook, of: id)
         case .through(_, let command), .ifUnchanged(_, let command): command.setting
-        default: nil  // What makes a thing has nothing before it; the rest configures nothing.
+        // What makes a thing has nothing before it; the rest configures nothing.
+        case .advance, .bootstrap, .createAgent, .signIn, .signOut, .createProject, .createPool,
+            .createLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .reply,
+            .claim, .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen,
+            .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel, .resetTime,
+            .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
+            .moderatedReply, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile,
+            .forgetFiles, .refuseReply, .makeLink, .tellURL, .pointWebhook, .createHook, .pingHook,
+            .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
+            .forgetClicks, .tellErased, .moveSignIn:
+            nil
         }
     }
 
@@ -76,7 +86,18 @@ extension Command {
             .formattedReply(let id, let by, _, _, _), .answer(let id, let by, _, _, _, _),
             .replyWithFile(let id, let by, _, _, _, _):
             (id, by)
-        default: nil  // Nothing that a customer is to read.
+        // Nothing that a customer is to read.
+        case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
+            .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
+            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .claim,
+            .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen, .beginEpoch,
+            .startSending, .finishSending, .resend, .raiseLevel, .resetTime, .forceOffline,
+            .createToken, .revokeToken, .addNote, .addRemark, .setTags, .setDeskBook,
+            .setModeration, .revise, .reviseQueued, .forgetFiles, .refuseReply, .makeLink,
+            .editLink, .tellURL, .pointWebhook, .createHook, .updateHook, .removeHook, .pingHook,
+            .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
+            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn:
+            nil
         }
     }
 

@@ -1,3 +1,5 @@
+import Wire
+
 /// The declaration of a project setting: its name in the API, its type and its range.
 public struct SettingField: Sendable {
     /// Where `ProjectSettings` stores a value.
@@ -39,8 +41,11 @@ public struct SettingField: Sendable {
     public let kind: Kind
     /// Whether responses leave the setting out instead of showing null.
     public let omitsNull: Bool
+    /// The first feature level whose audit lines, which are replicated, show the setting.
+    let since: FeatureLevel
 
-    init(_ name: String, _ kind: Kind, omitsNull: Bool = false) {
+    init(_ name: String, _ kind: Kind, omitsNull: Bool = false, since: FeatureLevel = .second) {
+        self.since = since
         self.name = name
         self.kind = kind
         self.omitsNull = omitsNull

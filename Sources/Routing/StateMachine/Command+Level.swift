@@ -1,10 +1,5 @@
 import Wire
 
-extension FeatureLevel: Coded {
-    func encode(into writer: inout ByteWriter) { writer.put(rawValue) }
-    init(from reader: inout ByteReader) throws(WireError) { self.init(try reader.take()) }
-}
-
 extension Command {
     /// The lowest level at which the command means something: a release that does not know the
     /// level can't read it, and `apply` refuses it until the cluster is there.

@@ -96,7 +96,18 @@ extension Command {
             .takeOver(let id, let by, _), .complete(let id, let by, _), .reopen(let id, let by, _):
             (id, by)
         case .transfer(let id, let by, _, _, _, _): (id, by)
-        default: nil  // Nothing that is done with one session.
+        // Nothing that is done with one session.
+        case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
+            .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
+            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .bar,
+            .resolveHours, .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel,
+            .resetTime, .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
+            .setDeskBook, .setModeration, .moderatedReply, .formattedReply, .answer, .revise,
+            .reviseQueued, .replyWithFile, .forgetFiles, .refuseReply, .makeLink, .editLink,
+            .tellURL, .pointWebhook, .createHook, .updateHook, .removeHook, .pingHook,
+            .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
+            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn:
+            nil
         }
     }
 

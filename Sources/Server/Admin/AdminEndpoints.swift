@@ -203,7 +203,7 @@ extension APIServer {
         if body.password != nil, id == call.caller.agent {
             // Whoever has the token would have a sign-in by it, also when the token is revoked.
             guard call.caller.scopes == nil else { throw .needsScope }
-            if state.level >= .second { change.staying = call.caller.tokenHash }
+            if node.level >= .second { change.staying = call.caller.tokenHash }
         }
         let send = { [self] (change: AgentChange) in
             call.submit(.updateAgent(id, by: call.caller.agent, change)) { _ in

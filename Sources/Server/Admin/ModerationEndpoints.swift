@@ -67,7 +67,7 @@ extension APIServer {
         }
         guard let project = state.session(id)?.project else { return try submit(nil) }
         let (moderator, whole) = (moderator(of: project), text.withAddresses(of: entities))
-        guard whole.utf8.count > Self.maxModeratedOnLoopBytes else {
+        guard whole.utf8.count > Self.maxModeratedOnLoopBytes, !moderator.isEmpty else {
             return try submit(moderator.verdict(on: whole, .outbound))
         }
         call.offLoop({ moderator.verdict(on: whole, .outbound) }, completion: submit)

@@ -38,7 +38,7 @@ extension APIServer {
                 let point = WebhookPoint(
                     url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent,
                     isConfirmed: true)
-                guard state.level >= .second else { return call.respond(done) }
+                guard node.level >= .second else { return call.respond(done) }
                 let command = Command.pointWebhook(project.id, point)
                 node.submit(command.given(by: call.caller.token)) { _ in
                     // Telegram has it; that nobody can read who did it is no reason to say no.

@@ -30,7 +30,7 @@ extension APIServer {
 
     private func giveTicket(_ call: APICall) throws(Problem) {
         guard call.caller.scopes == nil else { throw .needsScope }
-        guard state.level >= .second else { throw .needsLevel }
+        guard node.level >= .second else { throw .needsLevel }
         guard let origin = call.exchange.request.header("Origin"), isConsole(origin) else {
             throw .crossSite
         }

@@ -122,7 +122,7 @@ extension APIServer {
 
     private func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
-        let isReplicated = state.level >= .third
+        let isReplicated = node.level >= .third
         if !isReplicated { passwordGate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
         let command = Command.signIn(

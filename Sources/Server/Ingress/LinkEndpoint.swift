@@ -133,7 +133,7 @@ extension APIServer {
                 link.completed(Array((query ?? []).prefix(ClickIntake.Limits.textBytes)))))
         // Without an address it would tell models of telephones apart and not people. The first
         // feature level has no place for it.
-        if !click.address.isEmpty, state.level >= .second {
+        if !click.address.isEmpty, node.level >= .second {
             click.fingerprint = fingerprint(of: click)
         }
         if !quotas.clicks.covers(click, from: ClientNetwork(address), now: loop.now) {
@@ -156,7 +156,7 @@ extension APIServer {
     ) -> [UInt8] {
         var token = StartToken(link: link.id, key: click.key, at: click.at)
         // Nodes of the first feature level read no others.
-        if state.level >= .second {
+        if node.level >= .second {
             let project = rule?.project ?? link.project
             token = StartToken(
                 link: link.id, key: click.key, at: click.at, language: language,
@@ -183,7 +183,7 @@ extension APIServer {
     /// at the click.
     private func language(of request: HTTPRequest, _ rule: LinkTerms.Rule?) -> Text {
         if let rule, !rule.language.isEmpty { return rule.language }
-        guard request.query != nil, state.level >= .second, let value = request.queryItem("lang")
+        guard request.query != nil, node.level >= .second, let value = request.queryItem("lang")
         else { return "" }
         return value
     }

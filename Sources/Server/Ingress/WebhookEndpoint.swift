@@ -184,7 +184,7 @@ extension APIServer {
         var text = message.text
         // A token is for routing, not for reading, unless it is for another project's bot.
         if case .click(let link, _, _, _, _, let clicked) = start,
-            state.level < .second
+            node.level < .second
                 || clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
         {
             text = "/start"
@@ -194,7 +194,7 @@ extension APIServer {
             username: message.from.username, language: message.from.languageCode,
             messageID: message.messageID, kind: message.knownKind, text: text,
             fileID: message.fileID, start: start)
-        if state.level >= .second {
+        if node.level >= .second {
             inbound.extras = MessageExtras(
                 entities: message.entities.compactMap(TextEntity.init), of: text,
                 attachment: Attachment(message.file), album: message.mediaGroup,

@@ -105,7 +105,7 @@ struct APICall {
         } catch {
             return refuse(error)
         }
-        let given = server.state.level < .second ? asked : asked.given(by: caller.token)
+        let given = server.node.level < .second ? asked : asked.given(by: caller.token)
         server.node.submit(given, key: key) { answer in
             switch answer {
             case .applied(_, .done(let id)):

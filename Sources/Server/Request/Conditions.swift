@@ -27,6 +27,7 @@ extension APICall {
         let started = server.workers.queries.submit(on: server.loop) {
             JSON.encode(value)
         } completion: { body in
+            guard !server.node.isRetired else { return respond(Problem.unknownOutcome) }
             respond(json: body, version: version, status: 200)
         }
         if !started { respond(value, setting: setting) }
@@ -77,7 +78,7 @@ extension APICall {
         _ session: SessionID, _ command: Command
     ) throws(Problem) -> Command {
         let seen = try matching ?? server.state.session(session)?.version
-        guard server.state.level >= .second, let seen else { return command }
+        guard server.node.level >= .second, let seen else { return command }
         return .ifUnchanged(since: seen, command)
     }
 

@@ -115,7 +115,7 @@ extension APIServer {
         for wanted: WantedUpload, _ byteCount: Int, _ call: APICall
     ) throws(Problem) -> UploadShare {
         if let problem = node.outOfRoom { throw problem }
-        guard state.level >= .second else { throw .needsLevel }
+        guard node.level >= .second else { throw .needsLevel }
         let id = try call.id(0, as: SessionID.self)
         try checkSender(of: id, call)
         guard byteCount > 0 else { throw .invalid("The body is empty; it is the file itself.") }
