@@ -128,7 +128,7 @@ extension API {
             if let token {
                 guard BotToken.isValid(Text(token)) else {
                     throw .invalid(
-                        "The field token is no bot token.",
+                        "The field token is not a valid bot token.",
                         hint: "Copy the whole token from BotFather; it looks like 123456:ABC-DEF.")
                 }
                 settings.sealedToken = secrets.seal(Text(token), for: .botToken)
@@ -151,11 +151,11 @@ extension API {
 
         func member(before: Project) throws(Problem) -> Member {
             guard let id = Int64(agent), id > 0 else {
-                throw .invalid("The field agent must be an agent's id.")
+                throw .invalid("The field agent must be an agent ID.")
             }
             guard let permissions = Permissions(words: permissions) else {
                 throw .invalid(
-                    "The field permissions may hold view, reply, transfer and manage only.")
+                    "The field permissions can contain only view, reply, transfer and manage.")
             }
             return Member(
                 agent: AgentID(id), permissions: permissions, isInScope: inScope ?? true,
@@ -257,7 +257,7 @@ extension API {
             if let pool {
                 settings.pool = Int64(pool).map { PoolID($0) }
                 guard pool.isEmpty || settings.pool != nil else {
-                    throw .invalid("The field pool must be a pool's id, or empty.")
+                    throw .invalid("The field pool must be a pool ID or an empty string.")
                 }
             }
             if let prefer { settings.prefer = try prefer.rule() }
@@ -290,14 +290,14 @@ extension API {
     ) throws(Problem) -> Text {
         guard let text, bytes.contains(text.utf8.count) else {
             throw .invalid(
-                "The field \(field) must have \(bytes.lowerBound) to \(bytes.upperBound) bytes.")
+                "The field \(field) must be \(bytes.lowerBound) to \(bytes.upperBound) bytes long.")
         }
         return Text(text)
     }
     package static func checkedPassword(_ text: String?) throws(Problem) -> [UInt8] {
         guard let text, (8...Agreed.maxPasswordBytes).contains(text.utf8.count) else {
             throw .invalid(
-                "The field password must have 8 to \(Agreed.maxPasswordBytes) bytes.")
+                "The field password must be 8 to \(Agreed.maxPasswordBytes) bytes long.")
         }
         return Array(text.utf8)
     }
@@ -320,7 +320,7 @@ extension API {
             name.utf8.allSatisfy({ isWordByte($0) && $0 != UInt8(ascii: "-") })
         else {
             throw .invalid(
-                "The field botUsername must have 5 to 32 characters of A-Z a-z 0-9 _.")
+                "The field botUsername must be 5 to 32 characters from A-Z a-z 0-9 _.")
         }
         return Text(name)
     }
@@ -328,7 +328,7 @@ extension API {
     static func checkedSecret(_ text: String) throws(Problem) -> Text {
         guard (1...256).contains(text.utf8.count), text.utf8.allSatisfy(isWordByte) else {
             throw .invalid(
-                "The field webhookSecret must have 1 to 256 characters of A-Z a-z 0-9 _ -.")
+                "The field webhookSecret must be 1 to 256 characters from A-Z a-z 0-9 _ -.")
         }
         return Text(text)
     }
@@ -339,10 +339,10 @@ extension API {
     ]
     package static func checkedCode(_ text: String) throws(Problem) -> Text {
         guard (1...64).contains(text.utf8.count), text.utf8.allSatisfy(isWordByte) else {
-            throw .invalid("The field code must have 1 to 64 characters of A-Z a-z 0-9 _ -.")
+            throw .invalid("The field code must be 1 to 64 characters from A-Z a-z 0-9 _ -.")
         }
         guard !reservedCodes.contains(text.lowercased()) else {
-            throw .invalid("The code \(text) is an address of Roundhouse itself.")
+            throw .invalid("The code \(text) is reserved for one of Roundhouse's own paths.")
         }
         return Text(text)
     }

@@ -55,7 +55,7 @@ extension Checkup.Check {
         case .roster: ("roster", "Members and pools")
         case .scope: ("scope", "Scope and languages")
         case .seats: ("seats", "Seats")
-        case .stalePages: ("stalePages", "Open pages")
+        case .stalePages: ("stalePages", "Console tabs")
         case .notifications: ("notifications", "Notifications")
         case .completed: ("completed", "Completed sessions")
         case .signIns: ("signIns", "Sign-ins")

@@ -86,7 +86,7 @@ extension API {
             if let cannedReplies {
                 book.canned = try cannedReplies.map { (reply) throws(Problem) in
                     let name = try checked(
-                        reply.name, "name of a canned reply", 1...DeskBook.Limits.name)
+                        reply.name, "cannedReplies.name", 1...DeskBook.Limits.name)
                     return CannedReply(name: name, text: Text(reply.text))
                 }
                 let names = book.canned.map(\.name)

@@ -46,8 +46,8 @@ extension API {
                     let from = Self.minute(span.from), let to = Self.minute(span.to), from < to
                 else {
                     throw .invalid(
-                        "The field week must hold spans such as "
-                            + "{\"day\": \"mon\", \"from\": \"09:00\", \"to\": \"17:30\"}.")
+                        "The field week must contain time ranges such as {\"day\": \"mon\", "
+                            + "\"from\": \"09:00\", \"to\": \"17:30\"}.")
                 }
                 spans.append(Hours.Span(day: UInt8(day + 1), from: from, to: to))
             }

@@ -54,13 +54,13 @@ extension API {
 
         static func checked(_ rules: [Rule]) throws(Problem) -> [LinkTerms.Rule] {
             guard rules.count <= LinkTerms.maxRules else {
-                throw .invalid("A link may have \(LinkTerms.maxRules) rules at most.")
+                throw .invalid("A link can have at most \(LinkTerms.maxRules) rules.")
             }
             var checked: [LinkTerms.Rule] = []
             for rule in rules {
                 let language = Text(rule.language ?? "").lowercased
                 guard let project = Int64(rule.project), project > 0 else {
-                    throw .invalid("The field rules.project must be a project's id.")
+                    throw .invalid("The field rules.project must be a project ID.")
                 }
                 checked.append(
                     LinkTerms.Rule(
@@ -75,7 +75,7 @@ extension API {
         private static func checkedPool(_ id: String?) throws(Problem) -> PoolID? {
             guard let id, !id.isEmpty else { return nil }
             guard let number = Int64(id), number > 0 else {
-                throw .invalid("The field rules.pool must be a pool's id.")
+                throw .invalid("The field rules.pool must be a pool ID.")
             }
             return PoolID(number)
         }

@@ -81,8 +81,8 @@ extension API.Entity {
         let value = kind == .textLink ? url : kind == .pre ? language : nil
         guard value?.utf8.count ?? 0 <= TextEntity.maxValueBytes else {
             throw .invalid(
-                "The fields entities.url and entities.language must have at most "
-                    + "\(TextEntity.maxValueBytes) bytes.")
+                "The fields entities.url and entities.language must be at most "
+                    + "\(TextEntity.maxValueBytes) bytes long.")
         }
         return TextEntity(kind, offset, length, value: Text(value ?? ""))
     }
@@ -95,11 +95,11 @@ extension API.Reply {
     /// The text, once its size is right; and how it is to look.
     package func checked() throws(Problem) -> (text: Text, entities: [TextEntity]) {
         guard (1...API.Reply.maxTextBytes).contains(text.utf8.count) else {
-            throw .invalid("The field text must have 1 to \(API.Reply.maxTextBytes) bytes.")
+            throw .invalid("The field text must be 1 to \(API.Reply.maxTextBytes) bytes long.")
         }
         var checked: [TextEntity] = []
         guard entities?.count ?? 0 <= TextEntity.limit else {
-            throw .invalid("A message may have \(TextEntity.limit) entities at most.")
+            throw .invalid("A message can have at most \(TextEntity.limit) entities.")
         }
         for entity in entities ?? [] { checked.append(try entity.checked()) }
         return (Text(text), checked)

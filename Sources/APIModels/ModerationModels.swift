@@ -46,15 +46,15 @@ extension API {
 
         package func checked() throws(Problem) -> [Routing.ModerationRule] {
             guard rules.count <= Moderation.limit else {
-                throw .invalid("A project may have \(Moderation.limit) rules at most.")
+                throw .invalid("A project can have at most \(Moderation.limit) moderation rules.")
             }
             var checked: [Routing.ModerationRule] = []
             for rule in rules {
                 let rule = try rule.checked()
                 guard Moderator.takes(rule) else {
                     throw .invalid(
-                        "The rule \"\(rule.text)\" would be found in nearly every text.",
-                        hint: "A pattern names two characters besides * ? # or more.")
+                        "The rule \"\(rule.text)\" would match almost every message.",
+                        hint: "Use at least two characters other than the wildcards * ? #.")
                 }
                 checked.append(rule)
             }

@@ -49,72 +49,73 @@ package struct Problem: Error, Encodable {
 
     package static let notSignedIn = Problem(
         401, "not_signed_in", "Not signed in",
-        detail: "The request carries no valid sign-in; it may have expired.",
-        hint: "Sign in again.")
+        detail: "The request has no valid sign-in cookie or API token. It may have expired.",
+        hint: "Sign in again, or use a valid API token.")
     package static let notFound = Problem(
         404, "not_found", "Not found",
-        detail: "There is nothing here, or you may not see it.",
-        hint: "Check the id; reload the list.")
+        detail: "The resource does not exist, or you do not have permission to view it.",
+        hint: "Check the ID, or reload the list.")
     package static let forbidden = Problem(
-        403, "forbidden", "Not permitted",
-        detail: "Your permissions in this project do not allow this.",
-        hint: "Ask a manager of the project for the permission.")
+        403, "forbidden", "Permission denied",
+        detail: "You do not have the permission that this action requires.",
+        hint: "Ask a project manager or an administrator for the permission.")
     package static let noQuorum = Problem(
-        503, "no_quorum", "The cluster can't decide now",
-        detail: "This node reaches no leader with a majority. Nothing was changed.",
+        503, "no_quorum", "No quorum",
+        detail: "This node cannot reach a leader that has a quorum. Nothing was changed.",
         hint: "Try again in a moment.")
     package static let joining = Problem(
-        503, "joining", "This node does not know everything yet",
-        detail: "It is joining the cluster and still reads what the others know. "
-            + "Nothing was changed.",
-        hint: "Ask another node, or try again in a moment.")
+        503, "joining", "Node is catching up",
+        detail: "This node is joining the cluster and has not caught up yet. Nothing was changed.",
+        hint: "Use another node, or try again in a moment.")
     package static let ending = Problem(
-        503, "not_ready", "This node is not ready",
-        detail: "It ends, or gets other rows, and does not finish what it was asked. Nothing was "
-            + "changed.",
-        hint: "Ask another node, or try again in a moment.")
+        503, "not_ready", "Node not ready",
+        detail: "This node is shutting down or reloading its state and cancelled the request. "
+            + "Nothing was changed.",
+        hint: "Use another node, or try again in a moment.")
     package static let unknownOutcome = Problem(
-        504, "unknown_outcome", "The outcome is not known yet",
-        detail: "The cluster did not confirm your request in time; it may still take effect.",
-        hint: "Look at the newest state before you repeat it.")
+        504, "unknown_outcome", "Outcome unknown",
+        detail:
+            "The cluster did not confirm the request in time. The request may still take effect.",
+        hint: "Check the current state before you repeat the request.")
     package static let overloaded = Problem(
-        503, "overloaded", "Too much at once",
-        detail: "This node has more work waiting than it takes on. Nothing was changed.",
+        503, "overloaded", "Overloaded",
+        detail: "This node has too many pending requests. Nothing was changed.",
         hint: "Try again in a moment.")
     package static let needsLevel = Problem(
-        409, "needs_level", "Not before the upgrade is finished",
-        detail: "The cluster still runs at the feature level of an older release, which has no "
-            + "such request. Nothing was changed.",
-        hint: "When every node runs the new release: `roundhouse level raise`.")
+        409, "needs_level", "Feature level too low",
+        detail: "The cluster's current feature level does not support this request. Nothing was "
+            + "changed.",
+        hint: "Upgrade every node to the new release, then run `roundhouse level raise`.")
     package static let versionMissing = Problem(
-        428, "version_missing", "Say which version you saw",
-        detail: "A change of a session carries the version that its sender saw.",
-        hint: "Send it as the field version, or the ETag in If-Match.")
+        428, "version_missing", "Precondition required",
+        detail: "A request that changes a session must include the session's version.",
+        hint: "Send the field version, or send the session's ETag in If-Match.")
     package static let needsScope = Problem(
-        403, "needs_scope", "The token is not for this",
-        detail: "The scopes of the API token do not cover this request, or it needs a sign-in.",
-        hint: "Make a token with read, sessions or manage, as the request needs.")
+        403, "needs_scope", "Insufficient token scope",
+        detail:
+            "The API token lacks the scope for this request, or the request requires a sign-in.",
+        hint: "Create a token with the required scope (read, sessions or manage), or sign in.")
     package static let crossSite = Problem(
-        403, "cross_site", "Refused for your safety",
+        403, "cross_site", "Cross-site request blocked",
         detail: "The request came from another site.",
-        hint: "Use the console at its own address.")
+        hint: "Open the console at its own URL.")
     package static let notJSON = Problem(
-        415, "not_json", "Content type not taken",
-        detail: "This address takes application/json only.",
+        415, "not_json", "Unsupported content type",
+        detail: "This endpoint accepts only application/json.",
         hint: "Send Content-Type: application/json.")
 
     package static let notRaw = Problem(
-        415, "not_raw", "Content type not taken",
-        detail: "This address takes a file's bytes alone, no form.",
+        415, "not_raw", "Unsupported content type",
+        detail: "This endpoint accepts the raw bytes of a file, not a form upload.",
         hint: "Send the file itself as the body, with its own Content-Type.")
 
     /// A body or parameter that can't be taken.
     package static func invalid(
-        _ detail: String, hint: String = "Correct the field and send it again."
+        _ detail: String, hint: String = "Correct the request and send it again."
     )
         -> Problem
     {
-        Problem(422, "invalid", "Not valid", detail: detail, hint: hint)
+        Problem(422, "invalid", "Invalid request", detail: detail, hint: hint)
     }
 }
 
@@ -130,14 +131,14 @@ extension JSON {
         guard body.count <= maxValues || countValues(in: body) <= maxValues else {
             throw .invalid(
                 "The body has more than \(maxValues) JSON values.",
-                hint: "Shorten its lists and leave out unknown fields.")
+                hint: "Send shorter lists and omit unknown fields.")
         }
         do {
             return try JSONDecoder().decode(type, from: Data(body))
         } catch let error as DecodingError {
             throw Problem.invalid(describe(error))
         } catch {
-            throw Problem.invalid("The body is not JSON.")
+            throw Problem.invalid("The body is not valid JSON.")
         }
     }
 
@@ -171,17 +172,18 @@ extension JSON {
             return "The field \(path(context)) has the wrong type."
         case .dataCorrupted(let context):
             return context.codingPath.isEmpty
-                ? "The body is not JSON." : "The field \(path(context)) has no such value."
+                ? "The body is not valid JSON." : "The field \(path(context)) has an invalid value."
         @unknown default:
-            return "The body can't be read."
+            return "The body cannot be decoded."
         }
     }
 }
 
 extension Problem {
     package static let notProved = Problem(
-        401, "not_proved", "Not permitted",
-        detail: "The request does not prove the cluster's key, or its challenge is used up.",
-        hint: "Use `roundhouse members` or `transfer` with a configuration whose key file is right."
-    )
+        401, "not_proved", "Operator authentication failed",
+        detail: "The request is not signed with the cluster key, or its challenge has expired or "
+            + "was already used.",
+        hint: "Run the `roundhouse` command with a configuration whose clusterKeyFile contains "
+            + "this cluster's key.")
 }

@@ -17,7 +17,7 @@ extension API {
             var rule = MemberRule(tags: try API.checkedTags(tags ?? []))
             for agent in agents ?? [] {
                 guard let id = Int64(agent), id > 0 else {
-                    throw .invalid("The field agents must hold agents' ids.")
+                    throw .invalid("The field agents must contain agent IDs.")
                 }
                 rule.agents.append(AgentID(id))
             }
@@ -90,7 +90,7 @@ extension API {
             guard (1...64).contains(tag.utf8.count),
                 tag.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f && $0 != UInt8(ascii: ",") })
             else {
-                throw .invalid("A tag must have 1 to 64 bytes, without a space or a comma.")
+                throw .invalid("A tag must be 1 to 64 bytes long and contain no spaces or commas.")
             }
             if !checked.contains(tag) { checked.append(tag) }
             guard checked.count <= maxTags else {
@@ -107,7 +107,7 @@ extension API {
             language.utf8.allSatisfy({ byte in
                 (0x61...0x7a).contains(byte) || (0x30...0x39).contains(byte) || byte == 0x2d
             })
-        else { throw .invalid("The field language must be a language such as pt-BR.") }
+        else { throw .invalid("The field language must be a language tag such as pt-BR.") }
         return language
     }
 }

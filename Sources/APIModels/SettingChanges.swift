@@ -59,7 +59,7 @@ extension API {
                 return { settings throws(Problem) in
                     guard let index = words.firstIndex(of: word) else {
                         throw .invalid(
-                            "The field \(field.name) has no value \"\(word)\".",
+                            "The field \(field.name) does not accept the value \"\(word)\".",
                             hint: "Use one of: \(words.joined(separator: ", ")).")
                     }
                     set(index, &settings)

@@ -42,7 +42,7 @@ final class AdminClient {
     /// A client; signs in where no token was given.
     init(_ settings: AdminSettings) throws {
         guard let url = ServiceURL(settings.url) else {
-            throw AdminFailure("\(settings.url) is no URL", code: EX_USAGE)
+            throw AdminFailure("\(settings.url) is not a valid URL", code: EX_USAGE)
         }
         self.url = url
         base = settings.url
@@ -63,7 +63,7 @@ final class AdminClient {
                 ])
             let cookie = answer.header("Set-Cookie")?.string.prefix { $0 != ";" }
             guard let cookie else {
-                throw AdminFailure("\(base) gave no cookie at the sign-in", code: EX_PROTOCOL)
+                throw AdminFailure("\(base) did not return a sign-in cookie", code: EX_PROTOCOL)
             }
             proof = ("Cookie", String(cookie))
             isSignedIn = true
@@ -114,7 +114,7 @@ final class AdminClient {
         do {
             return try JSONValue.parse(response.body)
         } catch {
-            throw AdminFailure("\(base) answered with something that is no JSON", code: EX_PROTOCOL)
+            throw AdminFailure("the response from \(base) is not valid JSON", code: EX_PROTOCOL)
         }
     }
 
@@ -162,7 +162,7 @@ final class AdminClient {
         let (base, loop) = (base, loop)
         let outcome = Outcome(
             AdminFailure(
-                "\(base): no answer within \(limit); what was asked for may still be done",
+                "\(base): no response within \(limit); the request may still take effect",
                 code: EX_TEMPFAIL))
         let timer = loop.schedule(after: limit) { loop.stop() }
         var open: Connection?
@@ -172,7 +172,7 @@ final class AdminClient {
             switch result {
             case .failure(let error):
                 outcome.result = .failure(
-                    AdminFailure("\(base) can't be reached: \(error)", code: EX_UNAVAILABLE))
+                    AdminFailure("\(base) is unreachable: \(error)", code: EX_UNAVAILABLE))
                 loop.stop()
             case .success(let connection):
                 open = connection
@@ -185,7 +185,7 @@ final class AdminClient {
                     } catch {
                         outcome.result = .failure(
                             AdminFailure(
-                                "\(base) gave no proper answer: \(error)", code: EX_PROTOCOL))
+                                "invalid response from \(base): \(error)", code: EX_PROTOCOL))
                     }
                     loop.stop()
                 }
@@ -201,7 +201,7 @@ final class AdminClient {
                     if case .failure = outcome.result {
                         outcome.result = .failure(
                             AdminFailure(
-                                "\(base) closed the connection before the answer: \(reason)",
+                                "\(base) closed the connection before responding: \(reason)",
                                 code: EX_TEMPFAIL))
                     }
                     loop.stop()

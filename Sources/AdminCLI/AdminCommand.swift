@@ -8,18 +8,22 @@ import Wire
 public struct AdminCommand {
     /// The commands, each with what may follow.
     public static let usages: [String: String] = [
-        "project": "project list|show P|create NAME BOT|set P FIELD...|members P [MEMBER...]|"
-            + "pools P|desk P|webhook P [URL]",
-        "agent": "agent list|show A|create LOGIN NAME|set A FIELD...|offline A",
-        "hook": "hook list P|show H|create P URL EVENT...|set H FIELD...|secret H|ping H|"
-            + "waiting H|remove H",
-        "link": "link list|show L|create P NAME|set L FIELD...|report P",
-        "session": "session list|show S|history S|claim S|transfer S A|take-over S|give-back S|"
-            + "complete S|reopen S|send-file S FILE",
-        "customer": "customer show P USER|erase P USER|erasures P",
-        "decision": "decision list S|why S",
-        "checkup": "checkup P",
-        "whatif": "whatif P --from TIME [--to TIME] [FIELD...]",
+        "project":
+            "project list | show PROJECT | create NAME BOT | set PROJECT FIELD... | "
+            + "members PROJECT [MEMBER...] | pools PROJECT | desk PROJECT | webhook PROJECT [URL]",
+        "agent": "agent list | show AGENT | create LOGIN NAME | set AGENT FIELD... | offline AGENT",
+        "hook":
+            "hook list PROJECT | show HOOK | create PROJECT URL EVENT... | set HOOK FIELD... | "
+            + "secret HOOK | ping HOOK | waiting HOOK | remove HOOK",
+        "link": "link list | show LINK | create PROJECT NAME | set LINK FIELD... | report PROJECT",
+        "session":
+            "session list | show SESSION | history SESSION | claim SESSION | "
+            + "transfer SESSION AGENT | take-over SESSION | give-back SESSION | "
+            + "complete SESSION | reopen SESSION | send-file SESSION FILE",
+        "customer": "customer show PROJECT USER | erase PROJECT USER | erasures PROJECT",
+        "decision": "decision list SESSION | why SESSION",
+        "checkup": "checkup PROJECT",
+        "whatif": "whatif PROJECT --from TIME [--to TIME] [FIELD...]",
         "export": "export [--to FILE]",
         "import": "import FILE [--dry-run]",
         "password": "password reset LOGIN [--new-password-file FILE]",
@@ -76,7 +80,7 @@ public struct AdminCommand {
 
     /// What is said about words that make no command.
     static func wrong(_ command: String) -> Arguments.Problem {
-        Arguments.Problem(description: "say `\(usages[command] ?? command)`")
+        Arguments.Problem(description: "usage: roundhouse \(usages[command] ?? command)")
     }
 
     /// The whole number of `--limit`.
@@ -84,7 +88,7 @@ public struct AdminCommand {
         get throws {
             guard let text = arguments.options["limit"] else { return .max }
             guard let number = Int(text), number > 0 else {
-                throw Arguments.Problem(description: "--limit needs a number above 0")
+                throw Arguments.Problem(description: "--limit must be a positive integer")
             }
             return number
         }
@@ -106,10 +110,12 @@ public struct AdminCommand {
         // An id that is also somebody's name means the id.
         guard let thing = found.first(where: { $0["id"]?.string == word }) ?? found.first else {
             throw AdminFailure(
-                "there is no \(word) at \(path), or you may not see it", code: EX_NOINPUT)
+                "\(word) was not found in \(path), or you do not have permission to view it",
+                code: EX_NOINPUT)
         }
         guard found.count == 1 || thing["id"]?.string == word else {
-            throw AdminFailure("\(word) names \(found.count) things; say its id", code: EX_DATAERR)
+            throw AdminFailure(
+                "\(word) is ambiguous (\(found.count) matches); use the ID", code: EX_DATAERR)
         }
         return thing
     }

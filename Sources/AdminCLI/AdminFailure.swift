@@ -22,7 +22,7 @@ struct AdminFailure: Error, CustomStringConvertible {
         let name = problem?["code"]?.string.map { " [\($0)]" } ?? ""
         let said =
             words.count == 3
-            ? "\(words[0]): \(words[1]) \(words[2])" : "the answer has status \(response.status)"
+            ? "\(words[0]): \(words[1]) \(words[2])" : "HTTP status \(response.status)"
         self.init("\(request): \(said)\(name)", code: AdminFailure.code(of: response.status))
     }
 

@@ -11,8 +11,8 @@ enum AdminFields {
         for word in words {
             guard let sign = word.firstIndex(of: "="), sign != word.startIndex else {
                 throw Arguments.Problem(
-                    description: "\(word) is no field; say name=TEXT, or name:=JSON for numbers, "
-                        + "true, false, null and lists")
+                    description: "\(word) is not a field assignment; use name=TEXT, or name:=JSON "
+                        + "for numbers, true, false, null and lists")
             }
             var name = word[..<sign]
             let text = Array(word[word.index(after: sign)...].utf8)
@@ -20,7 +20,7 @@ enum AdminFields {
             if isJSON { name.removeLast() }
             guard !secrets.contains(String(name)) else {
                 throw Arguments.Problem(
-                    description: "\(name) in the command line would be seen by every user of this "
+                    description: "\(name) on the command line is visible to every user of this "
                         + "machine; use --\(name == "token" ? "bot-token" : "secret")-file FILE")
             }
             guard isJSON else {
@@ -31,7 +31,7 @@ enum AdminFields {
                 members.append(.init(Text(String(name)), try JSONValue.parse(text)))
             } catch {
                 throw Arguments.Problem(
-                    description: "\(word): what stands after := is no JSON")
+                    description: "\(word): the value after := is not valid JSON")
             }
         }
         return members

@@ -30,14 +30,16 @@ public struct AdminSettings: Sendable {
     ) throws(Arguments.Problem) {
         for secret in ["token", "password"] where options[secret] != nil {
             throw Arguments.Problem(
-                description: "--\(secret) would show the secret to every user of this machine; "
-                    + "put it into ROUNDHOUSE_\(secret.uppercased()) or a file for "
-                    + "--\(secret)-file, and replace it now")
+                description: "--\(secret) exposes the secret to every user of this machine; "
+                    + "replace the secret now, and pass the new one in "
+                    + "ROUNDHOUSE_\(secret.uppercased()) or with --\(secret)-file")
         }
         var url = options["url"] ?? environment["ROUNDHOUSE_URL"] ?? "http://127.0.0.1:8080"
         while url.hasSuffix("/") { url.removeLast() }
         guard ServiceURL(url) != nil else {
-            throw Arguments.Problem(description: "\(url) is no URL such as https://desk.example")
+            throw Arguments.Problem(
+                description:
+                    "\(url) is not a valid URL; expected a URL such as https://support.example")
         }
         self.url = url
         caFile = options["ca-file"] ?? environment["ROUNDHOUSE_CA_FILE"]
@@ -50,7 +52,7 @@ public struct AdminSettings: Sendable {
                 try file.map(AdminSettings.firstLine) ?? environment["ROUNDHOUSE_PASSWORD"]
             guard let password, !password.isEmpty else {
                 throw Arguments.Problem(
-                    description: "the password of \(login) is needed: in ROUNDHOUSE_PASSWORD, or "
+                    description: "no password for \(login); set ROUNDHOUSE_PASSWORD or use "
                         + "--password-file FILE")
             }
             identity = .signIn(login: login, password: password)
@@ -58,16 +60,16 @@ public struct AdminSettings: Sendable {
             identity = .token(token)
         } else {
             throw Arguments.Problem(
-                description: "who asks? Give an API token in ROUNDHOUSE_TOKEN or --token-file "
-                    + "FILE, or --login NAME with the password in ROUNDHOUSE_PASSWORD or "
-                    + "--password-file FILE")
+                description: "no credentials; pass an API token in ROUNDHOUSE_TOKEN or "
+                    + "--token-file FILE, or use --login NAME with the password in "
+                    + "ROUNDHOUSE_PASSWORD or --password-file FILE")
         }
     }
 
     /// A secret's file: its first line.
     static func firstLine(of file: String) throws(Arguments.Problem) -> String {
         guard let data = FileManager.default.contents(atPath: file) else {
-            throw Arguments.Problem(description: "\(file) can't be read", code: EX_NOINPUT)
+            throw Arguments.Problem(description: "cannot read \(file)", code: EX_NOINPUT)
         }
         let line = String(decoding: data, as: UTF8.self).prefix { !$0.isNewline }
         guard !line.isEmpty else {

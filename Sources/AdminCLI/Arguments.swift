@@ -44,7 +44,9 @@ public struct Arguments {
             let parts = body.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let name = String(parts[0])
             if knownFlags.contains(name) {
-                guard parts.count == 1 else { throw Problem(description: "--\(name) has no value") }
+                guard parts.count == 1 else {
+                    throw Problem(description: "--\(name) does not take a value")
+                }
                 flags.insert(name)
             } else if known.contains(name) {
                 guard let value = parts.count == 2 ? String(parts[1]) : iterator.next() else {

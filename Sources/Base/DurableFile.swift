@@ -25,7 +25,7 @@ package enum DurableFile {
         guard isDone, parent >= 0 else {
             throw ConfigurationError(
                 file: file, path: "",
-                detail: "can't be written: \(String(cString: strerror(errno)))")
+                detail: "cannot be written: \(String(cString: strerror(errno)))")
         }
     }
 }

@@ -40,7 +40,7 @@ struct ChunkedBody: Sendable {
             case .dataEnd:
                 let ended = try buffer.withUnread { (bytes) throws(HTTPError) -> Bool in
                     guard bytes.isEmpty || bytes[0] == 0x0D, bytes.count < 2 || bytes[1] == 0x0A
-                    else { throw HTTPError(400, "a chunk longer than its size") }
+                    else { throw HTTPError(400, "a chunk is longer than its declared size") }
                     return bytes.count >= 2
                 }
                 guard ended else { return false }
@@ -67,8 +67,10 @@ struct ChunkedBody: Sendable {
         switch outcome {
         case .line(let range): line = range
         case .incomplete: return nil
-        case .tooLong: throw HTTPError(400, "too many bytes of chunk extensions")
-        case .forbidden: throw HTTPError(400, "a bare CR or LF or a control byte in a chunk's line")
+        case .tooLong: throw HTTPError(400, "the chunk extensions are too long")
+        case .forbidden:
+            throw HTTPError(
+                400, "a chunk size line contains a bare CR, a bare LF or a control character")
         }
         let size = try buffer.withUnread { (bytes) throws(HTTPError) -> Int in
             try Self.size(bytes.part(line), extensionBytes: &extensionBytes)
@@ -93,12 +95,12 @@ struct ChunkedBody: Sendable {
             number = number << 4 | value
             digits += 1
         }
-        guard digits > 0 else { throw HTTPError(400, "a chunk without a size") }
+        guard digits > 0 else { throw HTTPError(400, "a chunk has no size") }
         let rest = line.part(line.trimmed(digits..<line.count))
         extensionBytes += line.count - digits
         // Blanks alone behind the size have been used to smuggle: only before an extension.
         guard line.count == digits || (rest.first == UInt8(ascii: ";") && rest.count > 1) else {
-            throw HTTPError(400, "a chunk's size with other than hexadecimal digits")
+            throw HTTPError(400, "a chunk size is not hexadecimal")
         }
         return number
     }

@@ -23,11 +23,11 @@ struct FramingFields: Sendable {
         case 4 where name.equalsIgnoringCase("host"):
             hostCount += 1
             guard !value.isEmpty, value.allSatisfy(Characters.isHost) else {
-                throw HTTPError(400, "the Host field is not a host")
+                throw HTTPError(400, "the Host header is invalid")
             }
         case 6 where name.equalsIgnoringCase("expect"):
             guard value.equalsIgnoringCase("100-continue") else {
-                throw HTTPError(417, "an expectation that is not 100-continue")
+                throw HTTPError(417, "the Expect header must be 100-continue")
             }
             expectsContinue = true
         case 10 where name.equalsIgnoringCase("connection"):
@@ -57,17 +57,17 @@ struct FramingFields: Sendable {
     /// A length is digits and nothing else: no sign, no list, no space (RFC 9112, section 6.3).
     private static func length(_ value: UnsafeRawBufferPointer) throws(HTTPError) -> Int {
         var number = 0
-        guard !value.isEmpty else { throw HTTPError(400, "an empty Content-Length") }
+        guard !value.isEmpty else { throw HTTPError(400, "Content-Length is empty") }
         for byte in value {
             guard byte &- 48 < 10 else {
-                throw HTTPError(400, "a Content-Length with other than digits")
+                throw HTTPError(400, "Content-Length is not a number")
             }
         }
         for byte in value {
             let (product, tooBig) = number.multipliedReportingOverflow(by: 10)
             let (sum, carries) = product.addingReportingOverflow(Int(byte) - 48)
             guard !tooBig, !carries else {
-                throw HTTPError(413, "a Content-Length past all bounds")
+                throw HTTPError(413, "Content-Length is too large")
             }
             number = sum
         }
@@ -83,9 +83,9 @@ struct FramingFields: Sendable {
         if last.equalsIgnoringCase("chunked"), !others.isEmpty,
             !others.equalsIgnoringCase("chunked")
         {
-            throw HTTPError(501, "a Transfer-Encoding besides chunked")
+            throw HTTPError(501, "only the chunked Transfer-Encoding is supported")
         }
-        throw HTTPError(400, "a Transfer-Encoding that does not end the message")
+        throw HTTPError(400, "Transfer-Encoding must end with chunked")
     }
 }
 
@@ -103,7 +103,8 @@ struct FieldParser: Sendable {
         case .line(let range): return range
         case .incomplete: return nil
         case .tooLong: throw tooLong()
-        case .forbidden: throw HTTPError(400, "a bare CR or LF or a control byte in the head")
+        case .forbidden:
+            throw HTTPError(400, "the headers contain a bare CR, a bare LF or a control character")
         }
     }
 
@@ -113,11 +114,11 @@ struct FieldParser: Sendable {
     ) throws(HTTPError) -> Bool {
         let maxBytes = limits.maxHeadBytes
         while let line = try line(
-            in: bytes, limit: maxBytes, tooLong: HTTPError(431, "the head is too large"))
+            in: bytes, limit: maxBytes, tooLong: HTTPError(431, "the headers are too large"))
         {
             if line.isEmpty { return true }
             guard fields.count < limits.maxHeaderCount else {
-                throw HTTPError(431, "too many fields")
+                throw HTTPError(431, "too many headers")
             }
             try readField(in: bytes, line: line)
         }
@@ -132,7 +133,7 @@ struct FieldParser: Sendable {
         guard colon < line.upperBound, colon > line.lowerBound,
             bytes[colon] == UInt8(ascii: ":")
         else {
-            throw HTTPError(400, "a field line without a proper name and colon")
+            throw HTTPError(400, "a header line has an invalid name or no colon")
         }
         let value = bytes.trimmed(colon + 1..<line.upperBound)
         if fields.isEmpty { fields.reserveCapacity(12) }

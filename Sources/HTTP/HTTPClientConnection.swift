@@ -102,10 +102,14 @@ public struct HTTPClientConnection: Sendable {
     private mutating func checkEnd() throws(HTTPError) {
         switch state {
         case .idle:
-            guard buffer.isEmpty else { throw HTTPError(502, "bytes that nobody asked for") }
+            guard buffer.isEmpty else {
+                throw HTTPError(502, "received data with no request pending")
+            }
             if hasPeerClosed { finish() }
         case .awaiting, .body:
-            if hasPeerClosed { throw HTTPError(502, "the connection closed within a response") }
+            if hasPeerClosed {
+                throw HTTPError(502, "the connection closed before the response was complete")
+            }
         case .upgraded, .finished:
             return
         }

@@ -24,7 +24,7 @@ public struct HTTPError: Error, Equatable, Sendable {
         json.field("code", code)
         json.field("detail", reason)
         let hint = status == 503 ? "Try again in a moment" : "Correct the request"
-        json.field("hint", "\(hint); this connection is closed." as String)
+        json.field("hint", "\(hint). The connection has been closed." as String)
         json.endObject()
         var response = HTTPResponse(
             status: status, contentType: "application/problem+json", body: json.bytes)
@@ -41,13 +41,13 @@ public struct HTTPError: Error, Equatable, Sendable {
     private var words: (code: String, title: String) {
         switch status {
         case 405: ("method_not_allowed", "Method not allowed")
-        case 413: ("too_large", "The body is too large")
-        case 414: ("target_too_long", "The address is too long")
-        case 426: ("upgrade_required", "A WebSocket is wanted here")
-        case 431: ("head_too_large", "The head is too large")
+        case 413: ("too_large", "Body too large")
+        case 414: ("target_too_long", "URL too long")
+        case 426: ("upgrade_required", "WebSocket upgrade required")
+        case 431: ("head_too_large", "Headers too large")
         case 503: ("overloaded", "Overloaded")
         case 417, 501, 505: ("not_supported", "Not supported")
-        default: ("malformed", "Not a proper request")
+        default: ("malformed", "Malformed request")
         }
     }
 }

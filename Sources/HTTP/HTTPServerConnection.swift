@@ -268,7 +268,7 @@ public struct HTTPServerConnection: Sendable {
         switch state {
         case .head where buffer.isEmpty: finish()
         case .head, .asking, .body:
-            throw HTTPError(400, "the connection closed within a request")
+            throw HTTPError(400, "the connection closed before the request was complete")
         case .answering, .upgraded, .finished: return
         }
     }
@@ -276,10 +276,13 @@ public struct HTTPServerConnection: Sendable {
     private mutating func advance() throws(HTTPError) -> HTTPRequest? {
         switch state {
         case .head:
-            if hasOverflowed { throw HTTPError(400, "too much sent ahead of an answer") }
+            if hasOverflowed {
+                throw HTTPError(400, "too much pipelined data was sent before the response")
+            }
             return buffer.isEmpty ? nil : try readHead()
         case .body where hasOverflowed:
-            throw HTTPError(400, "too much sent before it was asked for")
+            throw HTTPError(
+                400, "too much of the body was sent before the server accepted the request")
         case .body(let request, let reader, let owesContinue):
             state = .finished
             return try readBody(of: request, reader, owesContinue: owesContinue)

@@ -33,12 +33,13 @@ struct RequestHeadParser: Sendable {
         while !hasRequestLine {
             guard
                 let line = try parser.line(
-                    in: bytes, limit: lineLimit, tooLong: HTTPError(414, "the target is too long"))
+                    in: bytes, limit: lineLimit,
+                    tooLong: HTTPError(414, "the request target is too long"))
             else { return nil }
             if line.isEmpty {
                 emptyLines += 1
                 guard emptyLines <= Self.maxEmptyLines else {
-                    throw HTTPError(400, "empty lines where a request should be")
+                    throw HTTPError(400, "too many empty lines before the request")
                 }
                 continue
             }
@@ -55,14 +56,14 @@ struct RequestHeadParser: Sendable {
         var end = 0
         while end < line.count, Characters.isToken(line[end]) { end += 1 }
         guard end > 0, end < line.count, line[end] == 0x20 else {
-            throw HTTPError(400, "a request line without a proper method")
+            throw HTTPError(400, "the request line has an invalid method")
         }
         method = HTTPMethod(line.part(0..<end))
         let start = end + 1
         end = start
         while end < line.count, Characters.isTarget(line[end]) { end += 1 }
         guard end > start, end < line.count, line[end] == 0x20 else {
-            throw HTTPError(400, "a request line without a proper target")
+            throw HTTPError(400, "the request line has an invalid target")
         }
         try checkTarget(line.part(start..<end))
         target = offset + start..<offset + end
@@ -75,7 +76,7 @@ struct RequestHeadParser: Sendable {
         guard let authority = HTTPTarget.authority(of: target), !authority.isEmpty,
             target.part(authority).allSatisfy(Characters.isHost)
         else {
-            throw HTTPError(400, "a target that is neither a path nor a URL")
+            throw HTTPError(400, "the request target must be a path or an absolute URL")
         }
     }
 
@@ -83,17 +84,17 @@ struct RequestHeadParser: Sendable {
     private func head(_ bytes: UnsafeRawBufferPointer) throws(HTTPError) -> Head {
         let fields = parser.framing
         guard fields.hostCount == 1 || (fields.hostCount == 0 && minorVersion == 0) else {
-            throw HTTPError(400, "not exactly one Host field")
+            throw HTTPError(400, "the request must have exactly one Host header")
         }
         guard fields.contentLengthCount <= 1, fields.transferEncodingCount <= 1 else {
-            throw HTTPError(400, "a framing field more than once")
+            throw HTTPError(400, "duplicate Content-Length or Transfer-Encoding header")
         }
         let isChunked = fields.transferEncodingCount == 1
         guard !isChunked || fields.contentLengthCount == 0 else {
-            throw HTTPError(400, "both Content-Length and Transfer-Encoding")
+            throw HTTPError(400, "Content-Length and Transfer-Encoding cannot be used together")
         }
         guard !isChunked || minorVersion >= 1 else {
-            throw HTTPError(400, "a Transfer-Encoding in HTTP/1.0")
+            throw HTTPError(400, "Transfer-Encoding is not allowed in HTTP/1.0")
         }
         let keepAlive = !fields.saysClose && (minorVersion >= 1 || fields.saysKeepAlive)
         let end = parser.scanner.lineStart
@@ -114,10 +115,10 @@ enum HTTPVersion {
         guard bytes.count == 8, bytes.part(0..<5).equals("HTTP/"),
             bytes[6] == UInt8(ascii: "."), bytes[5] &- 48 < 10, bytes[7] &- 48 < 10
         else {
-            throw HTTPError(400, "a start line without a proper version")
+            throw HTTPError(400, "the HTTP version is malformed")
         }
         guard bytes[5] == UInt8(ascii: "1") else {
-            throw HTTPError(505, "a version other than HTTP/1.x")
+            throw HTTPError(505, "only HTTP/1.x is supported")
         }
         return Int(bytes[7]) - 48
     }

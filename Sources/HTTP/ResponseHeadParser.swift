@@ -42,14 +42,14 @@ struct ResponseHeadParser: Sendable {
     private mutating func readStatusLine(_ line: UnsafeRawBufferPointer) throws(HTTPError) {
         let isShort = line.count == 12
         guard isShort || (line.count > 12 && line[12] == 0x20), line[8] == 0x20 else {
-            throw HTTPError(502, "a status line without its parts")
+            throw HTTPError(502, "the status line is malformed")
         }
         minorVersion = try HTTPVersion.minor(line.part(0..<8))
         for digit in line.part(9..<12) {
-            guard digit &- 48 < 10 else { throw HTTPError(502, "a status that is no number") }
+            guard digit &- 48 < 10 else { throw HTTPError(502, "the status code is not a number") }
             status = status * 10 + Int(digit) - 48
         }
-        guard status >= 100 else { throw HTTPError(502, "a status under 100") }
+        guard status >= 100 else { throw HTTPError(502, "the status code is below 100") }
     }
 
     private func head(_ bytes: UnsafeRawBufferPointer) throws(HTTPError) -> Head {
@@ -57,11 +57,11 @@ struct ResponseHeadParser: Sendable {
         guard fields.contentLengthCount <= 1, fields.transferEncodingCount <= 1,
             fields.contentLengthCount + fields.transferEncodingCount <= 1
         else {
-            throw HTTPError(502, "more than one field that frames the body")
+            throw HTTPError(502, "more than one Content-Length or Transfer-Encoding header")
         }
         let isChunked = fields.transferEncodingCount == 1
         guard !isChunked || minorVersion >= 1 else {
-            throw HTTPError(502, "a Transfer-Encoding in HTTP/1.0")
+            throw HTTPError(502, "Transfer-Encoding is not allowed in HTTP/1.0")
         }
         let body: BodyFraming =
             if status < 200 || status == 204 || status == 304 {

@@ -153,15 +153,19 @@ public struct WebSocketConnection: Sendable {
         guard let frame = read else { return nil }
         switch frame.opcode {
         case .continuation:
-            guard message != nil else { throw WebSocketError(1002, "a continuation of nothing") }
+            guard message != nil else {
+                throw WebSocketError(1002, "unexpected continuation frame")
+            }
         case .text, .binary:
-            guard message == nil else { throw WebSocketError(1002, "a message within a message") }
+            guard message == nil else {
+                throw WebSocketError(1002, "new message inside a fragmented message")
+            }
         case .close, .ping, .pong:
             break
         }
         let room = limits.maxMessageBytes - (message?.bytes.count ?? 0)
         guard frame.opcode.isControl || frame.payloadCount <= room else {
-            throw WebSocketError(1009, "a message past \(limits.maxMessageBytes) bytes")
+            throw WebSocketError(1009, "message exceeds \(limits.maxMessageBytes) bytes")
         }
         return buffer.count >= frame.headCount + frame.payloadCount ? frame : nil
     }
@@ -187,7 +191,7 @@ public struct WebSocketConnection: Sendable {
                 current.validator.accept($0.part(old..<$0.count))
             }
             guard isValid, !frame.isFinal || current.validator.isComplete else {
-                throw WebSocketError(1007, "a text that is not UTF-8")
+                throw WebSocketError(1007, "text message is not valid UTF-8")
             }
         }
         if frame.isFinal { return current.isText ? .text(current.bytes) : .binary(current.bytes) }
@@ -209,18 +213,18 @@ public struct WebSocketConnection: Sendable {
     }
 
     private mutating func takeClose(_ payload: [UInt8]) throws(WebSocketError) -> WebSocketEvent {
-        guard payload.count != 1 else { throw WebSocketError(1002, "half a close code") }
+        guard payload.count != 1 else { throw WebSocketError(1002, "truncated close code") }
         var code: UInt16?
         if payload.count >= 2 {
             let number = UInt16(payload[0]) << 8 | UInt16(payload[1])
             guard Self.maySendCode(number) else {
-                throw WebSocketError(1002, "a close code that nobody may send")
+                throw WebSocketError(1002, "invalid close code")
             }
             code = number
         }
         let reason = Array(payload.dropFirst(2))
         guard UTF8Validator.isValid(reason) else {
-            throw WebSocketError(1007, "a closing reason that is not UTF-8")
+            throw WebSocketError(1007, "close reason is not valid UTF-8")
         }
         hasReceivedClose = true
         buffer.removeAll()

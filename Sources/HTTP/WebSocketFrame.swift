@@ -32,20 +32,21 @@ struct WebSocketFrame: Sendable, Equatable {
         guard bytes.count >= 1 else { return nil }
         guard bytes[0] & 0x70 == 0 else { throw WebSocketError(1002, "a reserved bit is set") }
         guard let opcode = Opcode(rawValue: bytes[0] & 0x0F) else {
-            throw WebSocketError(1002, "an opcode that is not defined")
+            throw WebSocketError(1002, "unknown opcode")
         }
         let isFinal = bytes[0] & 0x80 != 0
         guard isFinal || !opcode.isControl else {
-            throw WebSocketError(1002, "a control frame in fragments")
+            throw WebSocketError(1002, "fragmented control frame")
         }
         guard bytes.count >= 2 else { return nil }
         let isMasked = bytes[1] & 0x80 != 0
         guard isMasked == (role == .client) else {
-            throw WebSocketError(1002, isMasked ? "a server that masks" : "a client without a mask")
+            throw WebSocketError(
+                1002, isMasked ? "server frame is masked" : "client frame is not masked")
         }
         let short = Int(bytes[1] & 0x7F)
         guard short <= maxControlBytes || !opcode.isControl else {
-            throw WebSocketError(1002, "a control frame that is too long")
+            throw WebSocketError(1002, "control frame is too long")
         }
         let lengthBytes = short < 126 ? 0 : short == 126 ? 2 : 8
         let headCount = 2 + lengthBytes + (isMasked ? 4 : 0)
@@ -54,7 +55,7 @@ struct WebSocketFrame: Sendable, Equatable {
         if lengthBytes > 0 {
             count = bytes.part(2..<2 + lengthBytes).reduce(0) { $0 << 8 | UInt64($1) }
             guard count >= (lengthBytes == 2 ? 126 : 0x10000), count >> 63 == 0 else {
-                throw WebSocketError(1002, "a length not written in its shortest form")
+                throw WebSocketError(1002, "payload length is not minimally encoded")
             }
         }
         let mask =

@@ -15,16 +15,24 @@ public enum WebSocketHandshake {
     ///
     /// Whether the origin may connect is the caller's to check first.
     public static func response(to request: HTTPRequest) throws(HTTPError) -> HTTPResponse {
-        guard isUpgrade(request) else { throw HTTPError(426, "a WebSocket is wanted here") }
-        guard request.method == .get else { throw HTTPError(405, "a WebSocket starts with GET") }
-        guard request.minorVersion >= 1 else { throw HTTPError(400, "a WebSocket needs HTTP/1.1") }
-        guard request.body.isEmpty else { throw HTTPError(400, "a handshake with a body") }
+        guard isUpgrade(request) else {
+            throw HTTPError(426, "this endpoint requires a WebSocket upgrade")
+        }
+        guard request.method == .get else {
+            throw HTTPError(405, "a WebSocket handshake must use GET")
+        }
+        guard request.minorVersion >= 1 else {
+            throw HTTPError(400, "a WebSocket handshake requires HTTP/1.1")
+        }
+        guard request.body.isEmpty else {
+            throw HTTPError(400, "a WebSocket handshake must not have a body")
+        }
         guard request.headers.all("Sec-WebSocket-Version") == [Array("13".utf8)] else {
-            throw HTTPError(426, "a WebSocket of version 13 is wanted")
+            throw HTTPError(426, "Sec-WebSocket-Version must be 13")
         }
         let keys = request.headers.all("Sec-WebSocket-Key")
         guard keys.count == 1, Base64.isSixteenBytes(keys[0]) else {
-            throw HTTPError(400, "a Sec-WebSocket-Key that is not 16 bytes")
+            throw HTTPError(400, "Sec-WebSocket-Key must be 16 bytes in Base64")
         }
         var response = HTTPResponse(
             status: 101, headers: ["Upgrade": "websocket", "Connection": "Upgrade"])
@@ -48,16 +56,20 @@ public enum WebSocketHandshake {
     public static func check(_ response: HTTPResponse, nonce: [UInt8]) throws(HTTPError) {
         let headers = response.headers
         guard response.status == 101 else {
-            throw HTTPError(502, "the server refused the WebSocket with \(response.status)")
+            throw HTTPError(
+                502, "the server rejected the WebSocket upgrade with status \(response.status)")
         }
         guard headers.hasToken("Upgrade", "websocket"), headers.hasToken("Connection", "upgrade")
-        else { throw HTTPError(502, "the server switched to something else") }
+        else { throw HTTPError(502, "the server did not upgrade to WebSocket") }
         let key = Base64.encode(nonce)
         guard headers.all("Sec-WebSocket-Accept") == [accept(key: key)] else {
-            throw HTTPError(502, "the server answered another handshake")
+            throw HTTPError(502, "Sec-WebSocket-Accept does not match the key")
         }
         guard !headers.contains("Sec-WebSocket-Extensions"),
             !headers.contains("Sec-WebSocket-Protocol")
-        else { throw HTTPError(502, "the server chose what was not offered") }
+        else {
+            throw HTTPError(
+                502, "the server chose an extension or subprotocol that was not offered")
+        }
     }
 }

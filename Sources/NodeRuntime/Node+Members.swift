@@ -26,7 +26,7 @@ extension Node {
         }
         if members.members.count > 1, configuration.peerListen == nil {
             log.error(
-                "this node can't be reached by the others; give it `peer` and restart it",
+                "other nodes cannot reach this node; configure `peer` and restart",
                 ["members": .count(members.members.count)])
         }
         peers.follow(plan(for: members))
@@ -41,8 +41,8 @@ extension Node {
     func wasRemoved(says peer: NodeID?) {
         guard !isStopping else { return }
         log.error(
-            "this node was removed from the cluster and stops; its number is never used again. "
-                + "To bring the machine back, empty the data directory and join as a new node",
+            "node was removed from the cluster; shutting down. Its ID cannot be reused: to add "
+                + "this machine again, empty the data directory and join with a new ID",
             [
                 "toldBy": .text(peer.map { "node \($0)" } ?? "the log"),
                 "clicksNotPassedOn": .number(Int64(stores.spool.count)),
@@ -53,7 +53,7 @@ extension Node {
     /// The cluster is at a feature level that this release does not know.
     func isOutdated(_ reason: String) {
         guard !isStopping else { return }
-        log.error("the release is too old for the cluster", ["reason": .text(reason)])
+        log.error("release is too old for the cluster", ["reason": .text(reason)])
         stop(code: Roundhouse.outdatedCode)
     }
 
@@ -104,14 +104,14 @@ final class Joining {
         case .failure(let failure): say("\(address): \(failure)")
         case .success(let answer):
             guard let members = Configuration(encoded: answer.news) else {
-                return say("\(address) answered in a form that this release can't read")
+                return say("cannot decode the response from \(address)")
             }
             guard members.contains(own) else {
                 return say(
-                    "the cluster does not know node \(own) yet; run `roundhouse members add "
-                        + "\(own) ADDRESS` at one of its nodes")
+                    "node \(own) is not a member yet; run `roundhouse members add \(own) ADDRESS` "
+                        + "on an existing member")
             }
-            say("introduced by node \(answer.node)")
+            say("received the member list from node \(answer.node)")
             node.peers.follow(node.plan(for: members))
         }
     }

@@ -8,19 +8,19 @@ extension Node {
         switch notice {
         case .badFrame(let peer, let what):
             log.warning(
-                "a peer's frame was dropped",
+                "dropped an invalid frame from peer",
                 ["peer": .count(peer.rawValue), "reason": .text(what)])
         case .peerDiverged(let peer, let index):
             log.error(
-                "a peer's state differs; it must stop",
+                "peer state diverged; the peer must stop",
                 ["peer": .count(peer.rawValue), "index": .count(index.rawValue)])
         case .noMajorityAgrees(let index):
             log.error(
-                "the nodes' states differ and no majority agrees; nothing is assigned",
+                "node states diverged and no majority agrees; assignment is suspended",
                 ["index": .count(index.rawValue)])
         case .handsOverForRoom(let peer):
             log.warning(
-                "this disk has little room; another node is to lead",
+                "low disk space; transferring leadership",
                 ["peer": .count(peer.rawValue)])
         }
     }

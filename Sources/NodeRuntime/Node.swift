@@ -224,7 +224,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     func leave() {
         guard !isStopping else { return }
         isStopping = true
-        log.info("leaving", ["pending": .count(waiting.count)])
+        log.info("shutting down", ["pending": .count(waiting.count)])
         publicFront?.close()
         endCalls(until: loop.now + Node.callPatience) { [self] in
             input { $0.leaveRequested() }
@@ -322,7 +322,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         advanceTime()
         let effects = replica.takeEffects()
         if let failure = effects.failure {
-            log.error("the node must stop", ["reason": .text(failure.description)])
+            log.error("fatal error; shutting down", ["reason": .text(failure.description)])
             return stop(code: failure.isNewerRelease ? Roundhouse.outdatedCode : 70)
         }
         if let persist = effects.persist { stores.log.submit(persist) }
@@ -403,7 +403,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
 
     /// A store failed for good: nothing that this node says can be trusted any more.
     func storageFailed(_ error: StorageError) {
-        log.error("storage failed; the node stops", ["reason": .text(error.description)])
+        log.error("storage failed; shutting down", ["reason": .text(error.description)])
         stop(code: 74)
     }
 
@@ -450,7 +450,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         do {
             password = try Bootstrap.password(of: first)
         } catch {
-            log.error("no first administrator", ["reason": .text(error.description)])
+            log.error(
+                "failed to create the first administrator", ["reason": .text(error.description)])
             return
         }
         let scrypt = configuration.limits.scrypt
@@ -461,7 +462,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 [self] answer in
                 isBootstrapping = false
                 guard case .applied(_, .done) = answer else { return }
-                log.info("first administrator made", ["login": .text(first.login.string)])
+                log.info("created the first administrator", ["login": .text(first.login.string)])
                 if first.passwordFile == nil {
                     Bootstrap.announce(
                         login: first.login.string, password: password,

@@ -78,7 +78,9 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         // Locked before anything is written: a second process must not change anything in it.
         directory = try DataDirectory.open(configuration.dataDirectory)
         secrets = try checked.commitKey(in: directory)
-        for warning in checked.warnings { log.warning("start check", ["reason": .text(warning)]) }
+        for warning in checked.warnings {
+            log.warning("startup check warning", ["reason": .text(warning)])
+        }
         certificates = checked.certificates
         publicTLS = checked.publicTLS
         botTrust = checked.botTrust
@@ -218,7 +220,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private func makeClient() throws -> BotClient {
         guard let url = ServiceURL(configuration.telegram.apiURL) else {
             throw ConfigurationError(
-                file: "configuration", path: "$.telegram.apiURL", detail: "is no URL")
+                file: "configuration", path: "$.telegram.apiURL", detail: "is not a valid URL")
         }
         return BotClient(
             loop: loop, url: url, tls: botTrust, resolver: botNames,
@@ -276,8 +278,8 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// again: the node starts anew without it.
     func replaceState(_ node: Node, _ error: StorageError) {
         log.error(
-            "state.db can't be trusted; it is replaced", ["reason": .text(error.description)])
-        retire(node, "state.db is bad") { () throws -> Loaded in throw error }
+            "state.db is unusable; replacing it", ["reason": .text(error.description)])
+        retire(node, "replacing an unusable state.db") { () throws -> Loaded in throw error }
     }
 
     /// A start failed. Bad rows are put aside: a log that is whole gives them again, else a peer
@@ -296,7 +298,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         let recovery = Recovery(host: self, from: base, members: members)
         if !isWhole, !recovery.hasPeers { throw error }
         self.log.error(
-            "state.db can't be used; it is put aside as bad-state.db",
+            "state.db is unusable; moving it to bad-state.db",
             ["reason": .text(problem.description)])
         try directory.putAside(path)
         if isWhole { return start() }
@@ -336,9 +338,9 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             }
         if request.hasPathPrefix(NodeHost.apiPrefix) {
             return Problem(
-                503, "not_ready", "This node is not ready",
-                detail: "The node can't answer now: \(reason). Nothing was changed.",
-                hint: "Ask another node, or try again in a moment."
+                503, "not_ready", "Node not ready",
+                detail: "This node cannot serve requests yet: \(reason). Nothing was changed.",
+                hint: "Use another node, or try again in a moment."
             ).response
         }
         var response = HTTPResponse(
@@ -405,7 +407,7 @@ struct Loaded: Sendable {
                 try state.finishLoading()
             } catch {
                 throw StorageError(
-                    .corrupt, file: found.state.path, "its rows don't fit together: \(error)")
+                    .corrupt, file: found.state.path, "rows are inconsistent: \(error)")
             }
         } catch {
             found.close()

@@ -65,7 +65,7 @@ extension Roundhouse {
             } catch {
                 isComplete = false
                 host.log.error(
-                    "not reloaded; the old settings stay",
+                    "reload failed; keeping the previous settings",
                     ["part": .text(part), "reason": .text("\(error)")])
             }
         }

@@ -167,14 +167,14 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
     /// search.db can't be read or written; it is tried again, or made anew.
     func searchFailed(_ error: StorageError) {
         loop.post {
-            self.node?.log.warning("search fails", ["reason": .text(error.description)])
+            self.node?.log.warning("search index error", ["reason": .text(error.description)])
         }
     }
     /// journal.db can't be read or written; it is tried again, or a new one begins.
     func journalFailed(_ error: StorageError) {
         loop.post {
             self.node?.log.warning(
-                "the routing journal fails", ["reason": .text(error.description)])
+                "routing journal error", ["reason": .text(error.description)])
         }
     }
     /// A write found no room and is tried again.

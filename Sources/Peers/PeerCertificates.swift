@@ -83,7 +83,7 @@ package final class PeerCertificates {
         try context.reload { facts throws(ConfigurationError) in try check(facts) }
         warnedOn = nil
         log.info(
-            "certificate between nodes loaded",
+            "loaded peer certificate",
             ["certificate": .text(files.certificate), "daysLeft": .number(daysLeft)])
         warn()
     }
@@ -94,7 +94,7 @@ package final class PeerCertificates {
         } catch {
             // Certificate and key change one after the other: the next look may find both.
             log.warning(
-                "changed certificate files not taken; the old ones stay in use",
+                "failed to reload the peer certificate; keeping the previous one",
                 ["reason": .text("\(error)")])
         }
     }
@@ -112,12 +112,12 @@ package final class PeerCertificates {
     private func check(_ facts: TLSPeerContext.Facts) throws(ConfigurationError) {
         guard let uri = facts.uri, let found = PeerName(uri: uri) else {
             throw problem(
-                "has \(facts.uri.map { "the name \($0)" } ?? "no single URI name"), which is no "
-                    + "node's; make one with cluster/certs")
+                "has \(facts.uri.map { "the name \($0)" } ?? "no single URI name"), so it is not a "
+                    + "node certificate; create one with cluster/certs")
         }
         guard found == name else {
             throw problem(
-                "is of node \(found.node) of cluster \"\(found.cluster)\", and this is node "
+                "belongs to node \(found.node) of cluster \"\(found.cluster)\", but this is node "
                     + "\(name.node) of cluster \"\(name.cluster)\"")
         }
     }
@@ -149,11 +149,11 @@ package final class PeerCertificates {
             warnedOn = today
             if left < 0 {
                 log.error(
-                    "a certificate between nodes has expired; other nodes refuse new connections",
+                    "peer or CA certificate expired; other nodes will reject new connections",
                     ["file": .text(file), "daysLeft": .number(left)])
             } else {
                 log.warning(
-                    "a certificate between nodes expires soon; renew it with cluster/certs",
+                    "peer or CA certificate expires soon; renew it with cluster/certs",
                     ["file": .text(file), "daysLeft": .number(left)])
             }
         }

@@ -37,7 +37,7 @@ final class PeerComplaints {
                 "peer not connected",
                 ["peer": .count(node.rawValue), "reason": .text(reason)])
         } else {
-            log.warning("a connection between nodes failed", ["reason": .text(reason)])
+            log.warning("peer connection failed", ["reason": .text(reason)])
         }
     }
 
@@ -48,17 +48,18 @@ final class PeerComplaints {
     static func words(for error: TransportError) -> String {
         if case .closed = error {
             // Without TLS a connection stands at once, so this was the handshake.
-            return "the other node hung up in the TLS handshake; check that it has `peer.tls`, too"
+            return "the other node closed the connection during the TLS handshake; check that it "
+                + "also has `peer.tls` set"
         }
         guard case .tls(let failure) = error else { return error.description }
         switch failure.kind {
         case .protocolError:
-            return
-                "\(failure); check that the other node has `peer.tls`, too, and shows a certificate"
+            return "\(failure); check that the other node also has `peer.tls` set and presents a "
+                + "certificate"
         case .certificateExpired, .certificateNotYetValid:
-            return "\(failure); make a new one with cluster/certs --renew"
+            return "\(failure); renew it with cluster/certs --renew"
         case .selfSigned, .untrusted:
-            return "\(failure); both nodes need certificates of one authority, the cluster's"
+            return "\(failure); both nodes need certificates signed by the cluster's CA"
         case .wrongHost, .badCertificate, .refusedByPeer:
             return failure.description
         }

@@ -402,7 +402,7 @@ package final class PeerLink {
         // Only now: whoever ends the node for it lets the other end hear why first.
         if let refusal, case .outdated = refusal { onOutdated?(refusal) }
         let isSilent = node != nil && reason == .deadline
-        let words = isSilent ? "nothing came for \(Limits.silence)" : "\(reason)"
+        let words = isSilent ? "no data received for \(Limits.silence)" : "\(reason)"
         onClosed?(self, node, refusal.map { "\($0)" } ?? words)
     }
 }

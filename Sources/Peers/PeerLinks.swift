@@ -127,7 +127,7 @@ package final class PeerLinks {
 
     private func letGo(_ node: NodeID) {
         guard !plan.members.contains(node), let link = open[node] else { return }
-        log.info("link to a former member closed", ["peer": .count(node.rawValue)])
+        log.info("closed connection to a former member", ["peer": .count(node.rawValue)])
         link.close()
     }
 

@@ -43,47 +43,47 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
         case .notAPeer:
             "the other end is not a Roundhouse node; check the peer address in `members`"
         case .version(let theirs):
-            "the other node speaks peer protocol \(theirs), this one \(PeerHandshake.version); "
-                + "run the same release on every node"
+            "the other node uses peer protocol \(theirs), but this node uses "
+                + "\(PeerHandshake.version); run the same release on every node"
         case .cluster(let theirs):
             "the other node belongs to cluster \"\(theirs)\"; "
                 + "check `cluster` in both configurations"
         case .node(let theirs):
-            "the other node says it is node \(theirs), which is not expected at this address; "
+            "the other node identifies as node \(theirs), which is not expected at this address; "
                 + "check `node` and `members` in both configurations"
         case .stranger(let node):
-            "node \(node) is no member of this cluster; `roundhouse members add` makes it one"
+            "node \(node) is not a member of this cluster; add it with `roundhouse members add`"
         case .removed(let node):
-            "node \(node) was removed from this cluster, and a number is never given again; "
-                + "start a new node under a new number"
-        case .removedThere: "the other node says that this one was removed from the cluster"
+            "node \(node) was removed from this cluster and its ID cannot be reused; start a new "
+                + "node with a new ID"
+        case .removedThere: "the other node reports that this node was removed from the cluster"
         case .wrongKey:
-            "the other node has another cluster key; copy one key file to every node"
+            "the other node has a different cluster key; copy the same key file to every node"
         case .certificate(let uri):
             "the other node's certificate has "
                 + (uri.map { "the name \($0)" } ?? "no single URI name")
-                + ", which is no node's; make one with cluster/certs"
+                + ", so it is not a node certificate; create one with cluster/certs"
         case .certificateCluster(let theirs):
-            "the other node's certificate is of cluster \"\(theirs)\"; "
-                + "make one of this cluster with cluster/certs"
+            "the other node's certificate belongs to cluster \"\(theirs)\"; create one for this "
+                + "cluster with cluster/certs"
         case .certificateNode(let theirs, let expected):
-            "the other node's certificate is of node \(theirs), not of node \(expected); "
-                + "give each node its own certificate and check the addresses in `members`"
+            "the other node's certificate belongs to node \(theirs), not node \(expected); give "
+                + "each node its own certificate and check the addresses in `members`"
         case .speaksTLS:
-            "the other node speaks TLS and this one does not; "
-                + "give `peer.tls` to every node or to none"
+            "the other node uses TLS and this node does not; set `peer.tls` on every node or on "
+                + "none"
         case .closedAtOnce:
-            "the other end closed the connection without a word; "
-                + "check that both nodes have `peer.tls`, or neither"
-        case .refusedThere(let why): "the other node refused this one and said: \(why)"
+            "the other node closed the connection before the handshake; check that `peer.tls` is "
+                + "set on both nodes or on neither"
+        case .refusedThere(let why): "the other node rejected this node: \(why)"
         case .badFrame:
-            "the other node sent a damaged frame; the connection starts anew"
+            "the other node sent a corrupt frame; closing the connection"
         case .outdated(let knows, let needs):
-            "the cluster is at feature level \(needs) and this node knows levels up to \(knows); "
-                + "run a newer release here"
+            "the cluster is at feature level \(needs), but this node supports levels up to "
+                + "\(knows); run a newer release on this node"
         case .outdatedThere(let node, let knows, let needs):
-            "node \(node) knows feature levels up to \(knows) and the cluster is at \(needs); "
-                + "run a newer release on it"
+            "node \(node) supports feature levels up to \(knows), but the cluster is at level "
+                + "\(needs); run a newer release on that node"
         }
     }
 }

@@ -49,10 +49,11 @@ public enum Fence: Error, Hashable, Sendable, CustomStringConvertible {
     public var description: String {
         switch self {
         case .appliedBeyondLog(let applied, let last):
-            "the state is applied up to \(applied) but the log ends at \(last): its end is lost"
+            "the applied index is \(applied), but the log ends at index \(last); log entries were "
+                + "lost"
         case .leaderRemembersMore(let remembered, let last):
-            "the leader knows entry \(remembered) to have been durable here "
-                + "but the log ends at \(last)"
+            "the leader recorded entry \(remembered) as durable on this node, but the log ends at "
+                + "index \(last); log entries were lost"
         case .tailTooShort(let applied, let tailStart):
             "the log in memory begins at \(tailStart), after the applied index \(applied)"
         }

@@ -103,13 +103,14 @@ extension Replica {
             switch self {
             case .fenced(let fence): fence.description
             case .diverged(let index, let mine, let theirs):
-                "at entry \(index) this node's digest \(mine) differs from the majority's \(theirs)"
+                "state diverged at entry \(index): this node's digest is \(mine), the majority's "
+                    + "is \(theirs)"
             case .unreadableEntry(let index, let what):
-                "entry \(index) can't be read by this release: \(what); it is most likely of a "
-                    + "newer one: run that here"
+                "cannot decode entry \(index): \(what); a newer release probably wrote it, so run "
+                    + "that release on this node"
             case .newerLevel(let index, let level):
-                "entry \(index) is of feature level \(level), which this release does not know; "
-                    + "run a newer release here"
+                "entry \(index) requires feature level \(level), which this release does not "
+                    + "support; run a newer release on this node"
             }
         }
     }

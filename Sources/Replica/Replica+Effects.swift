@@ -105,7 +105,8 @@ extension Replica {
                 guard apply(entry, &digest, into: &effects) else { break }
             } else if entry.kind == .configuration {
                 guard let configuration = Configuration(encoded: entry.payload) else {
-                    failure = .unreadableEntry(index: entry.index, "a configuration")
+                    failure = .unreadableEntry(
+                        index: entry.index, "invalid membership configuration")
                     break
                 }
                 appliedConfiguration = .init(index: entry.index, configuration: configuration)

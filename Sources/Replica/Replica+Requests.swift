@@ -122,7 +122,7 @@ extension Replica {
                 command: one.command)
             // What can't be read would stop every node when it is applied.
             if let what = unreadable(payload) {
-                notices.append(.badFrame(from: peer, "a command can't be read: \(what)"))
+                notices.append(.badFrame(from: peer, "invalid forwarded command: \(what)"))
                 refused.append(.init(sequence: one.sequence, why: .malformed))
                 continue
             }
@@ -152,15 +152,15 @@ extension Replica {
             // Numbers become keys of rows: 0 is taken, and rows of one client ascend.
             let sequence = header.sequence
             guard sequence >= max(1, header.settledBelow), sequence < PeerMessage.maxSequence
-            else { return "the number \(sequence)" }
+            else { return "sequence number \(sequence) is out of range" }
             // Known at every level, and read in full when it is applied.
             if PlainMessage(reader) != nil { return nil }
             let command = try Command.decode(&reader)
             try reader.expectEnd()
-            if case .raiseLevel = command { return "the level is raised by the leader itself" }
+            if case .raiseLevel = command { return "only the leader raises the feature level" }
             if case .resetTime = command { return "only the leader resets log time" }
             return command.isKnown(at: limits.newestLevel)
-                ? nil : "feature level \(command.level)"
+                ? nil : "unsupported feature level \(command.level)"
         } catch {
             return error.description
         }

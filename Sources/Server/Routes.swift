@@ -114,7 +114,7 @@ extension APIServer {
         let method = String(decoding: exchange.request.method.bytes, as: UTF8.self)
         var response = Problem(
             405, "method_not_allowed", "Method not allowed",
-            detail: "This address does not take \(method).",
+            detail: "This endpoint does not support \(method).",
             hint: "Use one of the methods in the Allow header."
         ).response
         response.headers.append(
@@ -244,7 +244,7 @@ extension APIServer {
             switch result {
             case .success(let value): completion(value)
             case .failure(let error):
-                log.error("state.db can't be read", ["reason": .text(error.description)])
+                log.error("failed to read state.db", ["reason": .text(error.description)])
                 if error.kind == .corrupt || error.kind == .inputOutput {
                     services.repair.begin(error)
                 }
@@ -264,12 +264,12 @@ extension APIServer {
 
 extension Problem {
     static let unreadable = Problem(
-        500, "storage", "This node can't read its files",
-        detail: "The node's log has the details.",
-        hint: "Use another node and tell an operator.")
+        500, "storage", "Storage error",
+        detail: "This node cannot read its database. The node's log has the details.",
+        hint: "Use another node and notify an operator.")
     static let repairing = Problem(
-        503, "repairing", "This node replaces rows that it can't read",
-        detail: "What was asked for is in rows that went bad on this node's disk. Another node's "
-            + "copy is on its way.",
+        503, "repairing", "Repair in progress",
+        detail: "The requested data is corrupt on this node's disk. The node is restoring it from "
+            + "another node.",
         hint: "Use another node, or try again in a minute.")
 }

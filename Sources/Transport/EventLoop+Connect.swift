@@ -15,7 +15,7 @@ extension EventLoop {
         let session = tls?.session(serverName: name)
         guard tls == nil || session != nil else {
             let failure = TLSFailure(
-                kind: .protocolError, description: "\"\(name)\" cannot be a TLS server's name")
+                kind: .protocolError, description: "\"\(name)\" is not a valid TLS server name")
             return later { completion(.failure(.tls(failure))) }
         }
         connect(

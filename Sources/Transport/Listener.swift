@@ -49,7 +49,7 @@ public final class Listener {
         loop: EventLoop, host: String, port: UInt16, limits: ListenerLimits = ListenerLimits(),
         peers: TLSPeerContext
     ) throws(TransportError) {
-        let makeSession = { peers.session(isDialer: false, peer: "the node that dialled") }
+        let makeSession = { peers.session(isDialer: false, peer: "the connecting node") }
         try self.init(loop, host, port, limits, makeSession, reusePort: false)
     }
 

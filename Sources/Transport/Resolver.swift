@@ -66,7 +66,7 @@ public final class Resolver {
         }
         guard inFlight.contains(host) || lookUp(host) else {
             return loop.later {
-                completion(.failure(.overloaded(what: "the queue of name look-ups")))
+                completion(.failure(.overloaded(what: "the DNS lookup queue")))
             }
         }
         waiters[host, default: []].append(Waiter(port: port, completion: completion))

@@ -31,7 +31,7 @@ final class ContextReference: @unchecked Sendable {
         }
         let mismatch = TransportError.certificate(
             file: keyFile,
-            detail: "the key does not belong to the certificate in \(certificateFile)")
+            detail: "the key does not match the certificate in \(certificateFile)")
         guard SSL_CTX_use_PrivateKey_file(pointer, keyFile, SSL_FILETYPE_PEM) == 1 else {
             if openssl_reason(ERR_peek_last_error()) == X509_R_KEY_VALUES_MISMATCH {
                 throw mismatch
@@ -47,7 +47,7 @@ final class ContextReference: @unchecked Sendable {
     func trust(_ caFile: String) throws(TransportError) {
         try checkReadable(caFile)
         guard SSL_CTX_load_verify_locations(pointer, caFile, nil) == 1 else {
-            throw .certificate(file: caFile, detail: "holds no PEM certificate")
+            throw .certificate(file: caFile, detail: "contains no PEM certificate")
         }
     }
 

@@ -110,7 +110,7 @@ public final class TLSPeerContext: Sendable {
             let reason = String(cString: X509_verify_cert_error_string(Int(verdict)))
             throw .certificate(
                 file: files.certificate,
-                detail: "does not come from the authority in \(files.authority) (\(reason))")
+                detail: "is not signed by the CA in \(files.authority) (\(reason))")
         }
     }
 

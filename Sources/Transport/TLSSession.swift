@@ -153,7 +153,8 @@ final class TLSSession {
         let reason = opensslReason(code)
         if openssl_is_alert(code) == 1 {
             return TLSFailure(
-                kind: .refusedByPeer, description: "the peer refused the TLS connection: \(reason)")
+                kind: .refusedByPeer, description: "the peer rejected the TLS connection: \(reason)"
+            )
         }
         return TLSFailure(kind: .protocolError, description: "TLS failed: \(reason)")
     }
@@ -168,7 +169,7 @@ extension TLSFailure {
             case X509_V_ERR_CERT_HAS_EXPIRED:
                 (
                     .certificateExpired,
-                    "the certificate of \(serverName) (or one above it) has expired"
+                    "the certificate of \(serverName) (or another in its chain) has expired"
                 )
             case X509_V_ERR_CERT_NOT_YET_VALID:
                 (.certificateNotYetValid, "the certificate of \(serverName) is not valid yet")
@@ -182,8 +183,8 @@ extension TLSFailure {
             case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN, X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT,
                 X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY,
                 X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-                (.untrusted, "no trusted authority stands behind the certificate of \(serverName)")
-            default: (.badCertificate, "the certificate of \(serverName) is not acceptable")
+                (.untrusted, "the certificate of \(serverName) is not signed by a trusted CA")
+            default: (.badCertificate, "the certificate of \(serverName) is invalid")
             }
         return TLSFailure(kind: kind, description: "\(text) (\(reason))")
     }

@@ -29,12 +29,12 @@ public enum TransportError: Error, Equatable, Sendable, CustomStringConvertible 
         case .connect(let address, let code):
             "cannot connect to \(address): \(text(ofErrno: code))"
         case .lookUp(let host, let detail): "cannot look up \(host): \(detail)"
-        case .timedOut(let what): "time ran out: \(what)"
+        case .timedOut(let what): "timed out: \(what)"
         case .tls(let failure): failure.description
         case .certificate(let file, let detail): "\(file): \(detail)"
         case .overloaded(let what): "\(what) is full"
-        case .notPermitted(let host): "\(host) is at an address that is not permitted"
-        case .closed: "the peer hung up"
+        case .notPermitted(let host): "\(host) resolves to an address that is not allowed"
+        case .closed: "the peer closed the connection during setup"
         }
     }
 }
@@ -96,15 +96,15 @@ public enum CloseReason: Equatable, Sendable, CustomStringConvertible {
         switch self {
         case .closedHere: "this side closed the connection"
         case .closedByPeer: "the peer closed the connection"
-        case .truncated: "the stream ended without a goodbye"
+        case .truncated: "the connection closed without a TLS close_notify"
         case .reset: "the connection was reset"
-        case .idleTimeout: "nothing was heard for too long"
-        case .writeTimeout: "the peer took no bytes for too long"
-        case .deadline: "time ran out"
+        case .idleTimeout: "idle timeout"
+        case .writeTimeout: "write timeout"
+        case .deadline: "timed out"
         case .slowReader: "the peer reads too slowly"
         case .tls(let failure): failure.description
         case .socket(let code): "the socket failed: \(text(ofErrno: code))"
-        case .loopStopped: "the process ends"
+        case .loopStopped: "the process is shutting down"
         }
     }
 }

@@ -16,7 +16,10 @@ extension Program {
         let arguments = try Arguments(words, options: ["config", "to"], flags: ["json"])
         guard let config = arguments.options["config"], let file = arguments.options["to"],
             arguments.words.isEmpty
-        else { throw Arguments.Problem(description: "say `backup --config FILE --to FILE`") }
+        else {
+            throw Arguments.Problem(
+                description: "usage: roundhouse backup --config FILE --to BACKUP")
+        }
         return try Backup.make(
             try NodeConfiguration.read(config), to: file,
             asJSON: arguments.flags.contains("json"))
@@ -27,8 +30,8 @@ extension Program {
             words, options: ["config"], flags: ["force-new-cluster", "adopt-key"])
         guard let config = arguments.options["config"], arguments.words.count == 1 else {
             throw Arguments.Problem(
-                description:
-                    "say `restore BACKUP --config FILE [--force-new-cluster] [--adopt-key]`")
+                description: "usage: roundhouse restore BACKUP --config FILE [--force-new-cluster] "
+                    + "[--adopt-key]")
         }
         return try Backup.restore(
             arguments.words[0], try NodeConfiguration.read(config),

@@ -23,14 +23,14 @@ extension Program {
         case ("remove", 2): return try command.run(.remove(node: try number(words[1])))
         default:
             throw Arguments.Problem(
-                description: "say `members list`, `members add N ADDRESS` or `members remove N`")
+                description: "usage: roundhouse members list | add N ADDRESS | remove N")
         }
     }
 
     static func transfer(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config", "operations", "to"], flags: [])
         guard arguments.words.isEmpty else {
-            throw Arguments.Problem(description: "transfer takes no further words")
+            throw Arguments.Problem(description: "transfer takes no positional arguments")
         }
         let target = try arguments.options["to"].map(number)
         return try command(arguments).run(.transfer(to: target))
@@ -44,7 +44,8 @@ extension Program {
         case ["raise"]:
             return try command(arguments).run(.raiseLevel(to: target.map { UInt32(clamping: $0) }))
         default:
-            throw Arguments.Problem(description: "say `level` or `level raise [--to N]`")
+            throw Arguments.Problem(
+                description: "usage: roundhouse level [raise [--to N]] --config FILE")
         }
     }
 
@@ -61,7 +62,8 @@ extension Program {
             words, options: ["config", "operations", "new-password-file"], flags: [])
         guard arguments.words.count == 1 else {
             throw Arguments.Problem(
-                description: "say `reset-password LOGIN --config FILE [--new-password-file FILE]`")
+                description: "usage: roundhouse reset-password LOGIN --config FILE "
+                    + "[--new-password-file FILE]")
         }
         return try PasswordReset.run(
             arguments.words[0], passwordFile: arguments.options["new-password-file"],
@@ -72,7 +74,7 @@ extension Program {
         let arguments = try Arguments(words, options: ["config"], flags: [])
         guard let file = arguments.options["config"], !arguments.words.isEmpty else {
             throw Arguments.Problem(
-                description: "say `join --config FILE ADDRESS...` with peer addresses of members")
+                description: "usage: roundhouse join --config FILE PEER_ADDRESS...")
         }
         let configuration = try NodeConfiguration.read(file).joining(arguments.words)
         return try Roundhouse.serve(
@@ -82,7 +84,8 @@ extension Program {
     static func recover(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config"], flags: ["force-new-cluster"])
         guard let file = arguments.options["config"], arguments.words.isEmpty else {
-            throw Arguments.Problem(description: "say `recover --config FILE`")
+            throw Arguments.Problem(
+                description: "usage: roundhouse recover --config FILE [--force-new-cluster]")
         }
         return try ForcedRecovery.run(
             try NodeConfiguration.read(file),
@@ -92,7 +95,7 @@ extension Program {
     private static func command(_ arguments: Arguments) throws -> OperatorCommand {
         guard let file = arguments.options["config"] else {
             throw Arguments.Problem(
-                description: "--config FILE is needed: its key file proves who asks")
+                description: "--config FILE is required; its cluster key authenticates the request")
         }
         return try OperatorCommand(
             try NodeConfiguration.read(file), operations: arguments.options["operations"])
@@ -100,7 +103,7 @@ extension Program {
 
     private static func number(_ word: String) throws -> UInt64 {
         guard let number = UInt64(word), number > 0 else {
-            throw Arguments.Problem(description: "\(word) is no node's number")
+            throw Arguments.Problem(description: "\(word) is not a positive integer")
         }
         return number
     }

@@ -7,40 +7,42 @@ import Server
 /// The command line. Exit codes are those of sysexits.h; docs/COMMANDS.md tells them.
 enum Program {
     static let usage = """
-        roundhouse \(Roundhouse.version): decides which agent answers which Telegram user
+        roundhouse \(Roundhouse.version): routes Telegram conversations to support agents
 
-        roundhouse serve [--config FILE]      run a node; without a file a cluster of one in
-                                              ./roundhouse-data, console at 127.0.0.1:8080
+        roundhouse serve [--config FILE]      run a node; without --config, run a single-node
+                                              cluster in ./roundhouse-data with the console at
+                                              127.0.0.1:8080
         roundhouse status [--config FILE]... [--operations ADDRESS]... [--json]
-                                              roles, terms, indexes and lag of nodes
+                                              show each node's role, term, log indexes and lag
         roundhouse members list|add N ADDRESS [--wait]|remove N
                    --config FILE [--operations ADDRESS]
-                                              who takes part; ADDRESS is the peer listener's
+                                              show or change the cluster membership; add takes
+                                              the new node's ID and peer address
         roundhouse transfer [--to N] --config FILE [--operations ADDRESS]
-                                              hand the leadership over
+                                              transfer leadership to another node
         roundhouse level [raise [--to N]] --config FILE [--operations ADDRESS]
-                                              the feature level; raise it once every node runs
-                                              the new release
+                                              show the feature level, or raise it after every
+                                              node has been upgraded
         roundhouse clock sync --config FILE [--operations ADDRESS]
-                                              set log time to the time of the nodes' clocks
+                                              set log time from the nodes' clocks
         roundhouse reset-password LOGIN --config FILE [--new-password-file FILE]
-                   [--operations ADDRESS]     a new password when no administrator can sign in
+                   [--operations ADDRESS]     reset a password when no administrator can sign in
         roundhouse join --config FILE ADDRESS...
-                                              run a new node that asks these peers for the members
+                                              run a new node that joins through these peers
         roundhouse recover --config FILE [--force-new-cluster]
-                                              the last resort after a lost quorum; says what it
-                                              would do and lose, and does it only when forced
+                                              last resort after quorum is permanently lost: make
+                                              this node the only member; a dry run unless forced
         roundhouse project|agent|link|hook|session|customer|decision|
                    checkup|whatif|export|import|password ...
                    [--url URL] [--token-file FILE | --login NAME] [--json]
-                                              administration through any node's API; each of
-                                              these words alone tells what may follow
-        roundhouse backup --config FILE --to COPY
-                                              copy what a node has, while it runs or not
-        roundhouse restore COPY --config FILE [--force-new-cluster] [--adopt-key]
-                                              make a data directory out of a copy; says what
-                                              would be lost, and does it only when forced
-        roundhouse config check FILE          check a configuration and the files it names
+                                              administer through any node's API; all but export
+                                              print their usage when run without arguments
+        roundhouse backup --config FILE --to BACKUP
+                                              back up a running or stopped node
+        roundhouse restore BACKUP --config FILE [--force-new-cluster] [--adopt-key]
+                                              create a data directory from a backup; a dry run
+                                              unless forced
+        roundhouse config check FILE          check a configuration and the files it refers to
         roundhouse key new                    print a new cluster key
         roundhouse key adopt --config FILE [--force]
                                               use a new cluster key with existing data after the
@@ -81,7 +83,7 @@ enum Program {
             }
             return 0
         } catch let problem as Arguments.Problem {
-            let hint = problem.code == EX_USAGE ? "; `roundhouse help` lists the commands" : ""
+            let hint = problem.code == EX_USAGE ? " (see `roundhouse help`)" : ""
             complain("roundhouse: \(problem)\(hint)\n")
             return problem.code
         } catch let error as ConfigurationError {
@@ -99,7 +101,7 @@ enum Program {
     private static func serve(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config"], flags: [])
         guard arguments.words.isEmpty else {
-            throw Arguments.Problem(description: "serve takes no further words")
+            throw Arguments.Problem(description: "serve takes no positional arguments")
         }
         Allocator.tune()
         let file = arguments.options["config"]
@@ -112,7 +114,7 @@ enum Program {
         let arguments = try Arguments(
             words, options: ["config", "operations"], flags: ["json"])
         guard arguments.words.isEmpty else {
-            throw Arguments.Problem(description: "status takes no further words")
+            throw Arguments.Problem(description: "status takes no positional arguments")
         }
         var addresses: [String] = []
         for text in arguments.all["operations"] ?? [] {
@@ -130,14 +132,14 @@ enum Program {
     private static func config(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: [], flags: [])
         guard arguments.words.count == 2, arguments.words[0] == "check" else {
-            throw Arguments.Problem(description: "say `config check FILE`")
+            throw Arguments.Problem(description: "usage: roundhouse config check FILE")
         }
         let configuration = try NodeConfiguration.read(arguments.words[1])
         for note in try ConfigurationCheck.run(configuration) {
             complain("roundhouse: note: \(note)\n")
         }
         print(
-            "\(arguments.words[1]): good; node \(configuration.node) of cluster "
+            "\(arguments.words[1]): valid; node \(configuration.node) of cluster "
                 + "\(configuration.cluster), \(max(1, configuration.members.count)) members")
         return 0
     }
@@ -150,7 +152,7 @@ enum Program {
         }
         guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
             throw Arguments.Problem(
-                description: "say `key new` or `key adopt --config FILE [--force]`")
+                description: "usage: roundhouse key new | adopt --config FILE [--force]")
         }
         print(ClusterKey.make(), terminator: "")
         return 0

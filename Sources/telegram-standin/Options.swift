@@ -31,19 +31,20 @@ struct Options {
 
     static let usage = """
         usage: telegram-standin [options]
-          --listen HOST:PORT          where to serve (127.0.0.1:8443; port 0 takes a free one)
-          --listen-plain HOST:PORT    serve without TLS here too
-          --tls-cert FILE             PEM certificate chain: --listen speaks HTTPS
-          --tls-key FILE              its key
-          --webhook-ca FILE           PEM authority that webhooks' certificates may be signed by
-          --bot TOKEN:USERNAME        a bot that exists from the start; may be repeated
-          --allow-http-webhooks       take plain HTTP webhooks, and any port
-          --time-scale FACTOR         multiply the webhook retry schedule, timeouts and lifetimes
-          --chat-rate N[/BURST]       messages a second to one chat (1/3); 0 is no limit
-          --bot-rate N[/BURST]        messages a second of one bot (30/30); 0 is no limit
-          --seed N                    from which everything random is drawn
-          --demo KEY=VALUE,...        simulated customers: customers=N at once (12), rate=N new
-                                      conversations a minute (6), link=URL (may be repeated)
+        A fake Telegram Bot API server for tests and demos.
+          --listen HOST:PORT        listen address (default 127.0.0.1:8443; port 0 picks a free one)
+          --listen-plain HOST:PORT  additional listen address, without TLS
+          --tls-cert FILE           PEM certificate chain; enables HTTPS on --listen
+          --tls-key FILE            PEM private key for --tls-cert
+          --webhook-ca FILE         PEM CA certificate to trust when calling webhooks
+          --bot TOKEN:USERNAME      create this bot at startup; can be repeated
+          --allow-http-webhooks     accept plain HTTP webhook URLs and any port
+          --time-scale FACTOR       multiply webhook retry delays, timeouts and lifetimes
+          --chat-rate N[/BURST]     messages per second per chat (default 1/3); 0 means no limit
+          --bot-rate N[/BURST]      messages per second per bot (default 30/30); 0 means no limit
+          --seed N                  random seed
+          --demo KEY=VALUE,...      simulate customers: customers=N at a time (default 12), rate=N
+                                    new conversations per minute (default 6), link=URL (repeatable)
         """
 
     /// The options that these arguments state.
@@ -66,7 +67,7 @@ struct Options {
             try options.set(name, value)
         }
         guard (options.certificateFile == nil) == (options.keyFile == nil) else {
-            throw OptionError("--tls-cert and --tls-key belong together")
+            throw OptionError("--tls-cert and --tls-key must be used together")
         }
         return options
     }
@@ -81,16 +82,18 @@ struct Options {
         case "--bot": bots.append(try Self.bot(value))
         case "--time-scale":
             guard let scale = Double(value), scale > 0, scale <= 1000 else {
-                throw OptionError("--time-scale takes a number over 0")
+                throw OptionError("--time-scale must be above 0 and at most 1000")
             }
             timeScale = scale
         case "--chat-rate": chatRate = try Self.rate(name, value)
         case "--bot-rate": botRate = try Self.rate(name, value)
         case "--seed":
-            guard let seed = UInt64(value) else { throw OptionError("--seed takes a number") }
+            guard let seed = UInt64(value) else {
+                throw OptionError("--seed must be a non-negative integer")
+            }
             self.seed = seed
         case "--demo": demo = try DemoOptions.parse(value)
-        default: throw OptionError("\(name) is unknown")
+        default: throw OptionError("unknown option \(name)")
         }
     }
 
@@ -98,7 +101,7 @@ struct Options {
         _ name: String, _ value: String
     ) throws(OptionError) -> SocketAddress {
         guard let address = SocketAddress(value) else {
-            throw OptionError("\(name) takes an address and a port, as 127.0.0.1:8443")
+            throw OptionError("\(name) must be an address and a port, such as 127.0.0.1:8443")
         }
         return address
     }
@@ -110,14 +113,16 @@ struct Options {
             let username = Text(String(value[value.index(after: colon)...]))
             if BotToken.isValid(token), !username.isEmpty { return (token, username) }
         }
-        throw OptionError("--bot takes TOKEN:USERNAME, as 123456:secret:my_bot")
+        throw OptionError("--bot must be TOKEN:USERNAME, such as 123456:secret:my_bot")
     }
 
     private static func rate(_ name: String, _ value: String) throws(OptionError) -> Rate {
         let parts = value.split(separator: "/").map { Double($0) }
         guard (1...2).contains(parts.count), let perSecond = parts[0], perSecond >= 0,
             let burst = parts.count == 2 ? parts[1] : max(1, perSecond), burst >= 1
-        else { throw OptionError("\(name) takes messages a second, as 1 or 1/3") }
+        else {
+            throw OptionError("\(name) must be N or N/BURST messages per second, such as 1 or 1/3")
+        }
         return Rate(perSecond: perSecond, burst: burst)
     }
 }

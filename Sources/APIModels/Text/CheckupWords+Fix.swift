@@ -14,73 +14,81 @@ extension CheckupWords {
     }
 
     private static let newToken =
-        "Put the token that BotFather shows into the project's settings"
+        "Copy the bot token from BotFather into the project settings"
 
     private func fix(_ finding: Checkup.TelegramFinding) -> String? {
         switch finding {
         case .noToken, .tokenRefused, .webhookNotAsked: "\(Self.newToken)."
         case .otherBot:
-            "Put the right bot's token, or this bot's username, into the project's settings."
+            "In the project settings, correct either the bot token or the bot username."
         case .silent:
-            "Run it again in a minute; if it stays so, an operator checks the way to the Bot API."
+            "Run the checkup again in a minute. If Telegram still does not respond, ask an "
+                + "operator to check the connection to the Bot API."
         case .noWebhook, .foreignWebhook:
-            "Register the webhook from the project's page; who else uses this bot loses it then."
+            "Register the webhook on the project's page. Any other service that uses this bot will "
+                + "stop receiving its updates."
         case .otherAddress:
-            "If a balancer or proxy has this address, set it as public.url on the nodes; else "
-                + "register the webhook anew."
+            "If this URL belongs to a load balancer or proxy, set it as public.url on the nodes. "
+                + "Otherwise, register the webhook again."
         case .updatesWait, .webhookError(_, _, isRecent: true):
-            "Check that Telegram reaches the address over HTTPS with a valid certificate."
+            "Check that Telegram can reach the webhook URL over HTTPS with a valid certificate."
         case .bot, .webhook, .webhookError: nil
         }
     }
 
     private func fix(_ finding: Checkup.LinkFinding) -> String? {
         switch finding {
-        case .off: "Switch the link on, or take it from where it is published."
-        case .expired: "Give the link a later end, or take it from where it is published."
-        case .toOtherBot: "Make the project's bot username that of its token's bot."
-        case .toUnready: "Give that project a token, or change the link's rules."
-        case .withoutPool: "Choose another pool for the link, or none."
+        case .off: "Enable the link, or remove it from the places where it is published."
+        case .expired:
+            "Extend the link's expiry time, or remove the link from the places where it is "
+                + "published."
+        case .toOtherBot: "Set the project's bot username to the bot that the token belongs to."
+        case .toUnready: "Set a bot token for that project, or change the link's rules."
+        case .withoutPool: "Choose another pool for the link, or clear its pool."
         case .work: nil
         }
     }
 
     private func fix(_ finding: Checkup.RosterFinding) -> String? {
         switch finding {
-        case .empty: "Add an active member with Reply."
+        case .empty: "Add an active member who has the Reply permission."
         case .emptyPool:
-            "Name active members with Reply in the pool; until then the whole project has its "
-                + "sessions."
+            "Add active members with the Reply permission to the pool. Until then, its sessions "
+                + "are routed to the whole project."
         case .nobodyInScope:
-            "Give an active member Reply, a place in the scope and a seat."
-        case .poolOutOfScope: "Mark members of the pool as in scope, or move them up to a seat."
-        case .unspoken: "Tag a member in scope with the language, or change the link's language."
-        case .preferredNobody: "Change whom the link prefers, or bring them into scope."
+            "Make sure that an active member has the Reply permission, is in scope and has a seat."
+        case .poolOutOfScope:
+            "Mark members of the pool as in scope, or move them up the member list so that they "
+                + "get a seat."
+        case .unspoken:
+            "Add the language tag to a member who is in scope, or change the link's language."
+        case .preferredNobody: "Change the link's preferred agents, or mark them as in scope."
         case .leftOut(_, waiting: 1...):
-            "Mark who was forgotten as in scope, or set the scope to all agents."
-        case .overSeat: "Raise the seats, or move members who need one up in the list."
+            "Mark the agent as in scope, or set the agent scope to all agents."
+        case .overSeat:
+            "Increase the number of seats, or move members who need a seat up the member list."
         case .manned, .inScope, .leftOut, .seatsUnlimited, .seats: nil
         }
     }
 
     private func fix(_ finding: Checkup.AgentFinding) -> String? {
         switch finding {
-        case .stalePage: "Ask the agent to reload the page, or to sign out and in again."
+        case .stalePage: "Ask the agent to reload the console, or to sign out and sign in again."
         case .notificationsBlocked: "Allow notifications for the console in the agent's browser."
-        case .noPageOpen: "Look again when an agent has the console open."
+        case .noPageOpen: "Run the checkup again when an agent has the console open."
         case .neverSignedIn, .inactive:
-            "Ask them to sign in, or take them from the list so that they hold no seat."
+            "Ask the agent to sign in, or remove the agent from the project to free the seat."
         case .pagesCurrent, .mayNotify, .active: nil
         }
     }
 
     private func fix(_ finding: Checkup.SessionFinding) -> String? {
         switch finding {
-        case .writtenAfter: "Let the customer in again if they are to be answered."
-        case .waitsAgain: "Claim the session, or look on its page at why it waits."
+        case .writtenAfter: "Unblock the customer if the team should reply."
+        case .waitsAgain: "Claim the session, or open it to see why it is waiting."
         case .failed(_, _, let reason): DeliveryWords(reason: reason).advice
         case .uncertain:
-            "Look in the session whether the message arrived, and send it again if not."
+            "Open the session and check whether the message arrived. If it did not, send it again."
         case .quiet, .delivered: nil
         }
     }

@@ -50,33 +50,34 @@ package struct CheckupWords {
         case .roster(let finding): tell(finding, in: &evidence)
         case .agent(let finding): tell(finding, in: &evidence)
         case .session(let finding): tell(finding, in: &evidence)
-        case .more(let others, _): evidence.text = "\(others) more of this kind."
+        case .more(let others, _): evidence.text = "\(others) more not shown."
         }
         return evidence
     }
 
     private func telegram(_ finding: Checkup.TelegramFinding) -> String {
         switch finding {
-        case .bot(let username): "The token is @\(username)'s."
-        case .noToken: "The project has no bot token that this cluster can read."
-        case .tokenRefused(let reason): "Telegram refuses the token: \(reason)."
+        case .bot(let username): "The bot token belongs to @\(username)."
+        case .noToken: "The project has no bot token, or this cluster cannot decrypt it."
+        case .tokenRefused(let reason): "Telegram rejected the bot token: \(reason)."
         case .otherBot(let username, let expected):
-            "The token is @\(username)'s, and the project says @\(expected)."
-        case .silent(let reason): "Telegram did not say: \(reason)."
+            "The bot token belongs to @\(username), but the project's bot username is @\(expected)."
+        case .silent(let reason): "The request to Telegram failed: \(reason)."
         case .webhook(let url, let pending):
-            "Telegram delivers to \(url); \(count(Int(clamping: pending), "update")) "
-                + "\(pending == 1 ? "waits" : "wait")."
-        case .noWebhook: "The bot has no webhook: nothing that customers write arrives."
+            "Telegram delivers updates to \(url); \(count(Int(clamping: pending), "update")) "
+                + "pending."
+        case .noWebhook: "The bot has no webhook, so customer messages do not reach Roundhouse."
         case .foreignWebhook(let url):
-            "Telegram delivers to \(url), which is not this project's address."
+            "Telegram delivers updates to \(url), which is not this project's webhook URL."
         case .otherAddress(let url, let own):
-            "Telegram delivers to \(url); the nodes call themselves "
+            "Telegram delivers updates to \(url), but the nodes' public URLs are "
                 + own.map(\.string).joined(separator: ", ") + "."
         case .updatesWait(let pending):
-            "\(pending) updates wait at Telegram, \(Checkup.pendingUpdates) or more are too many."
+            "\(pending) updates are pending at Telegram; the warning threshold is "
+                + "\(Checkup.pendingUpdates)."
         case .webhookError(let reason, let at, _):
-            "The last delivery that failed was \(ago(at)), at \(at.text): \(reason)."
-        case .webhookNotAsked: "Without a good token Telegram can't be asked."
+            "The last webhook delivery error was \(ago(at)), at \(at.text): \(reason)."
+        case .webhookNotAsked: "The webhook cannot be checked without a valid bot token."
         }
     }
 
@@ -89,19 +90,21 @@ package struct CheckupWords {
         switch finding {
         case .work(let links):
             evidence.text =
-                links == 0 ? "The project has no links." : "\(count(links, "link")) good."
-        case .off(let link): tell(link) { "The link \($0) is switched off." }
+                links == 0 ? "The project has no links." : "\(count(links, "link")) working."
+        case .off(let link): tell(link) { "The link \($0) is disabled." }
         case .expired(let link, let at):
             tell(link) { "The link \($0) expired \(ago(at)), at \(at.text)." }
         case .toOtherBot(let link, let username):
-            tell(link) { "The link \($0) leads to @\(username), which is not the token's bot." }
+            tell(link) {
+                "The link \($0) opens @\(username), but the bot token belongs to another bot."
+            }
         case .toUnready(let link, let target):
             let other = state.project(target)?.settings.name.string ?? "project \(target)"
             tell(link) {
-                "The link \($0) leads some clicks to the project \(other), which has no bot token."
+                "The link \($0) sends some clicks to the project \(other), which has no bot token."
             }
         case .withoutPool(let link):
-            tell(link) { "The link \($0) names a pool that is no more: it has the whole project." }
+            tell(link) { "The link \($0) uses a deleted pool, so it routes to the whole project." }
         }
     }
 
@@ -109,8 +112,7 @@ package struct CheckupWords {
         func tell(_ pool: PoolID, _ links: Int, _ text: String) {
             evidence.pool = state.named(pool)
             evidence.text =
-                "The pool \(state.named(pool).name) \(text); \(count(links, "link")) "
-                + "\(links == 1 ? "leads" : "lead") to it."
+                "The pool \(state.named(pool).name) \(text); it is used by \(count(links, "link"))."
         }
         func tell(_ agent: AgentID, _ text: String) {
             evidence.agent = state.named(agent)
@@ -122,29 +124,31 @@ package struct CheckupWords {
         }
         switch finding {
         case .manned(let members, let pools):
-            let more = pools == 0 ? "" : "; \(count(pools, "pool")) manned"
-            evidence.text = "\(count(members, "active member")) with Reply\(more)."
-        case .empty: evidence.text = "No member is active and may reply."
+            let more = pools == 0 ? "" : "; \(count(pools, "pool")) staffed"
+            evidence.text = "\(count(members, "active member")) with the Reply permission\(more)."
+        case .empty: evidence.text = "No active member has the Reply permission."
         case .emptyPool(let pool, let links):
-            tell(pool, links, "names nobody who is active and may reply")
+            tell(pool, links, "has no active member with the Reply permission")
         case .inScope(let members):
-            evidence.text = "\(count(members, "member")) can be given what comes in."
-        case .nobodyInScope: evidence.text = "No member can be given what comes in."
+            evidence.text = "\(count(members, "member")) can be assigned sessions."
+        case .nobodyInScope: evidence.text = "No member can be assigned sessions."
         case .poolOutOfScope(let pool, let links):
-            tell(pool, links, "names nobody who is in scope and has a seat")
+            tell(pool, links, "has no member who is in scope and has a seat")
         case .unspoken(let link, let language):
-            tell(link, "is for customers who speak \(language), and nobody in scope does")
-        case .preferredNobody(let link): tell(link, "prefers nobody who is in scope")
-        case .leftOut(let agent, 0): tell(agent, "is not among the specified agents")
+            tell(link, "uses the language \(language), which no agent in scope speaks")
+        case .preferredNobody(let link): tell(link, "has no preferred agent who is in scope")
+        case .leftOut(let agent, 0): tell(agent, "is not in the agent scope")
         case .leftOut(let agent, let waiting):
             tell(
                 agent,
-                "is not among the specified agents, and \(count(waiting, "session")) "
-                    + "\(waiting == 1 ? "waits" : "wait")")
+                "is not in the agent scope, and \(count(waiting, "session")) "
+                    + "\(waiting == 1 ? "is" : "are") waiting")
         case .seatsUnlimited: evidence.text = "Seats are not limited."
-        case .seats(let taken, let seats): evidence.text = "\(taken) of \(seats) seats taken."
+        case .seats(let taken, let seats): evidence.text = "\(taken) of \(seats) seats in use."
         case .overSeat(let agent, let seats):
-            tell(agent, "may reply and is beyond the \(count(seats, "seat"))")
+            tell(
+                agent,
+                "has the Reply permission but no seat; the project has \(count(seats, "seat"))")
         }
     }
 
@@ -157,23 +161,27 @@ package struct CheckupWords {
         case .pagesCurrent(let pages):
             evidence.text =
                 pages == 0
-                ? "No member has a page open."
-                : "\(count(pages, "member")) with an open page that shows what came in."
+                ? "No member has the console open."
+                : "\(count(pages, "member")) with an up-to-date console tab."
         case .stalePage(let agent, let since, let shown, let given):
             tell(
                 agent,
-                "was given a session \(ago(since)) at log index \(given), and the page shows "
-                    + "what was up to \(shown)")
+                "was assigned a session \(ago(since)) at log index \(given), but the console has "
+                    + "shown updates only up to index \(shown)")
         case .mayNotify(let members):
-            evidence.text = "\(count(members, "member")) with an open page that may notify."
+            evidence.text = "\(count(members, "member")) with notifications allowed in an open tab."
         case .notificationsBlocked(let agent, let pages):
-            tell(agent, "has \(count(pages, "open page")), and the browser shows no notifications")
-        case .noPageOpen: evidence.text = "No member has a page open that could tell."
+            tell(
+                agent,
+                "has \(count(pages, "console tab")) open, but the browser does not allow "
+                    + "notifications")
+        case .noPageOpen:
+            evidence.text = "Notifications cannot be checked because no agent has the console open."
         case .active(let members):
-            evidence.text = "\(count(members, "member")) here within 7 days."
+            evidence.text = "\(count(members, "member")) active in the last 7 days."
         case .neverSignedIn(let agent): tell(agent, "has never signed in")
         case .inactive(let agent, let since):
-            tell(agent, "was last here \(ago(since)), at \(since.text)")
+            tell(agent, "was last active \(ago(since)), at \(since.text)")
         }
     }
 
@@ -185,25 +193,29 @@ package struct CheckupWords {
         switch finding {
         case .quiet(let sessions):
             evidence.text =
-                "\(count(sessions, "completed session")), nothing written after the end."
+                "\(count(sessions, "completed session")) checked; no customer wrote after "
+                + "completion."
         case .writtenAfter(let session, let at):
             tell(
                 session,
-                "Session \(session) was completed, and its customer, who is barred, wrote "
-                    + "\(ago(at)).")
+                "Session \(session) is completed, but its customer, who is blocked by the team, "
+                    + "wrote \(ago(at)).")
         case .waitsAgain(let session, let since):
             tell(
                 session,
-                "Session \(session) was an agent's before; it waits again, \(ago(since)) written.")
-        case .delivered: evidence.text = "No message failed."
+                "Session \(session) had an agent before and is unassigned again; it started "
+                    + "waiting \(ago(since)).")
+        case .delivered: evidence.text = "No failed messages."
         case .failed(let session, let messages, let reason):
             tell(
-                session, "\(count(messages, "message")) of session \(session) failed: \(reason).")
+                session,
+                "\(count(messages, "message")) in session \(session) failed: "
+                    + "\(StoredReason.text(reason)).")
         case .uncertain(let session, let messages, let reason):
             tell(
                 session,
-                "\(count(messages, "message")) of session \(session) may not have arrived: "
-                    + "\(reason).")
+                "\(count(messages, "message")) in session \(session) may not have arrived: "
+                    + "\(StoredReason.text(reason)).")
         }
     }
 

@@ -25,7 +25,8 @@ package struct ClockFinding: Equatable {
             }
         }
         if let difference = report.logSkewMilliseconds.flatMap(difference) {
-            let clocks = report.isSingleClock ? "the node's clock" : "the majority's clocks"
+            let clocks =
+                report.isSingleClock ? "the node's clock" : "the clocks of a majority of the nodes"
             findings.insert(
                 ClockFinding(
                     text: "Log time is \(difference) \(clocks).",

@@ -27,17 +27,22 @@ package struct DeliveryWords {
     var advice: String {
         switch kind {
         case .blockedByUser:
-            "The customer blocked the bot: complete the session; they come back by writing."
-        case .userDeactivated: "The customer's account is gone: complete the session."
+            "The customer blocked the bot. Complete the session; the customer can return by "
+                + "writing to the bot again."
+        case .userDeactivated:
+            "The customer's Telegram account is deactivated. Complete the session."
         case .chatNotFound:
-            "The customer must press Start in this bot first: complete the session until then."
+            "The bot cannot write to this customer until the customer presses Start in its chat. "
+                + "Complete the session for now."
         case .forbidden:
-            "Telegram does not let the bot write to this customer: a manager looks whether it is "
-                + "the bot that they wrote to and whether it is restricted; then send again."
+            "Telegram does not allow the bot to write to this customer. Ask a manager to check "
+                + "that the customer wrote to this bot and that the bot is not restricted, then "
+                + "send the message again."
         case .unauthorized, .notFound:
-            "A manager must set a new bot token in the project's settings; then send again."
+            "Ask a manager to set a new bot token in the project settings, then send the message "
+                + "again."
         case .messageTooLong, .messageEmpty, .conflict, .migrated, .badRequest:
-            "Repair what Telegram names, then send again."
+            "Fix the cause of the failure, then send the message again."
         }
     }
 }

@@ -65,8 +65,8 @@ extension DeliveryState {
         case .queued: ("queued", nil)
         case .sending: ("sending", nil)
         case .sent: ("sent", nil)
-        case .failed(let reason): ("failed", reason.string)
-        case .uncertain(let reason): ("uncertain", reason.string)
+        case .failed(let reason): ("failed", StoredReason.text(reason))
+        case .uncertain(let reason): ("uncertain", StoredReason.text(reason))
         case .withdrawn: ("withdrawn", nil)
         }
     }
@@ -79,16 +79,16 @@ extension LogTime {
 
 extension Reasons {
     private static let names: [(Reasons, String, String)] = [
-        (.deactivated, "deactivated", "the account is deactivated"),
-        (.cannotReply, "cannotReply", "may not reply in this project"),
-        (.overSeat, "overSeat", "is beyond the project's seats"),
-        (.notInScope, "notInScope", "is not among the specified agents"),
-        (.linkRestricted, "linkRestricted", "the link is for other agents"),
-        (.atCapacity, "atCapacity", "has as many sessions open as allowed"),
-        (.rateLimited, "rateLimited", "was given as many new sessions as allowed in a minute"),
-        (.excluded, "excluded", "gave it back or left it unanswered"),
+        (.deactivated, "deactivated", "has a deactivated account"),
+        (.cannotReply, "cannotReply", "does not have the Reply permission in this project"),
+        (.overSeat, "overSeat", "has no seat in this project"),
+        (.notInScope, "notInScope", "is not in the agent scope"),
+        (.linkRestricted, "linkRestricted", "is not in the link's pool"),
+        (.atCapacity, "atCapacity", "has reached the limit of open sessions"),
+        (.rateLimited, "rateLimited", "has reached the limit of new sessions per minute"),
+        (.excluded, "excluded", "is excluded after unassigning this session or not replying to it"),
         (.away, "away", "is set to away"),
-        (.notReceiving, "notReceiving", "has the page hidden or stuck"),
+        (.notReceiving, "notReceiving", "has a hidden or unresponsive console tab"),
         (.offline, "offline", "is offline"),
         (.neverSignedIn, "neverSignedIn", "has never signed in"),
     ]
@@ -107,17 +107,18 @@ extension Candidate {
             case "atCapacity": reason.text = "has \(open) of \(openLimit) sessions open"
             case "overSeat":
                 if let seats {
-                    reason.text = "is beyond the project's \(seats) seat\(seats == 1 ? "" : "s")"
+                    reason.text =
+                        "has no seat (the project has \(seats) seat\(seats == 1 ? "" : "s"))"
                 }
             case "rateLimited":
                 if newPerMinute > 0 {
                     let figures = "\(newSessions) of \(newPerMinute)"
-                    reason.text = "was given \(figures) new sessions in a minute"
+                    reason.text = "was assigned \(figures) new sessions in the last minute"
                 }
                 reason.text += until(rateLimitedUntil)
             case "excluded": reason.text += until(excludedUntil)
             case "notReceiving", "offline":
-                if let since { reason.text += " since \(since.text)" }
+                if let since { reason.text += " (since \(since.text))" }
             default: break
             }
             return reason

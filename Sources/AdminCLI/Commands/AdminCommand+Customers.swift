@@ -8,14 +8,14 @@ extension AdminCommand {
         case ("show", 3): output.show(try customerData(at: customerPath(words)))
         case ("erase", 3):
             let erasure = try client.send(.delete, customerPath(words), nil)
-            output.done("erasure \(erasure["id"]?.string ?? "") has begun", erasure)
+            output.done("erasure \(erasure["id"]?.string ?? "") started", erasure)
         case ("erasures", 2):
             output.list(
                 try client.items("/api/v1/projects/\(projectID(words[1]))/erasures", limit: limit),
                 [
                     .init("ID", "id"), .init("CUSTOMER", "customer"), .init("BY", "by.name"),
-                    .init("ASKED", "askedAt"), .init("SESSIONS", "sessions"),
-                    .init("FINISHED", "finishedAt"), .init("EVERYWHERE", "done"),
+                    .init("REQUESTED", "askedAt"), .init("SESSIONS", "sessions"),
+                    .init("FINISHED", "finishedAt"), .init("ALL NODES", "done"),
                 ])
         default: throw AdminCommand.wrong("customer")
         }
@@ -48,8 +48,7 @@ extension AdminCommand {
     private func customerPath(_ words: [String]) throws -> String {
         guard AdminCommand.isID(words[2]) else {
             throw Arguments.Problem(
-                description:
-                    "\(words[2]) is no customer's number at Telegram, which is digits alone")
+                description: "\(words[2]) is not a Telegram user ID; use digits only")
         }
         return "/api/v1/projects/\(try projectID(words[1]))/customers/\(words[2])"
     }

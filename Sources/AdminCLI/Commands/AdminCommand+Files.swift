@@ -13,22 +13,22 @@ extension AdminCommand {
             return
         }
         guard FileManager.default.createFile(atPath: file, contents: Data((text + "\n").utf8))
-        else { throw AdminFailure("\(file) can't be written", code: EX_CANTCREAT) }
+        else { throw AdminFailure("cannot write \(file)", code: EX_CANTCREAT) }
         let count = { (name: String) in document[name]?.elements?.count ?? 0 }
         output.done(
-            "\(file): \(count("agents")) agents, \(count("projects")) projects, "
-                + "\(count("links")) links; no secret is in it")
+            "\(file): \(count("agents")) agents, \(count("projects")) projects, \(count("links")) "
+                + "links; secrets are not exported")
     }
 
     func importFile(_ file: String) throws {
         guard let data = FileManager.default.contents(atPath: file) else {
-            throw AdminFailure("\(file) can't be read", code: EX_NOINPUT)
+            throw AdminFailure("cannot read \(file)", code: EX_NOINPUT)
         }
         let document: JSONValue
         do {
             document = try JSONValue.parse(Array(data))
         } catch {
-            throw AdminFailure("\(file) is no JSON: \(error)", code: EX_DATAERR)
+            throw AdminFailure("\(file) is not valid JSON: \(error)", code: EX_DATAERR)
         }
         let isDryRun = arguments.flags.contains("dry-run")
         let work = try ConfigurationImport(client, isDryRun: isDryRun)
@@ -44,6 +44,6 @@ extension AdminCommand {
             ])
         }
         for line in report { output.print(line) }
-        if isDryRun { output.print("nothing was changed: this was a dry run") }
+        if isDryRun { output.print("dry run: nothing was changed") }
     }
 }

@@ -12,7 +12,7 @@ extension AdminCommand {
                 try client.items(ofProject, limit: limit),
                 [
                     .init("ID", "id"), .init("URL", "url"), .init("EVENTS", "events"),
-                    .init("ON", "enabled"), .init("WAITING", "waiting"),
+                    .init("ENABLED", "enabled"), .init("WAITING", "waiting"),
                     .init("DELIVERED", "delivered"), .init("GIVEN UP", "givenUp"),
                     .init("DROPPED", "dropped"), .init("LAST ERROR", "lastError"),
                 ])
@@ -25,7 +25,7 @@ extension AdminCommand {
                     "url": .text(Text(words[2])),
                     "events": .array(words.dropFirst(3).map { .text(Text($0)) }),
                 ])
-            tellSecret("hook \(made["id"]?.string ?? "") is made", made)
+            tellSecret("outgoing webhook \(made["id"]?.string ?? "") created", made)
         case ("set", 3...):
             let fields = try AdminFields.document(words.dropFirst(2))
             output.show(
@@ -33,11 +33,11 @@ extension AdminCommand {
         case ("secret", 2):
             let id = try hookID(words[1])
             tellSecret(
-                "hook \(id) has a new secret",
+                "outgoing webhook \(id) has a new secret",
                 try client.send(.post, "\(path)/\(id)/secret", [:]))
         case ("ping", 2):
             let made = try client.send(.post, "\(path)/\(try hookID(words[1]))/ping", [:])
-            output.done("delivery \(made["delivery"]?.string ?? "") is on its way", made)
+            output.done("delivery \(made["delivery"]?.string ?? "") queued", made)
         case ("waiting", 2):
             output.list(
                 try client.items("\(path)/\(try hookID(words[1]))/deliveries", limit: limit),
@@ -45,7 +45,7 @@ extension AdminCommand {
         case ("remove", 2):
             let id = try hookID(words[1])
             output.done(
-                "hook \(id) is removed", try client.send(.delete, "\(path)/\(id)", [:]))
+                "outgoing webhook \(id) removed", try client.send(.delete, "\(path)/\(id)", [:]))
         default: throw AdminCommand.wrong("hook")
         }
     }
@@ -54,7 +54,8 @@ extension AdminCommand {
     private func hookID(_ word: String) throws -> String {
         guard AdminCommand.isID(word) else {
             throw Arguments.Problem(
-                description: "\(word) is no hook's id; `roundhouse hook list P` tells them")
+                description: "\(word) is not an outgoing webhook ID; `roundhouse hook list "
+                    + "PROJECT` shows the IDs")
         }
         return word
     }
@@ -62,6 +63,6 @@ extension AdminCommand {
     /// Tells a secret, which no node shows again.
     private func tellSecret(_ sentence: String, _ value: JSONValue) {
         let secret = value["secret"]?.string
-        output.done(secret.map { "\(sentence); its secret: \($0)" } ?? sentence, value)
+        output.done(secret.map { "\(sentence); secret: \($0)" } ?? sentence, value)
     }
 }

@@ -37,7 +37,7 @@ extension AdminCommand {
     /// Where a session is; its id goes into a path as it is.
     func sessionPath(_ id: String) throws(Arguments.Problem) -> String {
         guard AdminCommand.isID(id) else {
-            throw Arguments.Problem(description: "\(id) is no session's id, which is digits alone")
+            throw Arguments.Problem(description: "\(id) is not a session ID; use digits only")
         }
         return "/api/v1/sessions/\(id)"
     }
@@ -85,7 +85,7 @@ extension AdminCommand {
         guard let text = arguments.options[option] else { return known[0] }
         guard known.contains(text) else {
             throw Arguments.Problem(
-                description: "--\(option) is one of \(known.joined(separator: ", "))")
+                description: "--\(option) must be one of \(known.joined(separator: ", "))")
         }
         return text
     }
@@ -98,7 +98,7 @@ extension AdminCommand {
         let answer = try client.send(
             .post, sessionPath(id) + "/\(verb)", .object([version] + fields))
         if answer.isNull {
-            output.done("session \(id): \(verb) is done; you do not see it any more")
+            output.done("session \(id): \(verb) succeeded; the session is no longer visible to you")
         } else {
             output.show(answer)
         }
@@ -150,17 +150,18 @@ extension AdminCommand {
         guard session["state"]?.string == "unassigned" else {
             let owner = TextTable.cell(session["owner"])
             let state = TextTable.cell(session["state"])
-            return output.done("session \(id) is \(state), its agent: \(owner)")
+            return output.done("session \(id) is \(state); agent: \(owner)")
         }
-        output.done("session \(id) waits since \(TextTable.cell(session["waitingSince"]))")
+        output.done(
+            "session \(id) has been waiting since \(TextTable.cell(session["waitingSince"]))")
         for blocker in session["blockers"]?.elements ?? [] {
             output.done("  \(AdminCommand.candidate(blocker))")
         }
         for release in session["releases"]?.elements ?? [] {
-            output.done("  would release it: \(TextTable.cell(release["text"]))")
+            output.done("  would be assigned \(TextTable.cell(release["text"]))")
         }
         if session["triedAll"]?.bool == false {
-            output.done("  not every change was tried: there are too many")
+            output.done("  there are too many possible changes; not all were evaluated")
         }
     }
 
@@ -169,6 +170,6 @@ extension AdminCommand {
         let reasons = value["reasons"]?.elements ?? []
         let against = reasons.map { TextTable.cell($0["text"] ?? $0["code"]) }
         let name = TextTable.cell(value["agent"])
-        return against.isEmpty ? "\(name): ready" : "\(name): \(against.joined(separator: ", "))"
+        return against.isEmpty ? "\(name): eligible" : "\(name): \(against.joined(separator: ", "))"
     }
 }

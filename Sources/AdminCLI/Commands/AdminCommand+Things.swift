@@ -25,7 +25,7 @@ extension AdminCommand {
                 .init("webhookSecret", .text(Text(Base64URL.string(SecureRandom.bytes(32))))),
             ]
             let made = try client.send(.post, path, .object(body + fields + secrets()))
-            output.done("project \(made["id"]?.string ?? "") is made", made)
+            output.done("project \(made["id"]?.string ?? "") created", made)
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2)) + secrets()
             let id = try projectID(words[1])
@@ -44,8 +44,8 @@ extension AdminCommand {
             output.list(
                 try client.items("\(path)/\(projectID(words[1]))/pools"),
                 [
-                    .init("ID", "id"), .init("NAME", "name"), .init("UNTIL S", "untilSeconds"),
-                    .init("MANNED", "manned"), .init("MEMBERS", "members"),
+                    .init("ID", "id"), .init("NAME", "name"), .init("FALLBACK (S)", "untilSeconds"),
+                    .init("STAFFED", "manned"), .init("MEMBERS", "members"),
                 ])
         case ("desk", 2): output.show(try client.get("\(path)/\(projectID(words[1]))/desk"))
         case ("webhook", 2): output.show(try client.get("\(path)/\(projectID(words[1]))/webhook"))
@@ -53,7 +53,7 @@ extension AdminCommand {
             let id = try projectID(words[1])
             let set = try client.send(
                 .post, "\(path)/\(id)/webhook", ["url": .text(Text(words[2]))])
-            output.done("Telegram delivers to \(set["url"]?.string ?? "") now", set)
+            output.done("Telegram now delivers updates to \(set["url"]?.string ?? "")", set)
         default: throw AdminCommand.wrong("project")
         }
     }
@@ -110,7 +110,7 @@ extension AdminCommand {
                     "isAdmin": .bool(arguments.flags.contains("admin")),
                 ])
             tellPassword(
-                "agent \(made["id"]?.string ?? "") is made", isMade ? password : nil, made)
+                "agent \(made["id"]?.string ?? "") created", isMade ? password : nil, made)
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2))
             let id = try agentID(words[1])
@@ -128,7 +128,7 @@ extension AdminCommand {
         let changed = try client.send(
             .put, "/api/v1/agents/\(agent["id"]?.string ?? "")",
             ["password": .text(Text(password))])
-        tellPassword("the password of \(login) is changed", isMade ? password : nil, changed)
+        tellPassword("password of \(login) changed", isMade ? password : nil, changed)
     }
 
     /// The password in the file that an option names, or a new one.
@@ -143,7 +143,7 @@ extension AdminCommand {
     private func tellPassword(_ sentence: String, _ password: String?, _ value: JSONValue) {
         guard let password else { return output.done(sentence, value) }
         let document = (value.members ?? []) + [.init("password", .text(Text(password)))]
-        output.done("\(sentence): \(password)", .object(document))
+        output.done("\(sentence); password: \(password)", .object(document))
     }
 
     func link(_ words: [String]) throws {
@@ -169,7 +169,7 @@ extension AdminCommand {
                 body.append(.init("code", .text(Text(code))))
             }
             let made = try client.send(.post, path, .object(body + fields))
-            output.done(made["url"]?.string ?? "the link is made", made)
+            output.done(made["url"]?.string ?? "link created", made)
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2))
             let id = try id(words[1], in: path, by: ["code"])

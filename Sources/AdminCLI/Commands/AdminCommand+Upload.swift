@@ -9,7 +9,7 @@ extension AdminCommand {
     /// for or it is too large.
     func sendFile(_ file: String, in session: String) throws {
         guard let data = FileManager.default.contents(atPath: file) else {
-            throw AdminFailure("\(file) can't be read", code: EX_NOINPUT)
+            throw AdminFailure("cannot read \(file)", code: EX_NOINPUT)
         }
         let bytes = Array(data)
         let type = FileType.of(bytes)
@@ -17,7 +17,7 @@ extension AdminCommand {
         let fits = Int64(bytes.count) <= FileOffer.Kind.photo.maxBytes
         let kind = arguments.options["kind"] ?? (isPhoto && fits ? "photo" : "document")
         guard FileOffer.Kind(word: Text(kind)) != nil else {
-            throw Arguments.Problem(description: "--kind is photo or document")
+            throw Arguments.Problem(description: "--kind must be photo or document")
         }
         let name = file.split(separator: "/").last.map(String.init) ?? "file"
         var path = try sessionPath(session) + "/files?kind=\(kind)&name=\(Self.escaped(name))"
@@ -27,7 +27,9 @@ extension AdminCommand {
         if arguments.flags.contains("confirm") { path += "&confirm=true" }
         let answer = try client.upload(path, bytes, type: type)
         if output.isJSON { return output.show(answer) }
-        output.done("\(name) is on its way as a \(kind); `session history \(session)` shows it")
+        output.done(
+            "\(name) queued as a \(kind); `roundhouse session history \(session)` shows its "
+                + "delivery state")
     }
 
     /// A value of a query.

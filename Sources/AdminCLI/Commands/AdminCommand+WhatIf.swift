@@ -36,22 +36,23 @@ extension AdminCommand {
             (1...100_000).contains(count)
         else {
             throw Arguments.Problem(
-                description: "\(text) is no time; say 2026-12-31T08:00:00Z, or 24h for a day ago")
+                description: "\(text) is not a valid time; use a time such as "
+                    + "2026-12-31T08:00:00Z, or 24h for a day ago")
         }
         return RFC3339.text(milliseconds: now - count * unit)
     }
 
     private static let figures: [(String, String)] = [
-        ("given to agents", "assigned"), ("handed on", "handedOn"),
-        ("waited, median (s)", "medianWaitSeconds"), ("waited, 95 in 100 (s)", "p95WaitSeconds"),
-        ("waited longest (s)", "longestWaitSeconds"),
-        ("waited, all together (s)", "unassignedSeconds"), ("still waiting", "waiting"),
+        ("assigned", "assigned"), ("reassigned", "handedOn"),
+        ("median wait (s)", "medianWaitSeconds"), ("p95 wait (s)", "p95WaitSeconds"),
+        ("longest wait (s)", "longestWaitSeconds"),
+        ("total wait (s)", "unassignedSeconds"), ("still waiting", "waiting"),
     ]
 
     /// A report for people.
     static func lines(of report: JSONValue) -> [String] {
         let sides = [report["asItWas"] ?? .null, report["asAsked"] ?? .null]
-        var table = TextTable(heads: ["", "AS IT WAS", "AS ASKED"])
+        var table = TextTable(heads: ["", "ACTUAL", "WHAT-IF"])
         for (name, field) in figures {
             table.rows.append([name] + sides.map { TextTable.cell($0[field]) })
         }
@@ -66,18 +67,18 @@ extension AdminCommand {
             return shares
         }
         for name in names {
-            table.rows.append(["sessions of \(name)"] + shares.map { $0[name] ?? "0" })
+            table.rows.append(["assigned to \(name)"] + shares.map { $0[name] ?? "0" })
         }
         func path(_ agents: JSONValue?) -> String {
             let names = (agents?.elements ?? []).map { TextTable.cell($0["name"]) }
             return names.isEmpty ? "-" : names.joined(separator: ", ")
         }
-        var sessions = TextTable(heads: ["SESSION", "AS IT WAS", "AS ASKED"])
+        var sessions = TextTable(heads: ["SESSION", "ACTUAL", "WHAT-IF"])
         sessions.rows = (report["differences"]?.elements ?? []).map {
             [TextTable.cell($0["session"]), path($0["asItWas"]), path($0["asAsked"])]
         }
         let count = TextTable.cell(report["changed"])
-        let said = "sessions that come to other agents: \(count)"
+        let said = "sessions assigned to different agents: \(count)"
         return table.lines + ["", said] + (sessions.rows.isEmpty ? [] : sessions.lines)
             + notes(of: report)
     }
@@ -86,11 +87,11 @@ extension AdminCommand {
     private static func notes(of report: JSONValue) -> [String] {
         func count(_ path: String) -> String { TextTable.cell(TextTable.value(report, at: path)) }
         return [
-            ("notRepeated", "things that agents did found no place under these rules"),
-            ("unknown", "were done with sessions that had been completed for long before"),
+            ("notRepeated", "recorded agent actions could not be replayed under these rules"),
+            ("unknown", "actions were on sessions completed before the journal's starting state"),
             (
                 "record.different",
-                "assignments differ from the histories: the journal lacks something"
+                "assignments differ from the session histories; the journal is incomplete"
             ),
         ].compactMap { path, text in count(path) == "0" ? nil : "\(count(path)) \(text)" }
     }

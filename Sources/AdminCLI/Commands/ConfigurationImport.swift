@@ -28,8 +28,8 @@ final class ConfigurationImport {
     func apply(_ document: JSONValue) throws {
         guard document["roundhouse"]?.int == ConfigurationExport.version else {
             throw AdminFailure(
-                "the document does not begin with \"roundhouse\": \(ConfigurationExport.version); "
-                    + "it is not one that `roundhouse export` of this release wrote",
+                "the document lacks \"roundhouse\": \(ConfigurationExport.version); import a file "
+                    + "written by `roundhouse export` of this release",
                 code: EX_DATAERR)
         }
         for agent in document["agents"]?.elements ?? [] { try applyAgent(agent) }
@@ -43,11 +43,11 @@ final class ConfigurationImport {
     private func applyAgent(_ wanted: JSONValue) throws {
         let login = try name(wanted, "login", "agents")
         let found = current.agents.first { $0["login"]?.string == login }
-        if found?.says(wanted) == true { return note("agent", login, "as it is") }
+        if found?.says(wanted) == true { return note("agent", login, "unchanged") }
         var fields = (wanted.members ?? []).filter { $0.name != "login" }
         if found == nil {
             var id = ""
-            try step("agent", login, "made, with a password that nobody knows: reset it") {
+            try step("agent", login, "created with a random password; reset the password") {
                 let password = Base64URL.string(SecureRandom.bytes(24))
                 let account: JSONValue = [
                     "login": .text(Text(login)), "name": wanted["name"] ?? .text(Text(login)),
@@ -63,7 +63,9 @@ final class ConfigurationImport {
             // It would end its own sign-in, and with it the import.
             fields.removeAll { ["isActive", "isAdmin"].contains($0.name) && $0.value == false }
             if found?.says(.object(fields)) == true {
-                return note("agent", login, "as it is: the import runs as this administrator")
+                return note(
+                    "agent", login,
+                    "unchanged; the import cannot demote or deactivate its own account")
             }
         }
         try step("agent", login, "changed") {
@@ -78,14 +80,14 @@ final class ConfigurationImport {
         let fields = (wanted.members ?? []).filter { !ConfigurationImport.parts.contains($0.name) }
         guard let found = current.projects.first(where: { $0["botUsername"]?.string == bot })
         else {
-            try step("project", bot, "made, without a token: set it") {
+            try step("project", bot, "created without a bot token; set the token") {
                 let secret = Base64URL.string(SecureRandom.bytes(32))
                 let body = fields + [.init("webhookSecret", .text(Text(secret)))]
                 try client.send(.post, "/api/v1/projects", .object(body))
             }
             return
         }
-        if found.says(.object(fields)) { return note("project", bot, "as it is") }
+        if found.says(.object(fields)) { return note("project", bot, "unchanged") }
         let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")"
         try step("project", bot, "changed") { try client.send(.put, path, .object(fields)) }
     }
@@ -105,7 +107,7 @@ final class ConfigurationImport {
             let poolName = try name(pool, "name", "pools")
             let known = found?["pools"]?.elements?.first { $0["name"]?.string == poolName }
             if known?.says(pool) == true { continue }
-            try step("pool of \(bot)", poolName, known == nil ? "made" : "changed") {
+            try step("pool of \(bot)", poolName, known == nil ? "created" : "changed") {
                 let body = try JSONValue.object(
                     (pool.members ?? []).map { field in
                         field.name == "only" ? .init("only", try rule(field.value)) : field
@@ -117,7 +119,9 @@ final class ConfigurationImport {
                 }
             }
         }
-        for (part, what) in [("desk", "texts of"), ("moderation", "rules about texts of")] {
+        for (part, what) in [
+            ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
+        ] {
             guard let document = wanted[part], found?[part]?.says(document) != true else {
                 continue
             }
@@ -133,8 +137,8 @@ final class ConfigurationImport {
         let hooks = current.projects.first { $0["botUsername"]?.string == bot }?["hooks"]
         let found = hooks?.elements?.first { $0["url"]?.string == url }
         if found?.says(wanted) == true { return }
-        let made = "made, with a secret that nobody knows: renew it"
-        try step("hook of \(bot)", url, found == nil ? made : "changed") {
+        let made = "created with a random secret; renew it with `roundhouse hook secret`"
+        try step("outgoing webhook of \(bot)", url, found == nil ? made : "changed") {
             if let id = current.hookIDs[bot]?[url] {
                 try client.send(.put, "/api/v1/hooks/\(id)", wanted)
             } else {
@@ -146,8 +150,8 @@ final class ConfigurationImport {
     private func applyLink(_ wanted: JSONValue) throws {
         let code = try name(wanted, "code", "links")
         let found = current.links.first { $0["code"]?.string == code }
-        if found?.says(wanted) == true { return note("link", code, "as it is") }
-        try step("link", code, found == nil ? "made" : "changed") {
+        if found?.says(wanted) == true { return note("link", code, "unchanged") }
+        try step("link", code, found == nil ? "created" : "changed") {
             let bot = (wanted["project"] ?? found?["project"])?.string ?? ""
             let body = try JSONValue.object(
                 (wanted.members ?? []).map { field in
@@ -183,7 +187,8 @@ final class ConfigurationImport {
     private func agent(_ login: JSONValue?) throws -> JSONValue {
         guard let login = login?.string, let id = current.agentIDs[login] else {
             throw AdminFailure(
-                "there is no agent \(TextTable.cell(login)); nothing that names it was changed",
+                "agent \(TextTable.cell(login)) not found; the item that refers to this agent was "
+                    + "not changed",
                 code: EX_DATAERR)
         }
         return .text(Text(id))
@@ -192,7 +197,7 @@ final class ConfigurationImport {
     private func project(_ bot: JSONValue?) throws -> JSONValue {
         guard let bot = bot?.string, let id = current.projectIDs[bot] else {
             throw AdminFailure(
-                "there is no project with the bot \(TextTable.cell(bot))", code: EX_DATAERR)
+                "no project uses the bot \(TextTable.cell(bot))", code: EX_DATAERR)
         }
         return .text(Text(id))
     }
@@ -236,7 +241,7 @@ final class ConfigurationImport {
         do {
             if !isDryRun { try change() }
         } catch {
-            note(kind, name, "failed; the import ends here")
+            note(kind, name, "failed; import stopped")
             throw error
         }
         note(kind, name, what)

@@ -27,7 +27,7 @@ struct OperationsClient {
         let loop = try EventLoop()
         defer { loop.shutDown() }
         let outcome = Outcome(
-            Failure(description: "\(address): no answer within \(patience)", wasSent: true))
+            Failure(description: "\(address): no response within \(patience)", wasSent: true))
         let timer = loop.schedule(after: patience) { loop.stop() }
         loop.connect(to: address, timeout: patience) { [address] result in
             switch result {

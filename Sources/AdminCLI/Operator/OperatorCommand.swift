@@ -37,7 +37,8 @@ public struct OperatorCommand {
         let text = operations ?? "\(configuration.operationsListen)"
         guard let address = SocketAddress(text) else {
             throw ConfigurationError(
-                file: text, path: "", detail: "is no address such as 127.0.0.1:9080")
+                file: text, path: "",
+                detail: "is not a valid address; use IP:PORT, such as 127.0.0.1:9080")
         }
         host = text
         client = OperationsClient(address: address, patience: .seconds(15))
@@ -76,12 +77,12 @@ public struct OperatorCommand {
             if let view = try? status(), view.isMembershipCommitted,
                 view.membership.contains(where: { $0.node == node && $0.isVoter })
             {
-                print("node \(node) votes")
+                print("node \(node) is a voter")
                 return 0
             }
             usleep(OperatorCommand.look)
         }
-        complain("node \(node) is a member and does not vote yet; look at its log")
+        complain("node \(node) is a member but not yet a voter; check its log")
         return EX_TEMPFAIL
     }
 
@@ -93,7 +94,7 @@ public struct OperatorCommand {
                 print(String(decoding: JSON.encode(view.membership), as: UTF8.self))
                 return 0
             }
-            print("NODE  VOTES  REACHED  LAG       ADDRESS")
+            print("NODE  VOTER  REACHABLE  LAG       ADDRESS")
             for member in view.membership {
                 let lag = view.members.first { $0.id == member.node }.map { "\($0.lag)" } ?? "-"
                 let cells = [
@@ -101,13 +102,15 @@ public struct OperatorCommand {
                     (member.isVoter ? "yes" : "no").padding(
                         toLength: 7, withPad: " ", startingAt: 0),
                     (member.isReachable ? "yes" : "no").padding(
-                        toLength: 9, withPad: " ", startingAt: 0),
+                        toLength: 11, withPad: " ", startingAt: 0),
                     lag.padding(toLength: 10, withPad: " ", startingAt: 0),
-                    member.peer ?? "not known",
+                    member.peer ?? "unknown",
                 ]
                 print(cells.joined())
             }
-            if !view.isMembershipCommitted { print("the newest change is not committed yet") }
+            if !view.isMembershipCommitted {
+                print("the latest membership change is not committed yet")
+            }
             return 0
         } catch {
             complain("\(error)")
@@ -122,8 +125,8 @@ public struct OperatorCommand {
             let view = try status()
             print("the cluster is at feature level \(view.level ?? 1)")
             for member in view.membership {
-                let newest = member.newestLevel.map { "knows levels up to \($0)" }
-                print("node \(member.node): \(newest ?? "not reached from node \(view.node)")")
+                let newest = member.newestLevel.map { "supports levels up to \($0)" }
+                print("node \(member.node): \(newest ?? "unreachable from node \(view.node)")")
             }
             return 0
         } catch {
@@ -145,8 +148,9 @@ public struct OperatorCommand {
         guard answer.status == 200, let challenge = body?["challenge"].flatMap({ Hex.decode($0) })
         else {
             throw OperationsClient.Failure(
-                description: "\(host) gives no challenge; is it an operations listener of this "
-                    + "release?", wasSent: false)
+                description: "\(host) did not return a challenge; check that it is the operations "
+                    + "listener of a node that runs this release",
+                wasSent: false)
         }
         return challenge
     }
@@ -185,23 +189,23 @@ public struct OperatorCommand {
             let done = try? decoder.decode(PasswordAnswer.self, from: Data(answer.body))
         {
             let kind = done.isAdmin ? "administrator" : "agent"
-            print("the password of the \(kind) \(done.login) is changed; they are signed out")
+            print("password of \(kind) \(done.login) changed; the account is signed out")
             return 0
         }
         if answer.status == 200,
             let done = try? decoder.decode(OperatorAnswer.self, from: Data(answer.body))
         {
             switch request {
-            case .add: print("node \(done.node) is a member; it votes once it is near the tip")
-            case .remove: print("node \(done.node) is removed; its number is never used again")
-            case .transfer: print("node \(done.node) leads")
+            case .add: print("node \(done.node) added; it becomes a voter when it has caught up")
+            case .remove: print("node \(done.node) removed; its ID cannot be reused")
+            case .transfer: print("node \(done.node) is the leader")
             case .raiseLevel, .syncClock, .resetPassword:
                 preconditionFailure("its answer has no node")
             }
             return 0
         }
         guard let problem = try? decoder.decode(ProblemText.self, from: Data(answer.body)) else {
-            complain("\(host) answered with status \(answer.status)")
+            complain("\(host) responded with HTTP status \(answer.status)")
             return EX_SOFTWARE
         }
         complain("\(problem.title): \(problem.detail) \(problem.hint)")

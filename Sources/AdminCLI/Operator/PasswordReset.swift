@@ -16,11 +16,11 @@ public enum PasswordReset {
             } ?? Base64URL.string(SecureRandom.bytes(12))
         guard (8...Agreed.maxPasswordBytes).contains(password.utf8.count) else {
             throw Arguments.Problem(
-                description: "a password has 8 to \(Agreed.maxPasswordBytes) bytes")
+                description: "the password must be 8 to \(Agreed.maxPasswordBytes) bytes long")
         }
         let hash = Scrypt().hash(password: Array(password.utf8))
         let code = try command.run(.resetPassword(login: login, hash: hash))
-        if code == 0, passwordFile == nil { print("it is \(password)") }
+        if code == 0, passwordFile == nil { print("new password: \(password)") }
         return code
     }
 }

@@ -22,7 +22,8 @@ public enum StatusReport {
         for text in addresses {
             guard let address = SocketAddress(text) else {
                 throw ConfigurationError(
-                    file: text, path: "", detail: "is no address such as 127.0.0.1:9080")
+                    file: text, path: "",
+                    detail: "is not a valid address; use IP:PORT, such as 127.0.0.1:9080")
             }
             rows.append(ask(address, text, loop))
         }
@@ -40,7 +41,7 @@ public enum StatusReport {
                     var json = JSONWriter()
                     json.beginObject()
                     json.field("operations", row.address)
-                    json.field("error", row.problem ?? "no answer")
+                    json.field("error", row.problem ?? "no response")
                     json.endObject()
                     print(String(decoding: json.bytes, as: UTF8.self))
                 }
@@ -54,7 +55,7 @@ public enum StatusReport {
     }
 
     private static func ask(_ address: SocketAddress, _ text: String, _ loop: EventLoop) -> Row {
-        var row = Row(address: text, body: nil, problem: "no answer within \(patience)")
+        var row = Row(address: text, body: nil, problem: "no response within \(patience)")
         let timer = loop.schedule(after: patience) { loop.stop() }
         loop.connect(to: address, timeout: patience) { result in
             switch result {
@@ -69,7 +70,7 @@ public enum StatusReport {
                     if response.status == 200 {
                         row.body = response.body
                     } else {
-                        row.problem = "answered with status \(response.status)"
+                        row.problem = "HTTP status \(response.status)"
                     }
                     loop.stop()
                 }
@@ -99,7 +100,7 @@ public enum StatusReport {
         var table: [[String]] = [heads]
         for (row, view) in zip(rows, views) {
             guard let view else {
-                table.append([row.address, row.problem ?? "no answer"])
+                table.append([row.address, row.problem ?? "no response"])
                 continue
             }
             let lag =
@@ -128,8 +129,8 @@ public enum StatusReport {
             for note in view.storageNotes ?? [] { print("node \(view.node): \(note)") }
             if let last = view.lastErasure, last > view.erasedThrough ?? 0 {
                 print(
-                    "node \(view.node): files still hold what was erased at index \(last); "
-                        + "its log begins behind \(view.base)")
+                    "node \(view.node): its files still contain data erased at index \(last); its "
+                        + "log is compacted through index \(view.base)")
             }
         }
     }

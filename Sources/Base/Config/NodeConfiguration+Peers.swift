@@ -20,7 +20,7 @@ extension NodeConfiguration {
             try refuseBeyondLoopback(address, "peer", member)
             try member.finish()
             guard members.updateValue(address, forKey: NodeID(UInt64(number))) == nil else {
-                throw member.problem("node", "\(number) is given to two members")
+                throw member.problem("node", "\(number) is used by two members")
             }
         }
         for (place, text) in (try top.texts("join") ?? []).enumerated() {
@@ -32,7 +32,7 @@ extension NodeConfiguration {
             join.append(address)
         }
         guard join.isEmpty || peerListen != nil else {
-            throw top.problem("peer", "is missing; the members need an address to connect to")
+            throw top.problem("peer", "is missing; other nodes need an address to connect to")
         }
         guard members.count <= Self.maxMembers else {
             throw top.problem("members", "has more than \(Self.maxMembers) nodes")
@@ -52,14 +52,15 @@ extension NodeConfiguration {
         for text in addresses {
             guard let address = SocketAddress(text) else {
                 throw ConfigurationError(
-                    file: text, path: "", detail: "is no address such as 10.0.0.1:7081")
+                    file: text, path: "",
+                    detail: "is not a valid address; use IP:PORT, such as 10.0.0.1:7081")
             }
             result.join.append(address)
         }
         guard peerListen != nil else {
             throw ConfigurationError(
                 file: "the configuration", path: "$.peer",
-                detail: "is missing; the members need an address to connect to")
+                detail: "is missing; other nodes need an address to connect to")
         }
         return result
     }
@@ -80,11 +81,11 @@ extension NodeConfiguration {
         }
         guard isInsecure != (peerTLS != nil) else {
             throw isInsecure
-                ? peer.problem("insecure", "contradicts `tls`; take one of them away")
+                ? peer.problem("insecure", "conflicts with `tls`; remove one of them")
                 : peer.problem(
                     "tls",
-                    "is missing; `cluster/certs` makes certificates. Where all nodes are on one "
-                        + "machine, `\"insecure\": true` beside `listen` does without")
+                    "is missing; create certificates with `cluster/certs`, or set `\"insecure\": "
+                        + "true` next to `listen` if all nodes are on one machine")
         }
         if let peerListen { try refuseBeyondLoopback(peerListen, "listen", peer) }
     }
@@ -96,7 +97,7 @@ extension NodeConfiguration {
         guard peerTLS == nil, !address.isLoopback else { return }
         throw reader.problem(
             key,
-            "\(address) is not a loopback address; nodes connect over the network with "
-                + "certificates only, which `peer.tls` names and `cluster/certs` makes")
+            "\(address) is not a loopback address; peer connections over a network require TLS, so "
+                + "create certificates with `cluster/certs` and set `peer.tls`")
     }
 }

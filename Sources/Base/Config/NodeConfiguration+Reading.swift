@@ -8,13 +8,14 @@ extension NodeConfiguration {
     public static func read(_ file: String) throws(ConfigurationError) -> NodeConfiguration {
         guard let data = FileManager.default.contents(atPath: file) else {
             throw ConfigurationError(
-                file: file, path: "", detail: "can't be read; check that it exists and may be read")
+                file: file, path: "",
+                detail: "cannot be read; check that the file exists and is readable")
         }
         let value: JSONValue
         do {
             value = try JSONValue.parse(Array(data))
         } catch {
-            throw ConfigurationError(file: file, path: "", detail: "is not JSON: \(error)")
+            throw ConfigurationError(file: file, path: "", detail: "is not valid JSON: \(error)")
         }
         let directory = URL(fileURLWithPath: file).deletingLastPathComponent().path
         return try NodeConfiguration(value, file: file, directory: directory)
@@ -40,7 +41,7 @@ extension NodeConfiguration {
         members = [:]
         if let name = try top.text("cluster") {
             guard name.utf8.count <= 64, name.utf8.allSatisfy(Self.isNameByte) else {
-                throw top.problem("cluster", "must be 1 to 64 characters of A-Z a-z 0-9 _ -")
+                throw top.problem("cluster", "must be 1 to 64 characters from A-Z a-z 0-9 _ -")
             }
             cluster = Text(name)
         }
@@ -121,7 +122,7 @@ extension NodeConfiguration.PublicListener {
                 url.utf8.count <= Agreed.maxURLBytes
             else {
                 throw section.problem(
-                    "url", "must be an http or https URL without a final slash")
+                    "url", "must be an http or https URL without a trailing slash")
             }
         }
         certificateFile = try section.text("certificateFile").map(absolute)

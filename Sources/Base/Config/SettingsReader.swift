@@ -20,7 +20,7 @@ struct SettingsReader {
         for (place, member) in members.enumerated()
         where members[..<place].contains(where: { $0.name == member.name }) {
             throw ConfigurationError(
-                file: file, path: "\(path).\(member.name)", detail: "is given twice")
+                file: file, path: "\(path).\(member.name)", detail: "is set twice")
         }
     }
 
@@ -59,7 +59,7 @@ struct SettingsReader {
     mutating func text(_ key: String) throws(ConfigurationError) -> String? {
         guard let value = value(key) else { return nil }
         guard let text = value.string, !text.isEmpty else {
-            throw problem(key, "must be a text that is not empty")
+            throw problem(key, "must be a non-empty string")
         }
         return text
     }
@@ -71,7 +71,7 @@ struct SettingsReader {
         var texts: [String] = []
         for (place, element) in elements.enumerated() {
             guard let text = element.string else {
-                throw problem("\(key)[\(place)]", "must be a text")
+                throw problem("\(key)[\(place)]", "must be a string")
             }
             texts.append(text)
         }
@@ -85,7 +85,7 @@ struct SettingsReader {
         guard let value = value(key) else { return nil }
         guard let number = value.int, range.contains(Int(number)) else {
             throw problem(
-                key, "must be a whole number from \(range.lowerBound) to \(range.upperBound)")
+                key, "must be an integer from \(range.lowerBound) to \(range.upperBound)")
         }
         return Int(number)
     }
@@ -117,7 +117,8 @@ struct SettingsReader {
     func finish() throws(ConfigurationError) {
         if let unknown = members.first(where: { !taken.contains($0.name) }) {
             let known = taken.map(\.string).sorted().joined(separator: ", ")
-            throw problem(unknown.name.string, "is unknown; known here are \(known)")
+            throw problem(
+                unknown.name.string, "is not a known setting; valid settings here are \(known)")
         }
     }
 }

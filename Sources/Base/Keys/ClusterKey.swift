@@ -17,8 +17,8 @@ public enum ClusterKey {
         guard stat(file, &status) == 0, let data = FileManager.default.contents(atPath: file)
         else {
             throw problem(
-                "can't be read; make one with `roundhouse key new > \(file)` and copy it to every "
-                    + "node")
+                "cannot be read; create a key with `roundhouse key new > \(file)` and copy it to "
+                    + "every node")
         }
         guard status.st_mode & 0o077 == 0 else {
             throw problem("is readable by others; run `chmod 600 \(file)`")
@@ -26,7 +26,8 @@ public enum ClusterKey {
         let text = String(decoding: data, as: UTF8.self)
             .trimmingCharacters(in: .whitespacesAndNewlines)
         guard let key = Hex.decode(text), key.count == Secrets.keyBytes else {
-            throw problem("must hold 64 hexadecimal characters; make one with `roundhouse key new`")
+            throw problem(
+                "must contain 64 hexadecimal characters; create a key with `roundhouse key new`")
         }
         return key
     }

@@ -50,7 +50,9 @@ package final class BotFiles {
         underWay += 1
         client.call(.getFile(id: id), token: token) { [weak self] result in
             let told = BotFiles.told(result)
-            guard let self else { return completion(.failure(.refused("the node is stopping"))) }
+            guard let self else {
+                return completion(.failure(.refused("the node is shutting down")))
+            }
             switch told {
             case .failure(let failure): finish(.failure(failure), completion)
             case .success(let file): download(file, token, completion)
@@ -63,7 +65,8 @@ package final class BotFiles {
             return finish(.failure(.tooLarge), completion)
         }
         guard BotMethod.isPlainPath(file.path) else {
-            return finish(.failure(.refused("the Bot API tells an unusual path")), completion)
+            return finish(
+                .failure(.refused("the Bot API returned an invalid file path")), completion)
         }
         client.download(file.path, token: token) { [weak self] result in
             let bytes: Result<[UInt8], Failure> =
@@ -71,7 +74,7 @@ package final class BotFiles {
                 case .success(let response) where response.status == 200:
                     .success(response.body)
                 case .success(let response):
-                    .failure(.refused("the download was answered with \(response.status)"))
+                    .failure(.refused("the download failed with HTTP status \(response.status)"))
                 case .failure(let failure): .failure(BotFiles.refused(failure))
                 }
             guard let self else { return completion(bytes) }
@@ -96,7 +99,7 @@ package final class BotFiles {
             switch answer {
             case .ok(let value):
                 return BotFile(value).map { .success($0) }
-                    ?? .failure(.refused("the Bot API's answer has another form than it should"))
+                    ?? .failure(.refused("the Bot API response has an unexpected format"))
             case .retryAfter(_, let reason), .unavailable(let reason):
                 return .failure(.refused(shown(reason)))
             case .failed(let failure):

@@ -85,7 +85,7 @@ package final class BotInquiries {
 
     private static func answers(of inquiry: Inquiry) -> Answers {
         let seconds = Limits.patience.components.seconds
-        let reason = Text("Telegram has not answered for \(seconds) seconds or more")
+        let reason = Text("no response for \(seconds) seconds or more")
         return (bot: inquiry.bot ?? .silent(reason), webhook: inquiry.webhook ?? .silent(reason))
     }
 
@@ -102,7 +102,7 @@ package final class BotInquiries {
             switch answer {
             case .ok(let result):
                 return value(result).map { .told($0) }
-                    ?? .silent("the Bot API's answer has another form than it should")
+                    ?? .silent("the Bot API response has an unexpected format")
             case .retryAfter(_, let reason), .unavailable(let reason):
                 return .silent(shown(reason))
             case .failed(let failure):

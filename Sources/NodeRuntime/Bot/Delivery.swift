@@ -296,15 +296,15 @@ final class Delivery {
         case .failed, .uncertain:
             node.metrics.count(.messagesFailed)
             node.log.warning(
-                "a message was not delivered",
+                "message delivery failed or is uncertain",
                 [
                     "outbox": .count(message.id.rawValue), "result": .text("\(result)"),
                 ])
         case .retry(_, let reason):
             node.metrics.count(.messagesRetried)
             node.log.warning(
-                "a message could not be sent yet",
-                ["outbox": .count(message.id.rawValue), "reason": .text(reason.string)])
+                "message delivery will be retried",
+                ["outbox": .count(message.id.rawValue), "reason": .text(StoredReason.text(reason))])
         }
     }
 

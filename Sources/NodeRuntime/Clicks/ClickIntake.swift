@@ -156,7 +156,8 @@ package final class ClickIntake: @unchecked Sendable {
             last = place == read.rows.count - 1 ? newest : row.position
             var reader = ByteReader(row.body)
             guard case .clicks(let some)? = try? Command.decode(&reader) else {
-                bad.append(.init(position: row.position, reason: "its bytes hold no clicks"))
+                bad.append(
+                    .init(position: row.position, reason: "the row cannot be decoded as clicks"))
                 continue
             }
             clicks += some
@@ -215,7 +216,8 @@ package final class ClickIntake: @unchecked Sendable {
                 if let (first, second) = ClickRuns.halves(run) {
                     runs.insert(contentsOf: [first, second], at: 0)
                 } else {
-                    bad.append(.init(position: last, reason: "a click is longer than an entry"))
+                    bad.append(
+                        .init(position: last, reason: "a click exceeds the maximum log entry size"))
                 }
                 submitNext(through: last)
             case .refused, .unknown, .readable: putOff()
@@ -229,7 +231,7 @@ package final class ClickIntake: @unchecked Sendable {
         for row in bad {
             node.metrics.count(.spoolRowsLeftOut)
             node.log.error(
-                "spooled clicks can't be read and are left out",
+                "skipped unreadable spooled clicks",
                 ["position": .number(row.position), "reason": .text(row.reason)])
         }
         node.stores.spool.remove(through: last)

@@ -207,10 +207,11 @@ final class HookSender {
             node.metrics.count(.hooksFailed)
             line.hasFailed = true
             node.log.warning(
-                "an event was not delivered to a hook",
+                "outgoing webhook delivery failed",
                 [
                     "hook": .count(hook.id.rawValue),
-                    "delivery": .text(hook.name(of: delivery)), "reason": .text(reason.string),
+                    "delivery": .text(hook.name(of: delivery)),
+                    "reason": .text(StoredReason.text(reason)),
                 ])
         }
         // Earlier successes of this line end its failures, but are not committed yet.

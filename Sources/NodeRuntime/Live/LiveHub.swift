@@ -131,7 +131,7 @@ package final class LiveHub {
     /// Closes every console's connection, for a node that gives way; they come back by themselves.
     func closeAll() {
         for number in consoles.keys.sorted() {
-            consoles[number]?.socket.close(code: 1012, reason: "this node starts anew")
+            consoles[number]?.socket.close(code: 1012, reason: "node is restarting")
         }
     }
 

@@ -62,7 +62,7 @@ final class BacklogWatch {
         guard backlog.isHolding, !wasHolding else { return }
         node.metrics.count(.writesHeld)
         node.log.warning(
-            "state.db is far behind; this node takes no entries until it has caught up",
+            "state.db is far behind the log; pausing new entries until it catches up",
             ["waitingRows": .number(Int64(rows))])
         again()
     }
@@ -72,7 +72,7 @@ final class BacklogWatch {
             guard let self, !node.isRetired else { return }
             let told = backlog.look(waitingRows: node.stores.state.pendingRows)
             guard !backlog.isHolding else { return again() }
-            node.log.info("state.db has caught up; entries are taken again", [:])
+            node.log.info("state.db caught up; accepting entries again", [:])
             if let told { node.persisted(told) }
         }
     }

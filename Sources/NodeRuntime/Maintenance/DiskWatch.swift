@@ -67,10 +67,10 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
     /// What an operator should know; nil while there is enough room.
     var text: String? {
         guard room != .ok else { return nil }
-        let bytes = free.map { "\($0 >> 20) MiB free" } ?? "no room found"
-        let what = room == .full ? "is full" : "has little room"
-        return "the disk of \(node.stores.directory.path) \(what) (\(bytes)); make room, "
-            + "\((judge.mark + judge.margin) >> 20) MiB end this"
+        let bytes = free.map { "\($0 >> 20) MiB free" } ?? "free space unknown"
+        let what = room == .full ? "is full" : "is low on space"
+        return "the disk of \(node.stores.directory.path) \(what) (\(bytes)); free up space until "
+            + "\((judge.mark + judge.margin) >> 20) MiB are available"
     }
 
     /// Begins to look.
@@ -134,7 +134,7 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
             "lowBelowBytes": .count(judge.mark), "fullBelowBytes": .count(judge.fullBelow),
         ]
         switch room {
-        case .ok: node.log.info("the disk has room again", fields)
+        case .ok: node.log.info("disk space recovered", fields)
         case .low: node.log.warning(text ?? "", fields)
         case .full: node.log.error(text ?? "", fields)
         }
@@ -149,7 +149,7 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
             guard let self else { return }
             isLooking = false
             held = 0
-            node.log.warning("the reserve is released", ["bytes": .count(reserve.size)])
+            node.log.warning("released the disk reserve", ["bytes": .count(reserve.size)])
         }
         if !started { isLooking = false }
     }
@@ -178,7 +178,7 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
         }
         guard !saidNoReserve else { return }
         saidNoReserve = true
-        node.log.warning("no reserve could be made", ["reason": .text(error.description)])
+        node.log.warning("failed to create the disk reserve", ["reason": .text(error.description)])
     }
 }
 
@@ -197,13 +197,14 @@ extension Node {
 extension Problem {
     /// This node's own disk.
     static let diskFull = Problem(
-        503, "disk_full", "The disk of this node is full",
-        detail: "The node can still be read but takes no changes. Nothing was changed.",
-        hint: "Use another node; an operator must make room on this one's disk.")
+        503, "disk_full", "Disk full",
+        detail: "This node's disk is full, so the node serves only reads. Nothing was changed.",
+        hint: "Use another node, and ask an operator to free up disk space on this one.")
     /// Those of a majority.
     package static let disksFull = Problem(
-        503, "disks_full", "The disks of the cluster are full",
-        detail: "The disks of so many nodes are full that no majority could keep a change. "
-            + "Nothing was changed.",
-        hint: "An operator must make room: `roundhouse status` shows on which nodes.")
+        503, "disks_full", "Cluster disks full",
+        detail: "Too many nodes have a full disk, so no quorum can store the change. Nothing was "
+            + "changed.",
+        hint: "Ask an operator to free up disk space. `roundhouse status` shows the affected nodes."
+    )
 }

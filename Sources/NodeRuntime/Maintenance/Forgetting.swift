@@ -88,7 +88,7 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
                 guard let forgetting, !forgetting.node.isStopping else { return }
                 // On a full disk it does not wait: what is missing must not be passed over.
                 guard forgetting.node.stores.state.writtenIndex >= index else {
-                    return forgetting.fail("rows wait to be written")
+                    return forgetting.fail("state.db has pending writes")
                 }
                 forgetting.query(body, next)
             }
@@ -112,11 +112,11 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
             case .failure(let error): fail(error.description)
             }
         }
-        if !started { fail("too much is read at once") }
+        if !started { fail("the query queue is full") }
     }
 
     private func fail(_ why: String) {
-        node.log.warning("erasing is put off", ["reason": .text(why)])
+        node.log.warning("erasure or retention job postponed", ["reason": .text(why)])
         look(after: Limits.retry)
     }
 
@@ -147,7 +147,7 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
     private func eraseNext(_ erasure: Erasure, _ sessions: ArraySlice<SessionID>) {
         guard let session = sessions.first else {
             return put(.finishErasure(erasure.id)) { [self] in
-                node.log.info("a customer was erased", ["erasure": .count(erasure.id.rawValue)])
+                node.log.info("customer erased", ["erasure": .count(erasure.id.rawValue)])
                 look(after: Limits.look)
             }
         }
@@ -176,7 +176,7 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
         } then: { [self] items in
             let count = node.state.session(session)?.historyCount ?? 0
             guard !items.isEmpty || from >= count else {
-                return fail("item \(from) of session \(session) does not read")
+                return fail("cannot read item \(from) of session \(session)")
             }
             put(.eraseSession(erasure.id, session, from: from, items)) { [self] in
                 let end = from + Int64(items.count)

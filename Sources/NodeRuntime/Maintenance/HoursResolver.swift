@@ -41,7 +41,7 @@ package final class HoursResolver {
         if let known = node.state.openTimes(of: project.id), known.end > enough { return }
         guard let times = HoursResolver.times(of: hours, from: now) else {
             return node.log.error(
-                "this node does not know a project's time zone",
+                "project time zone is unknown on this node",
                 ["project": .count(project.id.rawValue), "zone": .text(hours.zone.string)])
         }
         node.submit(.resolveHours(project.id, hours, times)) { _ in

@@ -36,7 +36,7 @@ final class Recovery: CustomStringConvertible {
         peers = host.makePeers(incarnation: SecureRandom.uint64())
         peers.onOutdated = { [unowned host] refusal in
             host.log.error(
-                "the release is too old for the cluster", ["reason": .text("\(refusal)")])
+                "release is too old for the cluster", ["reason": .text("\(refusal)")])
             host.end(code: Roundhouse.outdatedCode)
         }
     }
@@ -71,8 +71,8 @@ final class Recovery: CustomStringConvertible {
 
     /// What the node says of itself meanwhile.
     var description: String {
-        let progress = taker?.progress.map { ", \($0.done) of \($0.of) bytes have come" } ?? ""
-        return "its rows were lost; a snapshot is asked of the other nodes\(progress)"
+        let progress = taker?.progress.map { " (\($0.done) of \($0.of) bytes received)" } ?? ""
+        return "state.db was lost; fetching a snapshot from another node\(progress)"
     }
 
     private func ask() {
@@ -86,7 +86,7 @@ final class Recovery: CustomStringConvertible {
             switch result {
             case .failure(let failure):
                 host.log.warning(
-                    "no snapshot from a peer",
+                    "failed to request a snapshot from peer",
                     ["peer": .count(peer.rawValue), "reason": .text(failure.description)])
                 askLater()
             case .success(let link):

@@ -48,10 +48,12 @@ package final class Repair {
     var text: String? {
         switch state {
         case .idle: nil
-        case .asking, .checking: "bad rows in state.db (\(found)); a peer's copy replaces them"
+        case .asking, .checking:
+            "corrupt rows in state.db (\(found)); restoring from a peer's snapshot"
         case .hopeless:
-            "bad rows in state.db (\(found)) can't be replaced: there is no other node and the "
-                + "log was cut; keep the directory, and restore one whole backup of it"
+            "corrupt rows in state.db (\(found)) cannot be repaired: there is no other node and "
+                + "the log has been compacted; keep the data directory and restore a complete "
+                + "backup"
         }
     }
 
@@ -65,7 +67,7 @@ package final class Repair {
             // No cut under way goes further than what is written by now.
             from = max(node.logBase, node.stores.state.writtenIndex)
             node.log.error(
-                "rows of state.db are bad; another node's copy replaces them",
+                "corrupt rows in state.db; restoring from a peer's snapshot",
                 ["reason": .text(found)])
             ask()
         } else if node.logBase == .zero, error.kind == .corrupt {
@@ -94,7 +96,7 @@ package final class Repair {
             switch result {
             case .failure(let failure):
                 node.log.warning(
-                    "no snapshot from a peer",
+                    "failed to request a snapshot from peer",
                     ["peer": .count(peer.rawValue), "reason": .text(failure.description)])
                 askLater()
             case .success(let link):
@@ -131,11 +133,11 @@ package final class Repair {
             node.host.repairs += 1
             handOver { [weak self] in self?.node.host.install(header) }
         }
-        if !started { refused("too much work for the disk") }
+        if !started { refused("the disk work queue is full") }
     }
 
     private func refused(_ reason: String) {
-        node.log.error("a peer's rows are no better", ["reason": .text(reason)])
+        node.log.error("failed to verify the peer's snapshot", ["reason": .text(reason)])
         node.snapshots.taker.forget()
         state = .asking
         askLater()

@@ -40,7 +40,9 @@ final class ConnectionWatch {
                     + "limits.connectionsPerAddress for one address"),
             Watched(
                 name: "operations", front: operationsFront,
-                cause: "its share of \(budget.operations) file descriptors is in use"),
+                cause: "all \(budget.operations) file descriptors reserved for this listener are "
+                    + "in use"
+            ),
         ]
     }
 
@@ -57,7 +59,7 @@ final class ConnectionWatch {
         if let exhaustion, loop.now >= exhaustionQuietUntil {
             exhaustionQuietUntil = loop.now + Self.repeatNanoseconds
             log.error(
-                "out of file descriptors; files and connections can't be opened",
+                "out of file descriptors; cannot open files or connections",
                 ["reason": .text(exhaustion), "limit": .count(budget.limit)])
         }
         for (place, listener) in watched.enumerated() where loop.now >= listener.quietUntil {

@@ -18,14 +18,14 @@ extension Node {
         let status = replica.status
         if isStopping { return "shutting down" }
         if disk.room == .full { return disk.text }
-        if status.lacksRoom { return "the disks of a majority are full" }
+        if status.lacksRoom { return "a majority of the nodes have a full disk" }
         guard status.configuration.contains(configuration.node) else {
-            return "not a member yet; `roundhouse members add` makes it one"
+            return "not a member yet; add this node with `roundhouse members add`"
         }
-        guard isVoter else { return "catching up before it may vote" }
+        guard isVoter else { return "catching up before becoming a voter" }
         guard status.leader != nil else { return "no leader" }
-        if status.isSuspended { return "the nodes' states differ" }
-        if status.role == .leader && officeEpoch == nil { return "taking office" }
+        if status.isSuspended { return "replicated state differs between nodes" }
+        if status.role == .leader && officeEpoch == nil { return "elected leader, not active yet" }
         // The leader tells of no more commits than it knows to be here: what others have applied
         // says how far there is to go.
         let tip = status.role == .leader ? status.commit : status.heard
@@ -34,7 +34,7 @@ extension Node {
             return "catching up"
         }
         if state.agents.isEmpty && configuration.bootstrap != nil {
-            return "making the first administrator"
+            return "creating the first administrator"
         }
         return nil
     }

@@ -76,7 +76,7 @@ final class SnapshotGiver {
         link.send(.offer(copy.header))
         watch()
         // Who asked may have gone while the copy was made; nobody would tell of it any more.
-        if !link.isOpen { loop.later { [weak self] in self?.end("the connection is over") } }
+        if !link.isOpen { loop.later { [weak self] in self?.end("the connection closed") } }
     }
 
     private func received(_ message: SnapshotMessage?) {
@@ -96,14 +96,14 @@ final class SnapshotGiver {
         case .refused(.notNeeded): end(nil)
         case .refused(let why): end("\(why)")
         case .request, .offer, .chunk, .want, .taken, nil:
-            end("the other node sent what does not belong there")
+            end("unexpected message from the snapshot receiver")
         }
     }
 
     private func watch() {
         guardian?.cancel()
         guardian = loop.schedule(after: Limits.patience) { [weak self] in
-            self?.end("nothing was taken for \(Limits.patience)")
+            self?.end("the receiver acknowledged no data for \(Limits.patience)")
         }
     }
 
@@ -129,7 +129,7 @@ final class SnapshotGiver {
             self?.isReading = false
             self?.send(result, at: offset)
         }
-        if !started { end("too many transfers") }
+        if !started { end("too many snapshot transfers") }
     }
 
     private func send(_ result: Result<[UInt8], StorageError>, at offset: UInt64) {
@@ -137,7 +137,7 @@ final class SnapshotGiver {
         guard !isOver, offset == position else { return pump() }
         switch result {
         case .failure(let error): end(error.description)
-        case .success(let bytes) where bytes.isEmpty: end("the copy is shorter than it was")
+        case .success(let bytes) where bytes.isEmpty: end("the snapshot file is truncated")
         case .success(let bytes):
             link.send(.chunk(offset: offset, bytes))
             position += UInt64(bytes.count)

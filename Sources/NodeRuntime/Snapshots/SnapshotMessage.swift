@@ -50,11 +50,11 @@ enum SnapshotMessage: Hashable {
 
         var description: String {
             switch self {
-            case .notNeeded: "it is not needed any more"
-            case .busy: "another snapshot is under way there"
-            case .noRoom: "the disk lacks room for it"
-            case .damaged: "it arrived damaged twice"
-            case .unavailable: "no copy of state.db that goes far enough could be made"
+            case .notNeeded: "the snapshot is no longer needed"
+            case .busy: "the receiver is already receiving another snapshot"
+            case .noRoom: "the receiver does not have enough disk space"
+            case .damaged: "the snapshot failed its checksum twice"
+            case .unavailable: "the sender cannot provide a recent enough snapshot"
             }
         }
     }

@@ -125,16 +125,18 @@ final class SnapshotTaker {
         case .chunk(let offset, let bytes): took(bytes, at: offset)
         case .refused(let why): fail("\(why)")
         case .request, .want, .taken, .done, nil:
-            fail("the other node sent what does not belong there")
+            fail("unexpected message from the snapshot sender")
         }
     }
 
     private func began(_ header: SnapshotHeader) {
-        guard let link, waiting.isEmpty, offer == nil else { return fail("a second offer") }
+        guard let link, waiting.isEmpty, offer == nil else {
+            return fail("duplicate snapshot offer")
+        }
         guard !isWriting else { return offer = header }
         guard isNeeded(header.mark) else { return refuse(.notNeeded, link) }
         if let known = partial, known.header == header {
-            log.info("snapshot goes on", ["at": .count(known.written)])
+            log.info("resuming snapshot transfer", ["at": .count(known.written)])
         } else {
             partial = nil
             // What is left of another transfer would count against this one.
@@ -147,11 +149,12 @@ final class SnapshotTaker {
             do throws(StorageError) {
                 partial = Partial(header: header, file: try SnapshotFile.make(path))
             } catch {
-                log.error("no snapshot", ["reason": .text(error.description)])
+                log.error(
+                    "failed to create the snapshot file", ["reason": .text(error.description)])
                 return refuse(.noRoom, link)
             }
             log.info(
-                "snapshot begins",
+                "receiving snapshot",
                 [
                     "index": .count(header.mark.index.rawValue), "bytes": .count(header.size),
                     "from": .count(link.node.rawValue),
@@ -170,13 +173,15 @@ final class SnapshotTaker {
     }
 
     private func took(_ bytes: [UInt8], at offset: UInt64) {
-        guard let partial else { return fail("a chunk without an offer") }
+        guard let partial else { return fail("received a chunk before the snapshot offer") }
         let behind = waiting.reduce(0) { $0 + UInt64($1.count) }
         let expected = partial.written + writing + behind
         guard offset == expected, offset + UInt64(bytes.count) <= partial.header.size,
             !bytes.isEmpty
-        else { return fail("a chunk at byte \(offset) where \(expected) is next") }
-        guard behind < Limits.waitingBytes else { return fail("more than may be sent ahead") }
+        else { return fail("received a chunk at byte \(offset), expected byte \(expected)") }
+        guard behind < Limits.waitingBytes else {
+            return fail("the sender exceeded the transfer window")
+        }
         waiting.append(bytes)
         write()
     }
@@ -201,7 +206,7 @@ final class SnapshotTaker {
         }
         if !started {
             (isWriting, writing) = (false, 0)
-            fail("too much work for the disk")
+            fail("the disk work queue is full")
         }
     }
 
@@ -242,7 +247,7 @@ final class SnapshotTaker {
         if !started {
             isWriting = false
             newsTimer?.cancel()
-            fail("too much work for the disk")
+            fail("the disk work queue is full")
         }
     }
 
@@ -260,14 +265,14 @@ final class SnapshotTaker {
         guard var partial else { return }
         guard case .success(let hash) = result else {
             self.partial = nil
-            return fail("the snapshot can't be read back")
+            return fail("cannot read the received snapshot")
         }
         guard let link else { return }
         guard hash == partial.header.hash else {
             partial.mismatches += 1
             partial.written = 0
             self.partial = partial
-            log.warning("a snapshot came through damaged; it starts over", [:])
+            log.warning("snapshot checksum mismatch", [:])
             guard partial.mismatches < 2 else {
                 self.partial = nil
                 return refuse(.damaged, link)
@@ -293,7 +298,7 @@ final class SnapshotTaker {
     private func refuse(_ why: SnapshotMessage.Refusal, _ link: SnapshotLink) {
         // The giver closes when it has read it.
         link.send(.refused(why))
-        failed("refused: \(why)")
+        failed("rejected: \(why)")
     }
 
     private func fail(_ reason: String) {
@@ -303,7 +308,7 @@ final class SnapshotTaker {
 
     private func failed(_ reason: String) {
         leave()
-        log.warning("snapshot not taken", ["reason": .text(reason)])
+        log.warning("failed to receive snapshot", ["reason": .text(reason)])
         onFailed?(reason)
     }
 

@@ -64,10 +64,10 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
                 continue
             }
             guard needs.prepare(for: follower) else { continue }
-            node.log.info("a node needs a snapshot", ["peer": .count(follower.rawValue)])
+            node.log.info("peer needs a snapshot", ["peer": .count(follower.rawValue)])
             obtain(from: node.compaction.floor) { [weak self] copy in
                 guard let self else { return }
-                guard let copy else { return gaveUp(follower, "no copy could be made") }
+                guard let copy else { return gaveUp(follower, "cannot copy state.db") }
                 needs.copyChosen(copy.header.mark.index, for: follower)
                 open(follower, copy)
             }
@@ -90,7 +90,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
     private func requested(from index: LogIndex, _ link: SnapshotLink) {
         guard index <= node.appliedIndex, transfers < Limits.transfers, givers[link.node] == nil
         else { return link.send(.refused(.unavailable)) }
-        node.log.info("a node asks for a snapshot", ["peer": .count(link.node.rawValue)])
+        node.log.info("peer requested a snapshot", ["peer": .count(link.node.rawValue)])
         obtain(from: max(index, node.compaction.floor)) { [weak self] copy in
             guard let self, let copy else { return link.send(.refused(.unavailable)) }
             give(copy, over: link)
@@ -112,7 +112,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
     private func give(_ copy: SnapshotCopy, over link: SnapshotLink) {
         let follower = link.node
         // It may have asked for one while another was being prepared for it.
-        givers[follower]?.end("another transfer takes its place")
+        givers[follower]?.end("superseded by another transfer")
         let giver = SnapshotGiver(
             copy, over: link, loop: loop, pool: pool,
             bytesPerSecond: Int64(node.configuration.limits.snapshotMiBPerSecond) << 20)
@@ -140,7 +140,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
     private func gaveUp(_ follower: NodeID, _ reason: String) {
         needs.endPreparing(for: follower)
         node.log.warning(
-            "snapshot not sent", ["peer": .count(follower.rawValue), "reason": .text(reason)])
+            "failed to send snapshot", ["peer": .count(follower.rawValue), "reason": .text(reason)])
         node.snapshotFailed(to: follower)
     }
 
@@ -180,7 +180,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
         let needed = size + node.configuration.limits.diskReserveBytes
         if let free = DiskRoom.free(at: directory.path), free < needed {
             node.log.warning(
-                "no room for a copy of state.db",
+                "not enough disk space to copy state.db",
                 ["free": .count(free), "needed": .count(needed)])
             return made(nil)
         }
@@ -200,7 +200,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
         switch result {
         case .success(let copied): mark = copied
         case .failure(let error):
-            node.log.error("state.db can't be copied", ["reason": .text(error.description)])
+            node.log.error("failed to copy state.db", ["reason": .text(error.description)])
             return made(nil)
         }
         let begun = pool.submit(on: loop) { () -> Result<FinishedCopy, StorageError> in
@@ -217,7 +217,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
                     ])
                 made(SnapshotCopy(header: done.header, file: done.file, pool: pool, loop: loop))
             case .failure(let error):
-                node.log.error("state.db can't be copied", ["reason": .text(error.description)])
+                node.log.error("failed to copy state.db", ["reason": .text(error.description)])
                 made(nil)
             }
         }
@@ -252,7 +252,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
 
     /// Ends every transfer; for a node that ends.
     func close() {
-        for node in givers.keys.sorted() { givers[node]?.end("this node ends") }
+        for node in givers.keys.sorted() { givers[node]?.end("the node is shutting down") }
         copyTimer?.cancel()
         newsTimer?.cancel()
         copy = nil

@@ -19,7 +19,7 @@ package enum Bootstrap {
         else {
             throw ConfigurationError(
                 file: file, path: "",
-                detail: "must hold the first administrator's password, 8 bytes or more, in its "
+                detail: "must contain the first administrator's password (at least 8 bytes) on its "
                     + "first line")
         }
         return String(line)
@@ -28,7 +28,7 @@ package enum Bootstrap {
     /// Prints a password that was made here, once, for the person at the terminal.
     static func announce(login: String, password: String, url: String) {
         print("Sign in at \(url) as \(login) with the password \(password)")
-        print("This is shown once. Change it in the console.")
+        print("The password is shown only once. Change it in the console.")
         fflush(nil)
     }
 }

@@ -34,9 +34,9 @@ package enum FoundingMembers {
         }
         throw ConfigurationError(
             file: file(of: settings), path: "$.members",
-            detail: "this node was founded with the members \(founding), the configuration "
-                + "lists \(text); the members of a running cluster are changed with "
-                + "`roundhouse members`")
+            detail: "this node first started with the members \(founding), but the configuration "
+                + "lists \(text); use `roundhouse members` to change the membership of an existing "
+                + "cluster")
     }
 
     private static func members(of settings: NodeConfiguration) -> [NodeID] {

@@ -42,17 +42,17 @@ package struct KeyEvidence {
         func refusal(_ problem: String) -> ConfigurationError {
             ConfigurationError(
                 file: keyFile, path: "",
-                detail: "\(problem) the cluster key that \(place) was written with; put the "
-                    + "original key file there. If that key is lost, \(remedy) (see \"A lost "
-                    + "cluster key\" in docs/OPERATIONS.md)")
+                detail: "\(problem) the cluster key that \(place) was written with; restore the "
+                    + "original key file. If that key is lost, \(remedy) (see "
+                    + "docs/operating/backup-and-recovery.md)")
         }
-        guard !ClusterKey.isMissing(keyFile) else { throw refusal("is missing; it must hold") }
+        guard !ClusterKey.isMissing(keyFile) else { throw refusal("is missing; it must contain") }
         let secrets = Secrets(clusterKey: try ClusterKey.read(keyFile))
         let sealed = current + logged
         let isRight =
             fingerprint.map { $0 == secrets.fingerprint }
             ?? (sealed.isEmpty || sealed.contains { $0.opens(with: secrets) })
-        guard isRight else { throw refusal("is not") }
+        guard isRight else { throw refusal("does not contain") }
         return secrets
     }
 

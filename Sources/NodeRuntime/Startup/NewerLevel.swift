@@ -11,7 +11,7 @@ struct NewerLevel: Error, Hashable, CustomStringConvertible {
 
     /// One line for the operator.
     var description: String {
-        "\(file) is of feature level \(level) and this node applies levels up to \(newest); run a "
-            + "newer release here. The file was left as it is"
+        "\(file) is at feature level \(level), but this node supports levels up to \(newest); run "
+            + "a newer release on this node. The file was not changed"
     }
 }

@@ -100,7 +100,7 @@ package struct Preflight {
         guard willExist || access(folder, W_OK | X_OK) == 0 else {
             throw ConfigurationError(
                 file: file, path: "",
-                detail: "is missing and can't be created: \(folder) is not a writable directory")
+                detail: "is missing and cannot be created: \(folder) is not a writable directory")
         }
         return nil
     }
@@ -110,12 +110,12 @@ package struct Preflight {
         if let expiry = publicTLS?.expiry, expiry < WallClock.now() / 1000,
             let file = configuration.publicListener.certificateFile
         {
-            found.append("the certificate in \(file) has expired; clients will refuse it")
+            found.append("the certificate in \(file) has expired; clients will reject it")
         }
         if let secrets, let names = evidence?.unreadable(with: secrets), !names.isEmpty {
             found.append(
-                "the key in \(configuration.clusterKeyFile) can't decrypt these secrets; set "
-                    + "them again: \(names.joined(separator: ", "))")
+                "the key in \(configuration.clusterKeyFile) cannot decrypt these secrets; set them "
+                    + "again: \(names.joined(separator: ", "))")
         }
         return found
     }

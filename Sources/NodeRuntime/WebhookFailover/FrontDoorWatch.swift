@@ -142,7 +142,7 @@ package final class FrontDoorWatch {
     private func examine(_ id: ProjectID, _ epoch: UInt64) {
         guard let project = node.state.project(id) else { return settled(id) }
         guard let token = node.secrets.open(project.settings.sealedToken, for: .botToken) else {
-            return failed(id, "the bot's token does not open with this node's cluster key")
+            return failed(id, "cannot decrypt the bot token with this node's cluster key")
         }
         underWay.insert(id)
         node.webhooks.askWebhookInfo(token) { [weak self] result in
@@ -166,7 +166,7 @@ package final class FrontDoorWatch {
         case .foreign: end(id, at: url, of: nil)
         case .served(let by): end(id, at: url, of: by)
         case .stranded(let at):
-            failed(id, "node \(at) is gone and no living node has a public URL for it")
+            failed(id, "node \(at) is down and no live node has a public URL to fail over to")
         case .move(let from, let to, let url):
             let point = WebhookPoint(
                 url: url, node: to.rawValue, gone: from.rawValue, by: nil, isConfirmed: false)
@@ -211,14 +211,14 @@ package final class FrontDoorWatch {
             guard let self else { return }
             underWay.remove(id)
             if case .applied(_, .done) = answer { return then() }
-            failed(id, "the cluster did not take down where the webhook points")
+            failed(id, "the cluster did not commit the webhook URL")
         }
     }
 
     private func moved(_ id: ProjectID, _ point: WebhookPoint) {
         node.metrics.count(.webhooksMoved)
         node.log.info(
-            "webhook registered at another node",
+            "telegram webhook failed over to another node",
             [
                 "project": .count(id.rawValue), "from": .count(Int64(clamping: point.gone ?? 0)),
                 "to": .count(Int64(clamping: point.node ?? 0)), "url": .text(point.url.string),
@@ -241,7 +241,7 @@ package final class FrontDoorWatch {
         if trouble.reason != reason {
             trouble.reason = reason
             node.log.warning(
-                "a webhook could not be looked after",
+                "failed to check or re-register the telegram webhook",
                 ["project": .count(id.rawValue), "reason": .text(reason)])
         }
         troubles[id] = trouble

@@ -39,7 +39,10 @@ package struct WebhookRegistrar {
                 Self.result(of: result).flatMap { body in
                     guard let value = (try? JSONValue.parse(body))?["result"],
                         let info = WebhookInfo(value)
-                    else { return .failure(Self.telegramProblem("its answer can't be read")) }
+                    else {
+                        return .failure(
+                            Self.telegramProblem("The Bot API response has an unexpected format."))
+                    }
                     return .success(info)
                 })
         }
@@ -67,12 +70,12 @@ package struct WebhookRegistrar {
     }
 
     package static let noToken = Problem.invalid(
-        "The project has no bot token that this cluster can read.",
-        hint: "Set the token and the secret first.")
+        "The project has no bot token, or this cluster cannot decrypt its secrets.",
+        hint: "Set the bot token and the webhook secret first.")
 
     private static func telegramProblem(_ reason: String) -> Problem {
         Problem(
-            502, "telegram", "Telegram did not take it", detail: reason,
+            502, "telegram", "Telegram request failed", detail: reason,
             hint: "Check the bot's token and that Telegram can reach the URL over HTTPS.")
     }
 }

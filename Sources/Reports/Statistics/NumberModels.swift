@@ -166,7 +166,8 @@ extension API.Numbers.Alert {
         func hundredths(_ rate: Numbers.Rate) -> Int { Int(((rate.value ?? 0) * 100).rounded()) }
         code = "successRateFell"
         text =
-            "\(hundredths(now)) % of the sessions were given in time, after \(hundredths(before)) "
-            + "% in the window before. See who is receiving, and what the waiting sessions say."
+            "\(hundredths(now))% of new sessions were assigned on time, down from "
+            + "\(hundredths(before))% in the previous window. Check which agents are online "
+            + "and why sessions are waiting."
     }
 }

@@ -40,7 +40,7 @@ extension API {
             var end = now
             if let to { end = min(try moment(to, "to"), now) }
             guard start < end else {
-                throw .invalid("The field from must be before to, and before now.")
+                throw .invalid("The field from must be in the past and earlier than the field to.")
             }
             return start..<end
         }
@@ -70,7 +70,7 @@ extension API {
             try checkCount(changes.agents, "agents", most: maxMembers)
             for limits in changes.agents ?? [] {
                 guard let id = Int64(limits.agent), project.member(AgentID(id)) != nil else {
-                    throw .invalid("The field agents must name members of the project.")
+                    throw .invalid("The field agents must list only members of the project.")
                 }
                 asked.agents.append(
                     .init(

@@ -86,7 +86,8 @@ extension APIServer {
         guard body.webhookSecret != nil else {
             throw .invalid(
                 "The field webhookSecret is missing.",
-                hint: "Choose 1 to 256 characters of A-Z a-z 0-9 _ - and give it to setWebhook.")
+                hint: "Choose 1 to 256 characters from A-Z a-z 0-9 _ - and pass the same value to "
+                    + "setWebhook.")
         }
         try body.apply(to: &settings, secrets: secrets)
         call.submit(.createProject(by: call.caller.agent, settings)) { [self] id in
@@ -118,11 +119,10 @@ extension APIServer {
             let new = BotToken.botID(of: Text(token)), old != new
         else { return }
         throw Problem(
-            409, "other_bot", "The token is another bot's",
-            detail: "The project's bot has the number \(old), the token is of bot \(new).",
-            hint:
-                "Take a new token of the same bot from BotFather, or make a project for the other."
-        )
+            409, "other_bot", "Token belongs to another bot",
+            detail: "The project uses bot \(old), but the token belongs to bot \(new).",
+            hint: "Get a new token for the same bot from BotFather, or create a project for the "
+                + "other bot.")
     }
 
     private func setMembers(_ call: APICall) throws(Problem) {
@@ -152,7 +152,7 @@ extension APIServer {
     private func successor(_ id: String?) throws(Problem) -> AgentID? {
         guard let id else { return nil }
         guard let number = Int64(id), state.agent(AgentID(number)) != nil else {
-            throw .invalid("The field handOver must be an agent's id.")
+            throw .invalid("The field handOver must be an agent ID.")
         }
         return AgentID(number)
     }
@@ -218,8 +218,9 @@ extension APIServer {
         let password = try API.checkedPassword(body.password)
         guard id != call.caller.agent || quotas.allowsPasswordChange(of: id, now: loop.now) else {
             throw .accountLimit(
-                "An account may change its password \(Quotas.passwordChangesPerMinute) times a "
-                    + "minute. Nothing was changed.", hint: "Wait a minute and try again.")
+                "An account can change its password at most \(Quotas.passwordChangesPerMinute) "
+                    + "times per minute. Nothing was changed.",
+                hint: "Wait a minute and try again.")
         }
         hashPassword(password, call) { hash in
             change.passwordHash = hash
@@ -274,7 +275,7 @@ extension APICall {
 
 extension Problem {
     fileprivate static let auditShareUsed = accountLimit(
-        "This account has changed itself so often that more changes would evict other accounts' "
-            + "lines from the audit log. Nothing was changed.",
+        "This account has been edited by its owner so often that more edits would evict other "
+            + "accounts' entries from the audit log. Nothing was changed.",
         hint: "Ask another administrator to make the change, or run `roundhouse level raise`.")
 }

@@ -84,8 +84,8 @@ extension APIServer {
         call.submit(command) { refusal in
             guard refusal == Hook.Limits.tooMany else { return nil }
             return Problem.invalid(
-                "A project may have \(Hook.Limits.perProject) hooks at most.",
-                hint: "Remove one that nobody needs, or let one receiver hand events on.")
+                "A project can have at most \(Hook.Limits.perProject) outgoing webhooks.",
+                hint: "Remove an unused webhook, or have one receiver forward the events.")
         } done: { [self] id in
             respond(HookID(id), showing: secret, sealed, status: 201, call)
         }
@@ -119,21 +119,24 @@ extension APIServer {
             settings.url = try API.checked(text, "url", 1...Hook.Limits.url)
             guard let url = HookURL(text) else {
                 throw .invalid(
-                    "The field url must be an http or https URL of ASCII characters.",
-                    hint: "Leave out a user's name and a fragment; write names in punycode.")
+                    "The field url must be an http or https URL that contains only ASCII "
+                        + "characters.",
+                    hint: "Omit the user name and the fragment, and write international host names "
+                        + "in Punycode.")
             }
             guard configuration.hooks.allowsPrivate || !url.isPrivate else {
                 throw Problem(
-                    422, "private_address", "Not an address of the public internet",
-                    detail: "Events are not posted to this machine or to a private network.",
-                    hint: "Choose a public address, or let an operator set hooks.allowPrivate.")
+                    422, "private_address", "Private address not allowed",
+                    detail:
+                        "Outgoing webhooks cannot post to loopback or private network addresses.",
+                    hint: "Use a public address, or ask an operator to set hooks.allowPrivate.")
             }
         }
         if let words = body.events {
             guard let events = HookEvents(words: words), !events.isEmpty else {
                 throw .invalid(
-                    "The field events must hold \(HookEvents.all.words.joined(separator: ", ")) "
-                        + "or some of them.")
+                    "The field events must contain one or more of "
+                        + "\(HookEvents.all.words.joined(separator: ", ")).")
             }
             settings.events = events
         }
@@ -145,8 +148,9 @@ extension APIServer {
         call.submit(.pingHook(id, by: call.caller.agent)) { refusal in
             guard case .wrongState = refusal else { return nil }
             return Problem(
-                409, "hook_off", "The hook is off", detail: "Nothing is posted to it.",
-                hint: "Turn it on first.")
+                409, "hook_off", "Outgoing webhook disabled",
+                detail: "A disabled webhook receives no events.",
+                hint: "Enable the webhook first.")
         } done: { sequence in
             call.respond(API.PingView(delivery: "\(id)-\(sequence)"), status: 202)
         }
@@ -213,7 +217,7 @@ extension API {
             nextTry = hook.notBefore?.text
             lastDelivered = hook.lastDelivered?.text
             lastFailed = hook.lastFailed?.text
-            lastError = hook.lastError.isEmpty ? nil : hook.lastError.string
+            lastError = hook.lastError.isEmpty ? nil : StoredReason.text(hook.lastError)
         }
     }
 

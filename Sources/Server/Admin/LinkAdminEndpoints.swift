@@ -41,7 +41,7 @@ extension APIServer {
     private func createLink(_ call: APICall) throws(Problem) {
         let body = try call.body(API.LinkBody.self)
         guard let number = body.project.flatMap({ Int64($0) }), number > 0 else {
-            throw .invalid("The field project must be a project's id.")
+            throw .invalid("The field project must be a project ID.")
         }
         let project = ProjectID(number)
         guard mayManage(call.caller, project) else { throw .forbidden }
@@ -100,9 +100,9 @@ extension APIServer {
         if refusal == .notFound, !caller.isAdmin { return .forbidden }
         guard case .versionConflict(_, let version) = refusal else { return nil }
         var problem = Problem(
-            409, "version_conflict", "The link changed meanwhile",
-            detail: "Somebody else has edited this link since you read it. Nothing was changed.",
-            hint: "Read it again and decide anew.")
+            409, "version_conflict", "Version conflict",
+            detail: "This link has changed since you loaded it. Your change was not applied.",
+            hint: "Reload the link and try again.")
         problem.version = Int64(clamping: version)
         return problem
     }
@@ -113,8 +113,8 @@ extension APIServer {
         let url = configuration.publicListener.baseURL + "/" + link.settings.code.string
         guard let symbol = QRCode(Array(url.utf8)) else {
             throw .invalid(
-                "The address is longer than the \(QRCode.maxBytes) bytes of a QR symbol.",
-                hint: "Set a shorter publicURL on this node.")
+                "The link's URL exceeds the QR code limit of \(QRCode.maxBytes) bytes.",
+                hint: "Use a shorter link code, or set a shorter public.url on this node.")
         }
         call.respond(bytes: symbol.svg, contentType: "image/svg+xml")
     }

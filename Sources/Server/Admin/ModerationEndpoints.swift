@@ -93,9 +93,10 @@ extension APIServer {
             call.submit(.refuseReply(id, by: call.caller.agent, verdict), done: answered)
         case .confirm where !isConfirmed:
             let problem = Problem(
-                422, "confirm_text", "The message needs your confirmation",
-                detail: "A rule of the project speaks of it: \"\(verdict.rule)\".",
-                hint: "Change the text, or send it again with \"confirm\": true. It is recorded.")
+                422, "confirm_text", "Confirmation required",
+                detail: "The message matches the moderation rule \"\(verdict.rule)\".",
+                hint: "Change the text, or send it again with \"confirm\": true. The confirmation "
+                    + "is recorded.")
             guard let key = try call.requestKey else { throw problem }
             // It may have gone before there was the rule.
             whenCurrent(call.exchange) { [self] result in
@@ -115,9 +116,9 @@ extension Problem {
     fileprivate static func textBlocked(by verdict: Verdict?) -> Problem {
         let rule = verdict?.action == .block ? verdict?.rule : nil
         return Problem(
-            422, "text_blocked", "The message was not sent",
-            detail: rule.map { "A rule of the project forbids it: \"\($0)\"." }
-                ?? "A rule of the project forbade it when it was sent first.",
+            422, "text_blocked", "Message blocked",
+            detail: rule.map { "The moderation rule \"\($0)\" blocks this message." }
+                ?? "A moderation rule blocked this message when it was first submitted.",
             hint: "Change the text. The attempt is recorded in the session.")
     }
 }

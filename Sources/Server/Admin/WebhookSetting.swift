@@ -20,7 +20,8 @@ extension APIServer {
         let project = try managedProject(call)
         var base = try call.body(Body.self).url ?? configuration.publicListener.baseURL
         guard base.utf8.count <= APIServer.maxWebhookURLBytes else {
-            throw .invalid("The field url must have at most \(APIServer.maxWebhookURLBytes) bytes.")
+            throw .invalid(
+                "The field url must be at most \(APIServer.maxWebhookURLBytes) bytes long.")
         }
         // Browsers copy an address with a slash at its end.
         while base.hasSuffix("/") { base.removeLast() }

@@ -104,7 +104,7 @@ extension APIServer {
                 passwordGate.end(attempt, isRight: false, now: loop.now)
                 metrics.count(.signInsRefused)
                 log.info(
-                    "sign-in refused",
+                    "sign-in rejected",
                     [
                         "login": .text(attempt.login.string),
                         "address": .text(exchange.clientAddress.string),
@@ -200,10 +200,10 @@ extension APIServer {
     }
 
     private static let wrongPassword = Problem(
-        401, "wrong_password", "Not signed in", detail: "Login or password is wrong.",
+        401, "wrong_password", "Sign-in failed", detail: "The login or password is incorrect.",
         hint: "Try again, or ask an administrator to reset the password.")
     private static let tooManySignIns = Problem(
-        429, "too_many_sign_ins", "Too many tries",
+        429, "too_many_sign_ins", "Too many sign-in attempts",
         detail: "There were too many failed sign-ins for this account or from this address.",
         hint: "Wait a minute and try again.")
 }

@@ -45,12 +45,13 @@ extension APIServer {
         var agent = call.caller.agent
         if let text = body.agent {
             guard let number = Int64(text), state.agent(AgentID(number)) != nil else {
-                throw .invalid("The field agent must be an agent's id.")
+                throw .invalid("The field agent must be an agent ID.")
             }
             agent = AgentID(number)
         }
         guard let scopes = TokenScopes(words: body.scopes), !scopes.isEmpty else {
-            throw .invalid("The field scopes must hold read, sessions or manage.")
+            throw .invalid(
+                "The field scopes must contain one or more of read, sessions and manage.")
         }
         let ends = try tokenEnd(body.expiresAt)
         let secret = SecureRandom.bytes(32)

@@ -74,7 +74,7 @@ extension APIServer {
             return exchange.respond(APIServer.linkPage(404, "This link does not exist."))
         }
         guard link.settings.isEnabled, let project = state.project(link.settings.project) else {
-            return exchange.respond(APIServer.linkPage(410, "This link is switched off."))
+            return exchange.respond(APIServer.linkPage(410, "This link is disabled."))
         }
         if let expires = link.settings.expires, expires <= clickTime {
             return exchange.respond(APIServer.linkPage(410, "This link has expired."))
@@ -193,7 +193,7 @@ extension APIServer {
         metrics.countRequest(route: "/*", status: areSafe ? 302 : 503, by: visitors.count)
         guard areSafe else {
             let page = APIServer.linkPage(
-                503, "The link can't be opened now. Try again in a moment.")
+                503, "This link is temporarily unavailable. Try again in a moment.")
             for visitor in visitors { visitor.answering.respond(page) }
             return
         }

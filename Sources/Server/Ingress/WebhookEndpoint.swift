@@ -62,7 +62,7 @@ extension APIServer {
                 finishWebhook(answering, APIServer.accepted, started)
             case .refused(.tooLarge):
                 metrics.count(.updatesTooLarge)
-                sayNotTaken(id, of: project, "it is longer than an entry of the log may be")
+                sayNotTaken(id, of: project, "the update exceeds the maximum log entry size")
                 finishWebhook(answering, APIServer.accepted, started)
             case .refused(.noRoom):
                 metrics.count(.updatesRefused)
@@ -72,7 +72,10 @@ extension APIServer {
                 finishWebhook(answering, APIServer.unavailable("\(why)"), started)
             case .unknown, .readable:
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, APIServer.unavailable("no answer in time"), started)
+                finishWebhook(
+                    answering,
+                    APIServer.unavailable("timed out waiting for the cluster to commit the update"),
+                    started)
             }
         }
     }
@@ -80,7 +83,7 @@ extension APIServer {
     /// Telegram would repeat such an update for a day and stall the others: it is acknowledged.
     private func sayNotTaken(_ update: Int64, of project: ProjectID, _ reason: String) {
         log.warning(
-            "update not taken",
+            "update rejected",
             [
                 "project": .count(project.rawValue), "update": .number(update),
                 "reason": .text(reason),
@@ -117,18 +120,18 @@ extension APIServer {
 
     /// The project in the path, once the secret is right.
     private func webhookProject(_ request: HTTPRequest) throws(WebhookRefusal) -> ProjectID {
-        guard request.method == .post else { throw .init(405, "Telegram posts its updates\n") }
+        guard request.method == .post else { throw .init(405, "method not allowed; use POST\n") }
         var number: Int64 = 0
         let digits = request.path.dropFirst(APIServer.webhookPrefix.count)
         for byte in digits {
             guard byte >= 0x30, byte <= 0x39, number < 1 << 56 else {
-                throw .init(404, "there is no such project\n")
+                throw .init(404, "project not found\n")
             }
             number = number * 10 + Int64(byte - 0x30)
         }
         let id = ProjectID(number)
         guard let secret = webhookSecret(id) else {
-            throw .init(404, "there is no such project\n")
+            throw .init(404, "project not found\n")
         }
         let given = request.headers.first("X-Telegram-Bot-Api-Secret-Token") ?? []
         guard !secret.isEmpty, constantTimeEqual(given, secret.utf8) else {
@@ -144,7 +147,7 @@ extension APIServer {
         let secret = secrets.open(project.settings.sealedSecret, for: .webhookSecret)
         if secret == nil {
             log.error(
-                "a webhook secret does not open with this node's cluster key",
+                "cannot decrypt the webhook secret with this node's cluster key",
                 ["project": .count(id.rawValue)])
         }
         webhookSecrets[id] = secret ?? ""
@@ -155,7 +158,7 @@ extension APIServer {
         do {
             return try Update.decode(body)
         } catch {
-            throw .init(400, "the body is not an update: \(error)\n")
+            throw .init(400, "the body is not a valid Telegram update: \(error)\n")
         }
     }
 

@@ -13,8 +13,8 @@ extension APICall {
         guard let ticket = quota.take(for: .account(caller.agent)) else {
             var problem = Problem.overloaded
             problem.detail =
-                "Too many \(quota.name) are in progress on this node; one account may have "
-                + "\(quota.each) at a time. Nothing was changed."
+                "Too many \(quota.name) are in progress on this node; the limit per account is "
+                + "\(quota.each). Nothing was changed."
             throw problem
         }
         held.tickets.append(ticket)

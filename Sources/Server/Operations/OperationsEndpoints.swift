@@ -44,7 +44,8 @@ extension APIServer {
             exchange.respond(
                 HTTPResponse(
                     status: 404, contentType: "text/plain; charset=utf-8",
-                    body: Array("here are /healthz /readyz /metrics /status /routes /stalls\n".utf8)
+                    body: Array(
+                        "not found; try /healthz /readyz /metrics /status /routes /stalls\n".utf8)
                 ))
         }
     }

@@ -55,22 +55,22 @@ extension APIServer {
         let change: MembershipChange
         if let add = body.add, body.remove == nil {
             guard (1...65_535).contains(add.node) else {
-                throw .invalid("A node's number is from 1 to 65535.")
+                throw .invalid("The node ID must be from 1 to 65535.")
             }
             guard let address = SocketAddress(add.peer), address.port > 0 else {
                 throw .invalid(
                     "The address must be an IP address and a port such as 10.0.0.4:7081.")
             }
             guard configuration.peerTLS != nil || address.isLoopback else {
-                throw .invalid("Without certificates (`peer.tls`) nodes must be on loopback.")
+                throw .invalid("Without `peer.tls`, the peer address must be a loopback address.")
             }
             change = .add(NodeID(add.node), address: Array("\(address)".utf8))
         } else if let remove = body.remove, body.add == nil {
             change = .remove(NodeID(remove))
         } else {
-            throw .invalid("Say either `add` or `remove`.")
+            throw .invalid("Specify exactly one of `add` and `remove`.")
         }
-        log.info("members are to change", ["change": .text("\(change)")])
+        log.info("membership change requested", ["change": .text("\(change)")])
         let proceed = { [self] in
             node.perform(.changeMembers(change)) { answer in
                 self.finish(exchange, answer)
@@ -94,7 +94,9 @@ extension APIServer {
     private func transfer(_ exchange: Exchange) throws(Problem) {
         let body = try JSON.decode(TransferRequest.self, from: exchange.request.body)
         let target = body.to.map { NodeID($0) }
-        log.info("leadership is to go", ["to": .text(target.map { "node \($0)" } ?? "any node")])
+        log.info(
+            "leadership transfer requested",
+            ["to": .text(target.map { "node \($0)" } ?? "any node")])
         node.perform(.transferLeadership(to: target)) { [self] answer in
             finish(exchange, answer)
         }
@@ -103,7 +105,7 @@ extension APIServer {
     private func raiseLevel(_ exchange: Exchange) throws(Problem) {
         let body = try JSON.decode(LevelRequest.self, from: exchange.request.body)
         let level = body.to.map { FeatureLevel($0) } ?? configuration.newestLevel
-        log.info("the feature level is to be raised", ["to": .text("\(level)")])
+        log.info("feature level raise requested", ["to": .text("\(level)")])
         node.perform(.raiseLevel(to: level)) { [self] answer in
             finish(exchange, answer) { index, id in
                 JSON.encode(LevelAnswer(level: UInt32(clamping: id), index: index))
@@ -112,7 +114,7 @@ extension APIServer {
     }
 
     private func syncClock(_ exchange: Exchange) {
-        log.info("an operator requested a clock sync", ["logTime": .text(logTime.text)])
+        log.info("clock sync requested", ["logTime": .text(logTime.text)])
         node.perform(.syncClock) { [self] answer in
             finish(exchange, answer) { index, time in
                 JSON.encode(ClockAnswer(logTime: LogTime(milliseconds: time).text, index: index))
@@ -125,11 +127,11 @@ extension APIServer {
     private func resetPassword(_ exchange: Exchange) throws(Problem) {
         let body = try JSON.decode(PasswordRequest.self, from: exchange.request.body)
         guard Scrypt.isEncoded(body.passwordHash) else {
-            throw .invalid("The field passwordHash is no hash of this release's tool.")
+            throw .invalid("The field passwordHash is not a scrypt hash in this release's format.")
         }
         guard let agent = state.agent(login: Text(body.login)) else { throw .unknownLogin }
         if let problem = node.outOfRoom { throw problem }
-        log.info("a password is to be reset by an operator", ["login": .text(body.login)])
+        log.info("password reset requested by an operator", ["login": .text(body.login)])
         var change = AgentChange()
         change.passwordHash = Text(body.passwordHash)
         node.submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in
@@ -161,33 +163,36 @@ extension APIServer {
 
 extension Problem {
     fileprivate static let clicksWaiting = Problem(
-        409, "clicks_waiting", "Clicks are not passed on yet",
-        detail: "This node has clicks that are not in the log, and they would be lost with it.",
-        hint: "Try again in a moment, or ask another node for the removal to give them up.")
+        409, "clicks_waiting", "Clicks not yet replicated",
+        detail: "This node has clicks that are not in the replicated log yet. Removing the node "
+            + "would lose them.",
+        hint: "Try again in a moment. To discard the clicks, send the removal request to another "
+            + "node.")
     fileprivate static let unknownLogin = Problem(
-        404, "unknown_login", "No such account", detail: "No account has this login.",
-        hint: "Mind capital letters; the audit log names accounts.")
+        404, "unknown_login", "Account not found", detail: "No account has this login.",
+        hint: "Logins are case-sensitive. The audit log lists account names.")
 
     private static let wouldLoseQuorum = Problem(
-        409, "would_lose_quorum", "The rest could decide nothing",
-        detail: "Of the voters that would be left too few can be reached now.",
-        hint: "Bring the others back first, or remove those that are dead.")
+        409, "would_lose_quorum", "Removal would lose quorum",
+        detail: "Too few of the remaining voters are reachable to form a quorum.",
+        hint: "Restart the unreachable voters, or remove dead nodes first.")
     private static let notVoter = Problem(
-        409, "not_voter", "Only a voter can lead",
-        detail: "This number is no voter's.",
-        hint: "`roundhouse members list` shows who votes.")
+        409, "not_voter", "Not a voter",
+        detail: "Leadership can be transferred only to a voter.",
+        hint: "Run `roundhouse members list` to see the voters.")
     private static let unreachable = Problem(
-        409, "unreachable", "Nobody to take over",
-        detail: "The member that should lead, or every other voter, was not heard lately.",
-        hint: "Check that it runs.")
+        409, "unreachable", "Transfer target unreachable",
+        detail: "No voter that could take over leadership has responded recently.",
+        hint: "Check that the target node is running and reachable.")
     private static let clocksDisagree = Problem(
-        409, "clocks_disagree", "The clocks do not agree",
+        409, "clocks_disagree", "Clocks disagree",
         detail: "Log time can be set only when the clocks of a majority of the voters agree.",
-        hint: "`roundhouse status` shows the wrong clocks. Correct them and start missing nodes.")
+        hint: "Run `roundhouse status` to find the wrong clocks. Correct them and start any "
+            + "stopped nodes.")
     private static let lastVoter = Problem(
-        409, "last_voter", "The only voter can't go",
-        detail: "Without it the cluster could decide nothing.",
-        hint: "Add another member first and wait until it votes.")
+        409, "last_voter", "Cannot remove the last voter",
+        detail: "A cluster needs at least one voter.",
+        hint: "Add another member first and wait until it becomes a voter.")
 
     /// Why members or leader did not change, for an operator.
     init(ofOperator why: Answer.Why) {
@@ -197,57 +202,58 @@ extension Problem {
         case .noRoom: self = .disksFull
         case .removed:
             self.init(
-                409, "removed", "This node is no member",
-                detail: "The node that was asked was removed from the cluster.",
-                hint: "Ask another node.")
+                409, "removed", "Node removed",
+                detail: "The node that received this request was removed from the cluster.",
+                hint: "Send the request to another node.")
         case .changeInProgress:
             self.init(
-                409, "change_in_progress", "One change at a time",
-                detail: "The change of members before this one, or a hand-over, is not finished.",
+                409, "change_in_progress", "Change in progress",
+                detail: "An earlier membership change or leadership transfer has not finished.",
                 hint: "Wait a moment and try again.")
         case .unknownMember:
             self.init(
-                404, "unknown_member", "No such member", detail: "No member has this number.",
-                hint: "`roundhouse members list` shows them.")
+                404, "unknown_member", "Member not found", detail: "No member has this node ID.",
+                hint: "Run `roundhouse members list` to see the members.")
         case .alreadyMember:
             self.init(
-                409, "already_member", "A member already",
-                detail: "This number is a member's, at another address.",
-                hint: "Remove it and add the machine under a new number.")
+                409, "already_member", "Already a member",
+                detail: "A member with this node ID already exists at another address.",
+                hint: "Remove that member, then add the machine with a new node ID.")
         case .idWasUsed:
             self.init(
-                409, "id_was_used", "The number was used",
-                detail: "A new member's number must be above every number ever used here.",
-                hint: "Take a higher one.")
+                409, "id_was_used", "Node ID not available",
+                detail:
+                    "A new member's ID must be higher than every ID that this cluster has used.",
+                hint: "Choose a higher node ID.")
         case .lastVoter: self = .lastVoter
         case .tooManyMembers:
             self.init(
-                409, "too_many_members", "As many members as there may be",
-                detail: "A cluster has at most \(Configuration.maxMembers) members.",
-                hint: "Remove one first.")
+                409, "too_many_members", "Too many members",
+                detail: "A cluster can have at most \(Configuration.maxMembers) members.",
+                hint: "Remove a member first.")
         case .wouldLoseQuorum: self = .wouldLoseQuorum
         case .notVoter: self = .notVoter
         case .unreachable: self = .unreachable
         case .unknownLevel:
             self.init(
-                409, "unknown_level", "No such feature level",
-                detail: "The leader's release does not know the feature level.",
-                hint: "`roundhouse level` shows the highest that each member knows.")
+                409, "unknown_level", "Unknown feature level",
+                detail: "The leader's release does not support this feature level.",
+                hint: "Run `roundhouse level` to see the highest level that each member supports.")
         case .memberTooOld:
             self.init(
-                409, "member_too_old", "Not every member is ready",
-                detail: "A member runs a release that does not know the feature level, or can't "
-                    + "be reached to tell.",
-                hint: "`roundhouse level` shows which; restart it with the newer release, or "
-                    + "remove it.")
+                409, "member_too_old", "Member not upgraded",
+                detail: "A member is unreachable or runs a release that does not support this "
+                    + "feature level.",
+                hint: "Run `roundhouse level` to find the member. Restart it with the newer "
+                    + "release, or remove it.")
         case .badAddress: self = .invalid("The address is empty or too long.")
         case .clocksDisagree: self = .clocksDisagree
         case .needsLevel: self = .needsLevel
         case .tooLarge, .malformed, .diverged:
             self.init(
-                503, "not_possible", "Not possible now",
-                detail: "The leader can't take the request: \(why).",
-                hint: "Run the same release on every node and look at its log.")
+                503, "not_possible", "Request rejected by the leader",
+                detail: "The leader cannot accept the request: \(why).",
+                hint: "Run the same release on every node, and check the leader's log.")
         }
     }
 }

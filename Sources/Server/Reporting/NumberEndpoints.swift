@@ -24,7 +24,9 @@ extension APIServer {
         let isCSV = try call.wantsCSV
         let to = try call.moment("to") ?? now.milliseconds
         let from = try call.moment("from") ?? to - APIServer.numbersHours * 3_600_000
-        guard from < to else { throw .invalid("The parameter from must be before to.") }
+        guard from < to else {
+            throw .invalid("The parameter from must be earlier than the parameter to.")
+        }
         let span = LogTime(milliseconds: from)..<LogTime(milliseconds: to)
         var onlineSince: [AgentID: LogTime] = [:]
         for agent in state.agents { onlineSince[agent.id] = agent.onlineSince }

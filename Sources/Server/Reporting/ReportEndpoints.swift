@@ -123,7 +123,9 @@ struct LinkQuestion {
     init(_ call: APICall) throws(Problem) {
         let from = try call.moment("from") ?? .min
         let to = try call.moment("to") ?? .max
-        guard from < to else { throw .invalid("The parameter from must be before to.") }
+        guard from < to else {
+            throw .invalid("The parameter from must be earlier than the parameter to.")
+        }
         asked = from..<to
         property = try call.parameter("by").map { word throws(Problem) in
             guard let property = ClickReport.Property(rawValue: word), property != .link else {

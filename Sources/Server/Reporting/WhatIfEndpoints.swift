@@ -77,7 +77,7 @@ extension APIServer {
         case .refused(let refusal): call.respond(call.problem(refusal))
         case .ended: call.respond(Problem.ending)
         case .unreadable(let reason):
-            log.warning("the routing journal fails", ["reason": .text(reason)])
+            log.warning("routing journal error", ["reason": .text(reason)])
             call.respond(Problem.journalFails)
         }
     }
@@ -86,29 +86,30 @@ extension APIServer {
 extension Problem {
     static func journalBegins(_ since: LogTime?) -> Problem {
         Problem(
-            409, "journal_begins_later", "The journal does not go back that far",
+            409, "journal_begins_later", "Time range not in the journal",
             detail: since.map { "This node's routing journal begins at \($0.text)." }
-                ?? "This node's routing journal has nothing of that time yet, or no more.",
-            hint: "Ask from that moment on, or ask another node, whose journal may go further back."
+                ?? "This node's routing journal does not cover the requested time range.",
+            hint: "Choose a later start time, or use another node, whose journal may begin earlier."
         )
     }
 
     static let beforeProject = Problem(
-        409, "journal_begins_later", "The project was not there yet",
-        detail: "When that time begins, this node's routing journal has no such project whose "
-            + "rules could be others.",
-        hint: "Ask from a later moment on; of a project made just now the journal reads soon.")
+        409, "journal_begins_later", "Time range starts before the project",
+        detail: "This node's routing journal does not contain the project at the start of the time "
+            + "range.",
+        hint: "Choose a later start time. If the project was just created, try again shortly.")
 
     static func stretchTooLong(_ entries: Int) -> Problem {
         Problem(
-            422, "stretch_too_long", "Too much happened in that time",
-            detail: "It has \(entries) log entries, from the state that the journal has before "
-                + "it on; a what-if plays \(WhatIfRun.Limits.entries) at most.",
-            hint: "Ask about a shorter time.")
+            422, "stretch_too_long", "Time range too large",
+            detail: "Replaying this time range requires \(entries) log entries, counted from the "
+                + "journal's last saved state before it; the limit is \(WhatIfRun.Limits.entries).",
+            hint: "Choose a shorter time range.")
     }
 
     static let journalFails = Problem(
-        503, "journal_fails", "What-if does not work here now",
-        detail: "This node's routing journal can't be read; if it is damaged, a new one begins.",
+        503, "journal_fails", "What-if unavailable",
+        detail: "This node cannot read its routing journal. If the journal is corrupt, the node "
+            + "starts a new one.",
         hint: "Use another node.")
 }

@@ -42,7 +42,7 @@ struct APICall {
         guard let text = parameter(name) else { return standard }
         guard let number = Int(text), range.contains(number) else {
             throw .invalid(
-                "The parameter \(name) must be a whole number from \(range.lowerBound) to "
+                "The parameter \(name) must be an integer from \(range.lowerBound) to "
                     + "\(range.upperBound).")
         }
         return number
@@ -57,7 +57,8 @@ struct APICall {
                 let number = Int64(text.dropFirst().dropLast()), inBody ?? number == number
             else {
                 throw .invalid(
-                    "If-Match must be one ETag of the session, the same as the field version.")
+                    "If-Match must be a single ETag of the session and must agree with the field "
+                        + "version.")
             }
             seen = number
         }
@@ -153,7 +154,7 @@ struct APICall {
             guard let name = request.header(APICall.keyHeader) else { return nil }
             guard (1...APICall.maxKeyBytes).contains(name.utf8.count) else {
                 throw .invalid(
-                    "\(APICall.keyHeader) must have 1 to \(APICall.maxKeyBytes) characters.")
+                    "\(APICall.keyHeader) must be 1 to \(APICall.maxKeyBytes) characters long.")
             }
             func words(_ parts: [UInt8]...) -> [UInt64] {
                 var writer = ByteWriter()

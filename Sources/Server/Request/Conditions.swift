@@ -91,7 +91,7 @@ extension APICall {
             if tag.hasPrefix("W/\"") { return 0 }
             guard tag.utf8.count > 2, tag.hasPrefix("\""), tag.hasSuffix("\""),
                 !tag.dropFirst().dropLast().contains("\"")
-            else { throw .invalid("If-Match must be one ETag, or *.") }
+            else { throw .invalid("If-Match must be a single ETag or *.") }
             let version = tag.dropFirst().dropLast().prefix { $0 != "-" }
             return UInt64(version) ?? 0
         }
@@ -101,12 +101,13 @@ extension APICall {
     func changed(_ setting: Setting) -> Problem {
         let last = server.state.lastChange(of: setting)
         let who = last.map { last in
-            last.by.map { server.state.named($0).name } ?? "An operator, or the cluster itself,"
+            last.by.map { server.state.named($0).name } ?? "An operator or the cluster"
         }
         var problem = Problem(
-            412, "version_conflict", "Changed by somebody else meanwhile",
-            detail: "\(who ?? "Somebody") changed this since you read it. Nothing was changed now.",
-            hint: "Read it again and decide anew.")
+            412, "version_conflict", "Version conflict",
+            detail: "\(who ?? "Someone") changed this resource after you loaded it. Your change "
+                + "was not applied.",
+            hint: "Reload it and try again.")
         problem.version = server.state.version(of: setting).map { Int64(clamping: $0) }
         problem.changedBy = last?.by.map(server.state.named)
         problem.changedAt = last?.at.text

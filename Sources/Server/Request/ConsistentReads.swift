@@ -85,8 +85,8 @@ extension APIServer {
 extension Problem {
     /// The node has not applied what the request must see.
     static let behind = Problem(
-        503, "behind", "This node is behind",
-        detail: "The node has not applied the log index that the request carries. Nothing was "
-            + "changed.",
-        hint: "Try again in a moment, or at another node.")
+        503, "behind", "Node is behind",
+        detail: "This node has not yet applied the log index that the request requires. Nothing "
+            + "was changed.",
+        hint: "Try again in a moment, or use another node.")
 }

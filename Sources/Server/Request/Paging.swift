@@ -44,5 +44,5 @@ extension APICall {
 
 extension Problem {
     static let badCursor = Problem.invalid(
-        "The parameter cursor is not the next of a page of this list.")
+        "The parameter cursor must be the value of `next` from a previous page of this list.")
 }

@@ -13,31 +13,32 @@ extension APICall {
         case .forbidden: return .forbidden
         case .alreadyExists:
             return Problem(
-                409, "already_exists", "Taken already", detail: "This name or code is in use.",
+                409, "already_exists", "Already exists", detail: "This name or code is in use.",
                 hint: "Choose another one.")
         case .ownedBy(let owner):
             var problem = Problem(
-                server.state.agent(owner) == nil ? 409 : 403, "owned", "Somebody else has it",
-                detail: "\(server.state.named(owner).name) has this session.",
-                hint: "Ask them to transfer it, or a manager to assign it.")
+                server.state.agent(owner) == nil ? 409 : 403, "owned", "Assigned to another agent",
+                detail: "This session is assigned to \(server.state.named(owner).name).",
+                hint: "Ask that agent to transfer the session, or ask a manager to reassign it.")
             problem.owner = server.state.named(owner)
             return problem
         case .versionConflict(let owner, let version):
             return conflict(owner: owner, version: version)
         case .wrongState:
             return Problem(
-                409, "wrong_state", "Not possible now",
-                detail: "The session is not in the state that this needs.",
+                409, "wrong_state", "Invalid session state",
+                detail: "This action is not allowed in the session's current state.",
                 hint: "Reload the session.")
         case .notHead(let first):
             return Problem(
-                409, "not_head", "Not the first in the queue",
-                detail: "Session \(first) has waited longer; this project hands out in order.",
-                hint: "Claim the first one.")
+                409, "not_head", "Not first in the queue",
+                detail: "Session \(first) has waited longer, and this project requires claims in "
+                    + "queue order.",
+                hint: "Claim the first session in the queue.")
         case .refusedBy(let reasons):
             let views = views(reasons, against: command?.receiver)
             var problem = Problem(
-                409, "refused", "Can't be given this session",
+                409, "refused", "Agent not eligible",
                 detail: views.map { "The agent \($0.text)." }.joined(separator: " "),
                 hint: "Complete a session first, or ask a manager to change the limits.")
             problem.reasons = views
@@ -45,28 +46,31 @@ extension APICall {
         case .needsConfirmation(let reasons):
             let views = views(reasons, against: command?.receiver)
             var problem = Problem(
-                422, "needs_confirmation", "The agent may not see it soon",
+                422, "needs_confirmation", "Confirmation required",
                 detail: views.map { "The agent \($0.text)." }.joined(separator: " "),
-                hint: "Confirm to transfer nevertheless.")
+                hint: "Confirm to transfer the session anyway.")
             problem.reasons = views
             return problem
         case .noCandidate:
             return Problem(
-                409, "no_candidate", "Nobody can take it now",
-                detail: "No other agent can be given a session at this moment; it stays yours.",
-                hint: "Name an agent, or try again later.")
-        case .invalid(let field):
-            return .invalid("\(field.string)")
+                409, "no_candidate", "No agent available",
+                detail: "No other agent is eligible for this session right now. The session was "
+                    + "not transferred.",
+                hint: "Choose a specific agent, or try again later.")
+        case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
         }
     }
 
     private func conflict(owner: AgentID?, version: UInt64) -> Problem {
-        let who = owner.map { "\(server.state.named($0).name) has it now." } ?? "Nobody has it now."
+        let who =
+            owner.map {
+                "The session has changed and is now assigned to \(server.state.named($0).name)."
+            } ?? "The session has changed and now has no agent."
         let isByTag = exchange.request.header("If-Match") != nil
         var problem = Problem(
-            isByTag ? 412 : 409, "version_conflict", "The session changed meanwhile", detail: who,
-            hint: "Look at its new state and decide again.")
+            isByTag ? 412 : 409, "version_conflict", "Version conflict", detail: who,
+            hint: "Reload the session and try again.")
         problem.owner = owner.map(server.state.named)
         problem.version = Int64(clamping: version)
         return problem

@@ -45,7 +45,7 @@ extension APIServer {
     ) {
         guard let project = (state.session(session)?.project).flatMap({ state.project($0) }),
             let token = secrets.open(project.settings.sealedToken, for: .botToken)
-        else { return call.respond(Problem.fileRefused(DeliveryWords.noToken.string)) }
+        else { return call.respond(Problem.fileRefused(StoredReason.text(DeliveryWords.noToken))) }
         guard !call.exchange.isFrontFull else { return call.respond(Problem.overloaded) }
         services.botFiles.fetch(wanted.id, token: token) { [weak self] result in
             guard let self else { return call.respond(Problem.overloaded) }
@@ -148,19 +148,19 @@ extension APICall {
 
 extension Problem {
     static let noFile = Problem(
-        404, "not_found", "No file here",
-        detail: "There is no such message, or it has no file of this size.",
-        hint: "Take the ordinal from the session's history, of an item that has a file.")
+        404, "not_found", "File not found",
+        detail: "The message does not exist, or it has no file in the requested size.",
+        hint: "Use the ordinal of an item in the session's history that has a file.")
     static let fileTooLarge = Problem(
-        422, "file_too_large", "Too large for a bot",
-        detail: "Telegram gives bots files of 20 MB at most.",
+        422, "file_too_large", "File too large",
+        detail: "Telegram does not let bots download files larger than 20 MB.",
         hint: "Ask the customer for a smaller file, or for a link to it.")
 
     /// Telegram does not give the file.
     static func fileRefused(_ reason: String) -> Problem {
         Problem(
-            502, "telegram", "Telegram did not give the file", detail: "Reason: \(reason).",
-            hint: "Try again later. If it stays so, look at the project's checkup: its token "
-                + "may be that of another bot than the one that got the file.")
+            502, "telegram", "Telegram file download failed", detail: "Reason: \(reason).",
+            hint: "Try again later. If the error persists, run the project's checkup: the token "
+                + "may not belong to the bot that received the file.")
     }
 }

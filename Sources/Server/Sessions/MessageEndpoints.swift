@@ -118,19 +118,19 @@ extension APIServer {
 
 extension Problem {
     static let notAMessage = Problem(
-        404, "not_found", "No message of an agent",
-        detail: "This item of the history is no message that somebody here wrote.",
-        hint: "Take the ordinal of a message from an agent.")
+        404, "not_found", "Agent message not found",
+        detail: "This history item is not a message written by an agent.",
+        hint: "Use the ordinal of an agent's message.")
     static let notTheAuthor = Problem(
         403, "forbidden", "Not your message",
-        detail: "Only who wrote a message changes or deletes it.",
+        detail: "Only the author of a message can edit or delete it.",
         hint: "Ask its author, or write another message.")
     static let alreadyDeleted = Problem(
-        409, "wrong_state", "Deleted already",
-        detail: "The message was deleted, or withdrawn before it went.",
-        hint: "Write a new one.")
+        409, "wrong_state", "Message already deleted",
+        detail: "The message was deleted, or withdrawn before it was sent.",
+        hint: "Write a new message.")
     static let notRevisable = Problem(
-        409, "wrong_state", "Not possible now",
-        detail: "The message is being sent, nobody knows whether it arrived, or it was given up.",
-        hint: "Try again once it is sent. One that may have arrived is sent again first, or left.")
+        409, "wrong_state", "Message cannot be changed",
+        detail: "The message is being sent, its delivery is uncertain, or it was abandoned.",
+        hint: "Try again after the message is sent. If its delivery is uncertain, resend it first.")
 }

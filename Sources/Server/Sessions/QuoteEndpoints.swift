@@ -130,9 +130,9 @@ extension APIServer {
 
 extension Problem {
     static let noQuoted = Problem.invalid(
-        "The field replyTo must be the ordinal of a message of this session.")
+        "The field replyTo must be the ordinal of a message in this session.")
     static let quotedNotSent = Problem(
-        409, "wrong_state", "Not at Telegram yet",
-        detail: "The message that is to be answered was not sent, or is on its way.",
-        hint: "Try again once it is sent, or write without replyTo.")
+        409, "wrong_state", "Quoted message not sent",
+        detail: "The message that you are replying to has not been delivered to Telegram.",
+        hint: "Try again after that message is sent, or omit replyTo.")
 }

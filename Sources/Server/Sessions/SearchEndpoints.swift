@@ -57,7 +57,8 @@ extension APIServer {
             return findSessions(filter, before: SessionID(before), limit: limit, call)
         }
         guard text.utf8.count <= SearchLimits.textBytes else {
-            throw .invalid("The parameter text must have at most \(SearchLimits.textBytes) bytes.")
+            throw .invalid(
+                "The parameter text must be at most \(SearchLimits.textBytes) bytes long.")
         }
         try call.hold(quotas.scans)
         let search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
@@ -144,12 +145,12 @@ extension APIServer {
             guard !node.isRetired else { return search.call.respond(Problem.ending) }
             switch result {
             case .failure(let error):
-                log.warning("search fails", ["reason": .text(error.description)])
+                log.warning("search index error", ["reason": .text(error.description)])
                 stores.indexer.applied(appliedIndex.rawValue)
                 search.call.respond(Problem.searchFails)
             case .success(nil):
                 search.call.respond(
-                    Problem.invalid("The parameter text has no word to look for."))
+                    Problem.invalid("The parameter text contains no searchable words."))
             case .success(let step?): take(step, search)
             }
         }
@@ -240,7 +241,8 @@ extension StateReader {
 
 extension Problem {
     static let searchFails = Problem(
-        503, "search_fails", "Search does not work here now",
-        detail: "This node's search index can't be read; if it is damaged, it is made anew.",
+        503, "search_fails", "Search unavailable",
+        detail: "This node cannot read its search index. If the index is corrupt, the node "
+            + "rebuilds it.",
         hint: "Use another node, or try again in a minute.")
 }

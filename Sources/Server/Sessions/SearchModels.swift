@@ -36,7 +36,7 @@ struct SearchFilter {
         func id<ID: Identifier>(_ name: Text) throws(Problem) -> ID? {
             guard let text = call.parameter(name) else { return nil }
             guard let number = Int64(text), number > 0 else {
-                throw .invalid("The parameter \(name) must be an id.")
+                throw .invalid("The parameter \(name) must be an ID.")
             }
             return ID(number)
         }
@@ -58,7 +58,9 @@ struct SearchFilter {
             }
         }
         let (from, to) = (try moment("from") ?? .min, try moment("to") ?? .max)
-        guard from <= to else { throw .invalid("The parameter from must not be after to.") }
+        guard from <= to else {
+            throw .invalid("The parameter from must not be later than the parameter to.")
+        }
         span = from..<to
     }
 

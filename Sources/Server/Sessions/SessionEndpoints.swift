@@ -116,7 +116,7 @@ extension APIServer {
         }
         let id = try call.id(0, as: SessionID.self)
         guard let number = Int64(text), number > 0 else {
-            throw .invalid("The parameter from must be a session's id.")
+            throw .invalid("The parameter from must be a session ID.")
         }
         guard state.canRead(call.caller.agent, id, from: SessionID(number)) else {
             throw .notFound
@@ -352,14 +352,14 @@ extension APIServer {
             guard let number = Int64(body.to), number > 0,
                 state.agent(AgentID(number)) != nil || !managesAnything(call.caller)
             else {
-                throw .invalid("The field to must be an agent's id or \"any\".")
+                throw .invalid("The field to must be an agent ID or \"any\".")
             }
             target = AgentID(number)
         }
         let version = try call.version(body.version)
         let remark = body.remark ?? ""
         guard remark.utf8.count <= 4096 else {
-            throw .invalid("The field remark must have at most 4096 bytes.")
+            throw .invalid("The field remark must be at most 4096 bytes long.")
         }
         let command = Command.transfer(
             session, by: call.caller.agent, to: target, version: version,

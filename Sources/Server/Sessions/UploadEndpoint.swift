@@ -81,8 +81,8 @@ extension APIServer {
                 !name.utf8.contains(where: { $0 < 0x20 || $0 == 0x7f || $0 == 0x2f || $0 == 0x5c })
             else {
                 throw .invalid(
-                    "The parameter name must have 1 to \(FileOffer.maxNameBytes) bytes and no "
-                        + "slashes or control characters.")
+                    "The parameter name must be 1 to \(FileOffer.maxNameBytes) bytes long and "
+                        + "contain no slashes or control characters.")
             }
             let type = request.header("Content-Type")?.string.prefix { $0 != ";" && $0 != " " }
             mimeType = Text(String(type ?? "").lowercased())
@@ -94,17 +94,19 @@ extension APIServer {
             let points = caption.utf8.count { $0 & 0xc0 != 0x80 }
             guard points <= FileOffer.captionLimit else {
                 throw .invalid(
-                    "A caption has at most \(FileOffer.captionLimit) characters; this one has "
-                        + "\(points).", hint: "Shorten it, or send it as a message of its own.")
+                    "A caption can have at most \(FileOffer.captionLimit) characters; this one has "
+                        + "\(points).",
+                    hint: "Shorten the caption, or send it as a separate message.")
             }
             isConfirmed = request.queryItem("confirm") == "true"
             guard let told = request.queryItem("entities") else { return }
             guard let all = try? JSON.decode([API.Entity].self, from: told.utf8) else {
                 throw .invalid(
-                    "The parameter entities must be JSON: a list as in the field of a reply.")
+                    "The parameter entities must be a JSON array in the same format as a reply's "
+                        + "entities.")
             }
             guard all.count <= TextEntity.limit else {
-                throw .invalid("A message may have \(TextEntity.limit) entities at most.")
+                throw .invalid("A message can have at most \(TextEntity.limit) entities.")
             }
             for entity in all { entities.append(try entity.checked()) }
         }
@@ -118,7 +120,9 @@ extension APIServer {
         guard state.level >= .second else { throw .needsLevel }
         let id = try call.id(0, as: SessionID.self)
         try checkSender(of: id, call)
-        guard byteCount > 0 else { throw .invalid("The body is empty; it is the file itself.") }
+        guard byteCount > 0 else {
+            throw .invalid("The body is empty; send the file's contents as the body.")
+        }
         guard byteCount <= wanted.kind.maxBytes else { throw .tooLarge(wanted.kind) }
         guard let share = services.fileSender.room.share(of: byteCount, for: call.caller.agent)
         else {
@@ -185,19 +189,19 @@ extension Problem {
     static func tooLarge(_ kind: FileOffer.Kind) -> Problem {
         let isPhoto = kind == .photo
         return Problem(
-            413, "too_large", "The file is too large",
-            detail: "A \(kind.word) may have \(kind.maxBytes >> 20) MB at most.",
+            413, "too_large", "File too large",
+            detail: "A \(kind.word) can be at most \(kind.maxBytes >> 20) MB.",
             hint: isPhoto
-                ? "Send it as a document, which may have 20 MB, or make it smaller."
+                ? "Send it as a document (up to 20 MB), or make it smaller."
                 : "Make it smaller, or send a link to it.")
     }
     static let noRoomForFiles = Problem(
-        503, "overloaded", "Too many files at once",
-        detail: "This node holds as many unsent files as it allows, in total or for this account. "
+        503, "overloaded", "Too many pending uploads",
+        detail: "This node has reached its limit of unsent files, in total or for this account. "
             + "Nothing was sent.",
-        hint: "Try again in a moment, or at another node.")
+        hint: "Try again in a moment, or use another node.")
     static let noPicture = Problem(
-        422, "invalid", "Not a picture",
-        detail: "The file is no picture of a kind that is sent as a photo (JPEG, PNG, GIF, WebP).",
+        422, "invalid", "Unsupported image format",
+        detail: "A photo must be a JPEG, PNG, GIF or WebP image.",
         hint: "Send it as a document.")
 }

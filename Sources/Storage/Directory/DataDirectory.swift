@@ -85,14 +85,14 @@ private func makeDirectories(_ path: String) throws(StorageError) {
         if parent != path {
             try makeDirectories(parent)
             guard mkdir(path, 0o700) == 0 || errno == EEXIST else {
-                throw systemError(path, "making the directory")
+                throw systemError(path, "creating the directory")
             }
             return try syncDirectory(of: path)
         }
     }
     var status = stat()
     guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR else {
-        throw StorageError(.inputOutput, file: path, "can't be made a directory")
+        throw StorageError(.inputOutput, file: path, "cannot be created as a directory")
     }
 }
 

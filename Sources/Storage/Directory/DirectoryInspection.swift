@@ -66,7 +66,7 @@ public struct DirectoryInspection: Sendable {
                 let first = LogIndex(UInt64(bitPattern: select.integer(0)))
                 guard let entries = try? LogRow.entries(first: first, body: select.bytes(1)) else {
                     throw StorageError(
-                        .corrupt, file: logPath, "table batches, row \(first) does not read")
+                        .corrupt, file: logPath, "table batches, row \(first) is corrupt")
                 }
                 entries.forEach(visit)
             }

@@ -38,13 +38,13 @@ public final class DiskReserve: Sendable {
     /// Takes the room. Throws `.full` when there is not enough; nothing is kept then.
     public func make() throws(StorageError) {
         let descriptor = Glibc.open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw systemError(path, "making the reserve") }
+        guard descriptor >= 0 else { throw systemError(path, "creating the disk reserve") }
         defer { Glibc.close(descriptor) }
         // Gives its error as its value; errno may be another one.
         let code = posix_fallocate(descriptor, 0, off_t(size))
         guard code == 0, ftruncate(descriptor, off_t(size)) == 0 else {
             if code != 0 { errno = code }
-            let error = systemError(path, "making the reserve")
+            let error = systemError(path, "creating the disk reserve")
             release()
             throw error
         }

@@ -18,7 +18,7 @@ public enum StartCheck {
         if let record = log.stateRecord, applied.index < record.index {
             throw StorageError(
                 .corrupt, file: stateFile,
-                "ends at index \(applied.index), but \(log.path) says that a snapshot through "
+                "ends at index \(applied.index), but \(log.path) records that a snapshot through "
                     + "index \(record.index) was installed in it")
         }
         guard applied.index >= stored.base.index else {
@@ -39,7 +39,7 @@ public enum StartCheck {
         guard term == applied.term else {
             throw StorageError(
                 .corrupt, file: log.path,
-                "index \(applied.index) is of term \(term), but \(stateFile) applied it in term "
+                "index \(applied.index) has term \(term), but \(stateFile) applied it with term "
                     + "\(applied.term)")
         }
     }
@@ -63,9 +63,9 @@ public enum StartCheck {
     ) -> StorageError {
         StorageError(
             .vanishedTail, file: log.path,
-            "ends at index \(stored.last.index), but \(stateFile) proves that index \(index) was "
-                + "durable here: acknowledged entries have vanished. The node must not vote "
-                + "again; remove it and join it as a new one")
+            "ends at index \(stored.last.index), but \(stateFile) shows that index \(index) was "
+                + "durable on this node: acknowledged entries were lost. This node must not vote "
+                + "again; remove it from the cluster and join it as a new node")
     }
 }
 

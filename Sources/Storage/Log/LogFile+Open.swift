@@ -28,7 +28,7 @@ extension LogFile {
         let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
         defer { select.reset() }
         guard try select.step(), let mark = LogMark(select.bytes(0)) else {
-            throw StorageError(.corrupt, file: database.file, "table mark, row 1 does not read")
+            throw StorageError(.corrupt, file: database.file, "table mark, row 1 is corrupt")
         }
         return mark
     }
@@ -56,15 +56,15 @@ extension LogFile {
         guard walker.place == mark.last else {
             throw StorageError(
                 .corrupt, file: database.file,
-                "table batches ends at index \(walker.place.index) of term "
-                    + "\(walker.place.term), but table mark, row 1 says that the log ends at "
-                    + "index \(mark.last.index) of term \(mark.last.term)")
+                "table batches ends at index \(walker.place.index) of term \(walker.place.term), "
+                    + "but table mark, row 1 records that the log ends at index \(mark.last.index) "
+                    + "of term \(mark.last.term)")
         }
         guard let newest else { return (bytes, nil) }
         guard let configuration = decodeConfiguration(newest.payload) else {
             throw StorageError(
                 .corrupt, file: database.file,
-                "index \(newest.index) holds a configuration that does not read")
+                "index \(newest.index) contains a corrupt membership configuration")
         }
         return (bytes, (newest.index, configuration))
     }
@@ -84,7 +84,7 @@ extension LogFile {
                 entries = try LogRow.entries(first: first, body: select.bytes(1))
             } catch {
                 throw StorageError(
-                    .corrupt, file: database.file, "table batches, row \(first) does not read")
+                    .corrupt, file: database.file, "table batches, row \(first) is corrupt")
             }
             for entry in entries.reversed() {
                 room -= entry.payload.count
@@ -116,12 +116,14 @@ struct LogChainWalker {
         let start = LogIndex(UInt64(bitPattern: first))
         let expected = place.index.next
         guard start == expected else {
-            throw damaged(first, "index \(expected) is expected there")
+            throw damaged(first, "expected index \(expected)")
         }
         let computed = LogRow.chain(first: start, body: body, after: place.chain)
         guard Int64(computed) == chain else {
             throw damaged(
-                first, "the chained checksum is \(computed), stored is \(chain), at index \(start)")
+                first,
+                "chain checksum mismatch (computed \(computed), stored \(chain)) at index \(start)"
+            )
         }
         do {
             try LogRow.visit(first: start, body: body) { index, term, kind, payload in
@@ -129,9 +131,9 @@ struct LogChainWalker {
                 visitor(index, term, kind, payload)
             }
         } catch {
-            throw damaged(first, "does not read after index \(place.index)")
+            throw damaged(first, "corrupt after index \(place.index)")
         }
-        guard place.index >= start else { throw damaged(first, "is empty") }
+        guard place.index >= start else { throw damaged(first, "no entries") }
     }
 
     private func damaged(_ row: Int64, _ what: String) -> StorageError {

@@ -194,7 +194,7 @@ struct LogFile: Sendable {
 
     private func damagedRow(_ first: Int64) -> StorageError {
         StorageError(
-            .corrupt, file: database.file, "table batches, row \(first) does not read")
+            .corrupt, file: database.file, "table batches, row \(first) is corrupt")
     }
 
     private mutating func append(_ row: LogRow, to mark: inout LogMark) throws(StorageError) {

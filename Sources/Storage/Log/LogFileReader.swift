@@ -32,7 +32,7 @@ struct LogFileReader: Sendable {
         try begin.run()
         defer { database.rollBack() }
         guard try selectMark.step(), let mark = LogMark(selectMark.bytes(0)) else {
-            throw StorageError(.corrupt, file: database.file, "table mark, row 1 does not read")
+            throw StorageError(.corrupt, file: database.file, "table mark, row 1 is corrupt")
         }
         selectMark.reset()
         guard from > mark.base.index else { return [] }
@@ -88,7 +88,7 @@ struct LogFileReader: Sendable {
             }
         } catch {
             throw StorageError(
-                .corrupt, file: database.file, "table batches, row \(first) does not read")
+                .corrupt, file: database.file, "table batches, row \(first) is corrupt")
         }
         return LogChainWalker(file: database.file, from: end)
     }

@@ -75,7 +75,7 @@ extension Database {
             if version != UInt64(Database.format) {
                 throw StorageError(
                     .unknownFormat, file: file,
-                    "has format \(version); this Roundhouse knows format \(Database.format)")
+                    "has format \(version), but this release supports format \(Database.format)")
             }
             let isOurs = theirKind == Text(kind.rawValue) && cluster == identity.cluster
             if anyNode, isOurs { return }
@@ -87,7 +87,7 @@ extension Database {
         } catch let error as StorageError {
             throw error
         } catch {
-            throw StorageError(.corrupt, file: file, "table identity, row 1 does not read")
+            throw StorageError(.corrupt, file: file, "table identity, row 1 is corrupt")
         }
     }
 }

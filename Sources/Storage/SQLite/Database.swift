@@ -116,7 +116,8 @@ final class Database: @unchecked Sendable {
         try execute("PRAGMA page_size=4096")
         let mode = try prepare("PRAGMA journal_mode=WAL")
         guard try mode.step(), mode.bytes(0) == Array("wal".utf8) else {
-            throw StorageError(.inputOutput, file: file, "the file system does not allow WAL mode")
+            throw StorageError(
+                .inputOutput, file: file, "the file system does not support WAL mode")
         }
         mode.reset()
         try execute("PRAGMA synchronous=\(options.synchronous)")

@@ -40,7 +40,7 @@ final class DatabaseCopy: @unchecked Sendable {
             backup = sqlite3_backup_init(target, "main", source.handle, "main")
             descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
             guard descriptor >= 0 else { throw systemError(path, "opening") }
-            if backup == nil { try check(sqlite3_extended_errcode(target), "beginning a copy") }
+            if backup == nil { try check(sqlite3_extended_errcode(target), "starting a copy") }
         } catch {
             close()
             throw error

@@ -28,7 +28,8 @@ enum WALInspection {
         guard let scan = Scan(header) else {
             var one = [UInt8](repeating: 0, count: 1)
             guard try read(descriptor, &one, at: headerSize, file) == 1 else { return }
-            throw StorageError(.corrupt, file: file, "the header is damaged, frames follow it")
+            throw StorageError(
+                .corrupt, file: file, "the WAL header is corrupt and frames follow it")
         }
         try scan.run(descriptor, file)
     }
@@ -105,7 +106,7 @@ enum WALInspection {
                     if isCommitBehindBad {
                         throw StorageError(
                             .corrupt, file: file,
-                            "frame \(bad) is damaged and acknowledged writes follow it")
+                            "frame \(bad) is corrupt and acknowledged writes follow it")
                     }
                     isCommitBehindBad = WALInspection.word(frame, 4) != 0
                 }

@@ -66,11 +66,15 @@ public final class SpoolWriter: Sendable {
     ) {
         if counter.queued.load(ordering: .relaxed) >= limits.maxQueued {
             return completion(
-                StorageError(.full, file: spool.path, "\(limits.maxQueued) clicks are queued"))
+                StorageError(
+                    .full, file: spool.path, "the write queue is full (\(limits.maxQueued) clicks)")
+            )
         }
         if counter.kept.load(ordering: .relaxed) >= limits.maxSpooled {
             return completion(
-                StorageError(.full, file: spool.path, "\(limits.maxSpooled) clicks are kept"))
+                StorageError(
+                    .full, file: spool.path, "the click spool is full (\(limits.maxSpooled) clicks)"
+                ))
         }
         counter.queued.add(clicks, ordering: .relaxed)
         let row = SpooledRow(epoch: epoch, sequence: sequence, clicks: clicks, body: body)

@@ -19,14 +19,14 @@ final class ReplacedRow: @unchecked Sendable {
                 ReplacedRow.tell(context, values)
                 sqlite3_result_value(context, values?[1])
             }, nil, nil, nil)
-        try database.check(replaced, "making a function")
+        try database.check(replaced, "registering an SQL function")
         let removed = sqlite3_create_function_v2(
             database.handle, "removed", 1, SQLITE_UTF8, context,
             { context, _, values in
                 ReplacedRow.tell(context, values)
                 sqlite3_result_int(context, 1)
             }, nil, nil, nil)
-        try database.check(removed, "making a function")
+        try database.check(removed, "registering an SQL function")
     }
 
     private static func tell(

@@ -64,9 +64,9 @@ struct RowSums: Hashable, Sendable {
     static func difference(found: Table, written: Table) -> String? {
         guard found != written else { return nil }
         let missing = written.rows &- found.rows
-        if missing > 0 { return "\(missing) rows have vanished" }
-        if missing < 0 { return "\(-missing) rows are there that were never written" }
-        return "rows were exchanged for others"
+        if missing > 0 { return "\(missing) rows are missing" }
+        if missing < 0 { return "found \(-missing) unexpected rows" }
+        return "the table checksum does not match"
     }
 
     // MARK: Row 2 of the mark

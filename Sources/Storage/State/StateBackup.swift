@@ -12,7 +12,7 @@ public enum StateBackup {
         of directory: String, to path: String, keyFingerprint: [UInt8]? = nil
     ) throws(StorageError) -> AppliedMark {
         guard access(path, F_OK) != 0 else {
-            throw StorageError(.inputOutput, file: path, "is there already; nothing was changed")
+            throw StorageError(.inputOutput, file: path, "already exists; nothing was changed")
         }
         let partial = path + ".partial"
         removeFile(partial)
@@ -81,7 +81,7 @@ public enum StateBackup {
     private static func stateFile(of directory: String) throws(StorageError) -> String {
         let path = directory + "/log.db"
         guard access(path, F_OK) == 0 else {
-            throw StorageError(.inputOutput, file: directory, "holds no node's data")
+            throw StorageError(.inputOutput, file: directory, "contains no node data")
         }
         let database = try Database(path: path, role: .reader(.log))
         defer { database.close() }
@@ -95,7 +95,7 @@ public enum StateBackup {
         defer { copy.close() }
         // All in one step: between two steps a writer in another process would make it start over.
         guard try copy.step(pages: -1) else {
-            throw StorageError(.locked, file: from, "was in use all the time; try again")
+            throw StorageError(.locked, file: from, "is locked by another process; try again")
         }
     }
 }

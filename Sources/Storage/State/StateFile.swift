@@ -59,7 +59,7 @@ struct StateFile: Sendable {
             if names.contains(Text(sql.name)) { continue }
             guard sums[table] == nil else {
                 throw StorageError(
-                    .corrupt, file: database.file, "table \(sql.name) (\(table)) has vanished")
+                    .corrupt, file: database.file, "table \(sql.name) (\(table)) is missing")
             }
             try database.execute(sql.schema)
             sums[table] = RowSums.Table()
@@ -81,7 +81,7 @@ struct StateFile: Sendable {
         let select = try database.prepare("SELECT body FROM mark WHERE id = 1")
         defer { select.reset() }
         guard try select.step(), let mark = AppliedMark(select.bytes(0)) else {
-            throw StorageError(.corrupt, file: database.file, "table mark, row 1 does not read")
+            throw StorageError(.corrupt, file: database.file, "table mark, row 1 is corrupt")
         }
         return mark
     }
@@ -92,7 +92,7 @@ struct StateFile: Sendable {
         defer { select.reset() }
         guard try select.step() else { return RowSums(areKnown: false) }
         guard let sums = RowSums(select.bytes(0), at: index) else {
-            throw StorageError(.corrupt, file: database.file, "table mark, row 2 does not read")
+            throw StorageError(.corrupt, file: database.file, "table mark, row 2 is corrupt")
         }
         return sums
     }

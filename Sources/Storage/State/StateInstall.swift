@@ -72,8 +72,8 @@ public enum StateInstall {
         guard found.index == mark.index, found.term == mark.term, found.digest == mark.digest else {
             throw StorageError(
                 .corrupt, file: path,
-                "a snapshot through index \(mark.index) was announced, the file goes through "
-                    + "index \(found.index)")
+                "expected a snapshot through index \(mark.index), but the file ends at index "
+                    + "\(found.index)")
         }
     }
 }

@@ -101,7 +101,7 @@ public final class StateReader: Sendable {
             let marks = try connection!.statement("SELECT body FROM mark WHERE id = 1")
             defer { marks.reset() }
             guard try marks.step(), let found = AppliedMark(marks.bytes(0)) else {
-                throw StorageError(.corrupt, file: path, "table mark, row 1 does not read")
+                throw StorageError(.corrupt, file: path, "table mark, row 1 is corrupt")
             }
             mark(found)
             for table in tables {
@@ -131,7 +131,7 @@ public final class StateReader: Sendable {
             AppliedMark(statement.bytes(0))
         }
         guard let mark = marks.first ?? nil else {
-            throw StorageError(.corrupt, file: path, "table mark, row 1 does not read")
+            throw StorageError(.corrupt, file: path, "table mark, row 1 is corrupt")
         }
         return mark.index.rawValue
     }
@@ -150,7 +150,7 @@ public final class StateReader: Sendable {
         guard let value = try row(.erasureMark, major: 1) else { return 0 }
         var reader = ByteReader(value)
         do { return try reader.zigzag() } catch {
-            throw StorageError(.corrupt, file: path, "table erasureMark, row 1 does not read")
+            throw StorageError(.corrupt, file: path, "table erasureMark, row 1 is corrupt")
         }
     }
 

@@ -190,7 +190,7 @@ public final class StateWriter: Sendable {
                 return (StorageError(.closed, file: path, "state.db is closed"), notify: false)
             }
             if queue.copy != nil {
-                let why = "another copy of state.db is under way"
+                let why = "another copy of state.db is in progress"
                 return (StorageError(.locked, file: path, why), notify: false)
             }
             queue.copy = Copy(path: path, completion: completion)

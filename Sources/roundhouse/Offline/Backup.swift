@@ -22,7 +22,7 @@ public enum Backup {
             umask(0o077)
             let folder = URL(fileURLWithPath: file).deletingLastPathComponent().path
             guard FileManager.default.isWritableFile(atPath: folder) else {
-                throw unwritable(file, "\(folder) is not there, or not yours to write to")
+                throw unwritable(file, "\(folder) does not exist or is not writable")
             }
             let mark = try StateBackup.make(
                 of: configuration.dataDirectory, to: file,
@@ -61,15 +61,16 @@ public enum Backup {
             let mark = try StateBackup.examine(file)
             guard let meta = Replica.Mark.Meta(mark.meta), let members = meta.members else {
                 throw Roundhouse.StartFailure(
-                    description: "\(file) does not tell who its cluster's members were", code: 74)
+                    description: "\(file) does not contain the cluster's membership", code: 74)
             }
             try refuseData(configuration.dataDirectory)
             let id = configuration.node
             let highest = members.configuration.highestUsed
             guard members.configuration.contains(id) || id > highest else {
                 throw Roundhouse.StartFailure(
-                    description: "node \(id) was removed from this cluster; take the number of a "
-                        + "member, or one above \(highest)", code: 78)
+                    description: "node \(id) was removed from this cluster; use the ID of a "
+                        + "member, or an ID above \(highest)",
+                    code: 78)
             }
             let (evidence, keyFile) = (try KeyEvidence(backup: file), configuration.clusterKeyFile)
             let secrets =
@@ -82,8 +83,8 @@ public enum Backup {
             }
             guard isForced else {
                 print(
-                    "Nothing was changed. If that is what you want, and no node of the old cluster "
-                        + "will ever run again, repeat it with --force-new-cluster.")
+                    "Nothing was changed. To restore, make sure that no node of the old cluster "
+                        + "will ever run again, then repeat the command with --force-new-cluster.")
                 return 75
             }
             try install(file, configuration, members.configuration, secrets)
@@ -92,7 +93,7 @@ public enum Backup {
     }
 
     private static func unwritable(_ file: String, _ why: String) -> Roundhouse.StartFailure {
-        Roundhouse.StartFailure(description: "\(file) can't be written: \(why)", code: 73)
+        Roundhouse.StartFailure(description: "cannot write \(file): \(why)", code: 73)
     }
 
     private static func install(
@@ -122,9 +123,10 @@ public enum Backup {
         ])
         print(
             """
-            Done: \(configuration.dataDirectory) holds the rows of the backup, and entry \(index) of
-            term \(term) says that node \(id) is the only member. Start it, then let others join
-            as new nodes: empty directories, numbers above \(alone.highestUsed).
+            Done: restored the backup into \(configuration.dataDirectory).
+            Node \(id) is the only member, as of entry \(index) of term \(term).
+            Start this node, then join the others as new nodes, with empty data directories and
+            IDs above \(alone.highestUsed).
             """)
     }
 
@@ -135,8 +137,9 @@ public enum Backup {
         let hash = Hex.string(try SnapshotFile.open(file).hash())
         guard hash == told else {
             throw Roundhouse.StartFailure(
-                description: "\(file) is not what was backed up: its SHA-256 is \(hash), "
-                    + "\(file)\(hashEnd) says \(told)", code: 74)
+                description: "checksum mismatch: the SHA-256 of \(file) is \(hash), but "
+                    + "\(file)\(hashEnd) contains \(told)",
+                code: 74)
         }
         return true
     }
@@ -145,8 +148,9 @@ public enum Backup {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         if let found = names.sorted().first(where: { $0.contains(".db") }) {
             throw Roundhouse.StartFailure(
-                description: "\(path) holds \(found); a backup is restored into an empty "
-                    + "directory: move the old one away and keep it", code: 74)
+                description: "\(path) already contains \(found); restore needs an empty data "
+                    + "directory, so move the old one aside and keep it",
+                code: 74)
         }
     }
 
@@ -158,19 +162,20 @@ public enum Backup {
         print(
             """
             \(file)
-              applied up to:       \(mark.index) of term \(mark.term), log time \(meta.time.text)
-              members then:        \(members.joined(separator: " "))
-              SHA-256:             \(isHashed ? "as beside the file" : "nothing to compare with")
+              applied index:       \(mark.index) of term \(mark.term), log time \(meta.time.text)
+              members at backup:   \(members.joined(separator: " "))
+              SHA-256:             \(isHashed ? "verified" : "not verified (no checksum file)")
 
-            Restoring makes \(configuration.dataDirectory) out of it, with node
-            \(configuration.node) as the only member. What is lost or changed by that:
-              - whatever happened after that log time: sessions, messages, settings, sign-ins.
-                Telegram sends nothing again that it got an answer for.
-              - clicks that were answered and not in the log yet.
-              - messages that waited then are sent now, also those that were sent since: customers
-                may get them twice. Those that were being sent become `uncertain`.
-              - no node of the old cluster may ever start again with its old files: two clusters
-                would both think that they are this one.
+            Restoring creates \(configuration.dataDirectory) from this backup, with
+            node \(configuration.node) as the only member. Consequences:
+              - Everything after that log time is lost: sessions, messages, settings and sign-ins.
+                Telegram does not resend updates that were already acknowledged.
+              - Clicks that were redirected but not yet in the log are lost.
+              - Messages that were queued at backup time are sent, even if they have been sent
+                since, so customers may receive them twice. Messages that were being sent become
+                `uncertain`.
+              - No node of the old cluster may ever start again with its old files. That would
+                create two clusters with the same identity (split brain).
             """)
     }
 

@@ -33,8 +33,9 @@ public enum ForcedRecovery {
     ) throws -> Int32 {
         guard FileManager.default.fileExists(atPath: configuration.dataDirectory + "/log.db") else {
             throw Roundhouse.StartFailure(
-                description: "\(configuration.dataDirectory) holds no node's data; recover works "
-                    + "on the directory of a node that survived", code: 74)
+                description: "\(configuration.dataDirectory) contains no node data; run recover on "
+                    + "the data directory of a surviving node",
+                code: 74)
         }
         // Locks the directory: a node that runs has it, and this ends here.
         let directory = try DataDirectory.open(configuration.dataDirectory)
@@ -44,14 +45,15 @@ public enum ForcedRecovery {
         let members = try newestMembers(found, configuration)
         guard members.contains(id) else {
             throw Roundhouse.StartFailure(
-                description: "node \(id) is no member by its own log; it can't be recovered",
+                description: "node \(id) is not a member according to its own log, so it cannot be "
+                    + "recovered",
                 code: 74)
         }
         report(found, members, id)
         guard isForced else {
             print(
-                "Nothing was changed. If the others are gone for good, and no other survivor's "
-                    + "last entry is newer than this one's, run it again with "
+                "Nothing was changed. If the other nodes are permanently lost and no other "
+                    + "survivor has a newer last entry, repeat the command with "
                     + "--force-new-cluster.")
             return 75
         }
@@ -69,9 +71,9 @@ public enum ForcedRecovery {
         ])
         print(
             """
-            Done: entry \(index) of term \(term) says that node \(id) is the only member. Start it,
-            then let the others join as new nodes: empty directories, numbers above \
-            \(members.highestUsed).
+            Done: node \(id) is the only member, as of entry \(index) of term \(term).
+            Start this node, then join the others as new nodes, with empty data directories and
+            IDs above \(members.highestUsed).
             """)
         return 0
     }
@@ -94,18 +96,18 @@ public enum ForcedRecovery {
         print(
             """
             Node \(id) in \(found.directory.path)
-              members by its log:  \(members.members.map { "\($0)" }.joined(separator: " "))
+              members in its log:  \(members.members.map { "\($0)" }.joined(separator: " "))
               last entry:          \(found.stored.last.index) of term \(found.stored.last.term)
-              applied up to:       \(applied.index), log time \(time.text)
+              applied index:       \(applied.index), log time \(time.text)
 
-            Recovery makes it the only member. What may be lost or changed by that:
-              - whatever was acknowledged and is not in this node's log: everything after its last
-                entry, however much that is. Telegram sends unacknowledged updates again; what it
-                got an answer for it does not.
-              - entries at the end of this log that were never acknowledged become part of it.
-              - messages that a lost leader was sending become `uncertain`.
-              - the others (\(others.isEmpty ? "none" : others)) must never start again with
-                their old files: two clusters would both think that they are this one.
+            Recovery makes this node the only member. Consequences:
+              - Every change after this node's last entry is lost, even if it was acknowledged.
+                Telegram resends only the updates that were not acknowledged.
+              - Entries at the end of this log that were never acknowledged become committed.
+              - Messages that a lost leader was sending become `uncertain`.
+              - The other nodes (\(others.isEmpty ? "none" : others)) must never start again with
+                their old files. That would create two clusters with the same identity
+                (split brain).
             """)
     }
 }

@@ -22,7 +22,9 @@ public enum KeyAdoption {
         }
         report(evidence, secrets, keyFile: keyFile)
         guard isForced else {
-            print("Nothing was changed. If the original key is lost, repeat this with --force.")
+            print(
+                "Nothing was changed. If the original key is lost, repeat the command with --force."
+            )
             return 75
         }
         try KeyEvidence.record(secrets, in: directory)
@@ -35,7 +37,7 @@ public enum KeyAdoption {
         print("With the key in \(keyFile):")
         print("  - start tokens of earlier clicks no longer attribute sessions to their links.")
         for name in evidence.unreadable(with: secrets) {
-            print("  - the \(name) can't be decrypted and must be set again.")
+            print("  - the \(name) cannot be decrypted and must be set again.")
         }
     }
 }

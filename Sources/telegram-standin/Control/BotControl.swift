@@ -14,7 +14,7 @@ struct BotControl {
         case (.post, "revoke"):
             let newToken = body["token"]?.text
             if let newToken, BotToken.botID(of: newToken) != bot.id {
-                throw ControlError(400, "a new token is of the same bot")
+                throw ControlError(400, "the new token must belong to the same bot")
             }
             world.revoke(bot, newToken: newToken)
             return ControlAPI.json(bot)
@@ -46,7 +46,8 @@ struct BotControl {
     /// Any update, as it is: the only member is its kind.
     private func push(_ body: JSONValue) throws(ControlError) -> JSONValue {
         guard let members = body.members, members.count == 1 else {
-            throw ControlError(400, "one member is needed: the update's kind and value")
+            throw ControlError(
+                400, "the body must have exactly one field: the update's kind and value")
         }
         let kind = members[0].name
         let user =
@@ -72,7 +73,7 @@ struct BotControl {
         case "delay_answer": effect = .delayAnswer(milliseconds: milliseconds)
         default:
             throw ControlError(
-                400, "effect is fail, drop, drop_afterwards, delay or delay_answer")
+                400, "effect must be fail, drop, drop_afterwards, delay or delay_answer")
         }
         return Fault(
             method: body["method"]?.string?.lowercased() ?? "*", effect: effect,

@@ -25,7 +25,7 @@ struct ControlAPI {
             var body: JSONValue = [:]
             if !request.body.isEmpty {
                 guard let parsed = try? JSONValue.parse(request.body), parsed.members != nil else {
-                    throw ControlError(400, "the body is no JSON object")
+                    throw ControlError(400, "the body is not a JSON object")
                 }
                 body = parsed
             }
@@ -62,7 +62,7 @@ struct ControlAPI {
                 throw ControlError(404, "no such chat")
             }
             return Self.json(chat)
-        default: throw ControlError(404, "no such thing under /standin")
+        default: throw ControlError(404, "no such endpoint under /standin")
         }
     }
 
@@ -73,17 +73,17 @@ struct ControlAPI {
 
     private func addBot(_ body: JSONValue) throws(ControlError) -> JSONValue {
         guard let token = body["token"]?.text, let username = body["username"]?.text else {
-            throw ControlError(400, "token and username are needed")
+            throw ControlError(400, "token and username are required")
         }
         guard
             let bot = world.addBot(
                 token: token, username: username, name: body["name"]?.text ?? username)
-        else { throw ControlError(409, "the token is none, or the bot exists") }
+        else { throw ControlError(409, "the token is invalid, or the bot already exists") }
         return Self.json(bot)
     }
 
     static func number(_ text: String) throws(ControlError) -> Int64 {
-        guard let number = Int64(text) else { throw ControlError(400, "\(text) is no number") }
+        guard let number = Int64(text) else { throw ControlError(400, "\(text) is not a number") }
         return number
     }
 

@@ -32,7 +32,7 @@ struct CustomerControl {
         case "press":
             guard let message = body["message_id"]?.int, let data = body["data"]?.text,
                 let (query, update) = chat.customerPresses(message, data: data)
-            else { throw ControlError(400, "message_id of the bot and data are needed") }
+            else { throw ControlError(400, "message_id (of a bot message) and data are required") }
             return ["query_id": .text(query), "update_id": update.map { .int($0) } ?? nil]
         case "block", "unblock":
             let update = chat.setBlocked(action == "block")
@@ -55,7 +55,8 @@ struct CustomerControl {
         guard let message = body["message_id"]?.int, text != nil || new != nil,
             let (edited, update) = chat.customerEdits(message, text: text ?? "", content: new)
         else {
-            throw ControlError(400, "message_id of the customer and text or kind are needed")
+            throw ControlError(
+                400, "message_id (of a customer message) and text or kind are required")
         }
         return Self.result(edited, update)
     }
@@ -74,7 +75,7 @@ struct CustomerControl {
             return Self.result(message, update)
         }
         guard let kind = body["kind"]?.text else {
-            throw ControlError(400, "text, start or kind is needed")
+            throw ControlError(400, "text, start or kind is required")
         }
         let (message, update) = chat.customerSends(
             try content(kind, chat.bot), text: body["caption"]?.text ?? "", replyTo: replyTo,
@@ -103,7 +104,7 @@ struct CustomerControl {
         var bytes = Array("the bytes of a \(kind)".utf8)
         if let encoded = body["bytes"]?.text {
             guard let decoded = Base64.bytes(encoded) else {
-                throw ControlError(400, "bytes is no Base64")
+                throw ControlError(400, "bytes is not valid Base64")
             }
             bytes = decoded
         }
@@ -130,7 +131,7 @@ struct CustomerControl {
         _ id: Int64, completion: @escaping (Result<JSONValue, ControlError>) -> Void
     ) throws(ControlError) {
         guard let text = body["url"]?.text, let url = WebURL(text) else {
-            throw ControlError(400, "url is needed")
+            throw ControlError(400, "url is required")
         }
         let customer = world.customer(id)
         let agent = body["user_agent"]?.string ?? Visitor.browsers[0]
@@ -140,7 +141,9 @@ struct CustomerControl {
             case .success(let found):
                 guard let bot = world.bot(named: found.bot) else {
                     return completion(
-                        .failure(ControlError(404, "the link leads to \(found.bot)")))
+                        .failure(
+                            ControlError(404, "the link redirects to an unknown bot: \(found.bot)"))
+                    )
                 }
                 let command =
                     found.payload.isEmpty ? Text("/start") : Text("/start \(found.payload)")

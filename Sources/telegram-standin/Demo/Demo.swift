@@ -53,7 +53,7 @@ final class Demo {
                 failures += 1
                 // Nodes come up after the stand-in: one line, not one for each customer.
                 if failures == 5 {
-                    Program.complain("demo: links do not work: \(error.reason)")
+                    Program.complain("demo: cannot open links: \(error.reason)")
                 }
             }
         }

@@ -20,20 +20,21 @@ struct DemoOptions {
             switch part[..<equals] {
             case "customers":
                 guard let count = Int(value), (1...100_000).contains(count) else {
-                    throw OptionError("--demo customers takes a number from 1 on")
+                    throw OptionError("--demo customers must be from 1 to 100000")
                 }
                 options.customers = count
             case "rate":
                 guard let rate = Double(value), rate > 0, rate <= 60_000 else {
-                    throw OptionError("--demo rate takes conversations a minute")
+                    throw OptionError(
+                        "--demo rate must be above 0 and at most 60000 conversations per minute")
                 }
                 options.perMinute = rate
             case "link":
                 guard let url = WebURL(Text(value)) else {
-                    throw OptionError("--demo link takes a web address")
+                    throw OptionError("--demo link must be a URL")
                 }
                 options.links.append(url)
-            default: throw OptionError("--demo does not know \(part[..<equals])")
+            default: throw OptionError("unknown --demo key \(part[..<equals])")
             }
         }
         return options

@@ -45,7 +45,7 @@ enum WebFetch {
                 connection.close(afterFlush: false)
             }
             connection.onClosed = { _ in
-                finish(.failure(WebFetchError("closed without an answer")))
+                finish(.failure(WebFetchError("connection closed without a response")))
             }
             var request = HTTPRequest(
                 method: .get, target: url.target,
@@ -91,7 +91,7 @@ enum LinkClick {
                     return completion(.failure(WebFetchError("status \(response.status)")))
                 }
                 guard let found = target(of: location) else {
-                    return completion(.failure(WebFetchError("leads to \(location)")))
+                    return completion(.failure(WebFetchError("unexpected redirect to \(location)")))
                 }
                 completion(.success(found))
             }

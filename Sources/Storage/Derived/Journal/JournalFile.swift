@@ -78,7 +78,7 @@ struct JournalFile: DerivedConnection {
         self.database = database
         let select = try database.prepare("SELECT body FROM progress WHERE id = 1")
         guard try select.step(), let progress = JournalFile.progress(select.bytes(0)) else {
-            throw StorageError(.corrupt, file: database.file, "how far it goes does not read")
+            throw StorageError(.corrupt, file: database.file, "the progress record is corrupt")
         }
         select.reset()
         self.progress = progress
@@ -260,7 +260,7 @@ struct JournalFile: DerivedConnection {
     private func read(
         _ body: [UInt8], _ item: (inout ByteReader) throws(WireError) -> Void
     ) throws(StorageError) {
-        let bad = StorageError(.corrupt, file: database.file, "a batch does not read")
+        let bad = StorageError(.corrupt, file: database.file, "a batch is corrupt")
         let end = body.count - 4
         guard end >= 0 else { throw bad }
         do throws(WireError) {

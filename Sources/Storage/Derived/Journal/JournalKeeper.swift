@@ -144,7 +144,7 @@ struct JournalWork: Following {
                         index: Int64(entry.index.rawValue), time: kept.time, payload: kept.payload))
             } catch {
                 throw StorageError(
-                    .corrupt, file: log.path, "entry \(entry.index) does not read: \(error)")
+                    .corrupt, file: log.path, "cannot decode entry \(entry.index): \(error)")
             }
         }
         try store.add(

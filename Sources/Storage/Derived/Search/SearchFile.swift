@@ -61,7 +61,7 @@ struct SearchFile: DerivedConnection {
         self.database = database
         let select = try database.prepare("SELECT body FROM progress WHERE id = 1")
         guard try select.step(), let progress = SearchFile.progress(select.bytes(0)) else {
-            throw StorageError(.corrupt, file: database.file, "how far it goes does not read")
+            throw StorageError(.corrupt, file: database.file, "the progress record is corrupt")
         }
         select.reset()
         self.progress = progress
