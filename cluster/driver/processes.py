@@ -27,14 +27,14 @@ def binary(name):
     if folder := os.environ.get("ROUNDHOUSE_BIN"):
         path = pathlib.Path(folder) / name
         if not path.exists():
-            raise FileNotFoundError(f"{name} is not in {folder}, which ROUNDHOUSE_BIN names")
+            raise FileNotFoundError(f"{name} not found in {folder} (ROUNDHOUSE_BIN)")
         return str(path)
     for folder in BUILDS:
         if (folder / name).exists():
             if name == "roundhouse":
                 _warn_if_stale(folder / name)
             return str(folder / name)
-    raise FileNotFoundError(f"{name} is not built; make build does it")
+    raise FileNotFoundError(f"{name} is not built; run make build")
 
 
 @functools.cache
@@ -141,9 +141,9 @@ class Node:
             try:
                 self.child.wait(STOP_SECONDS)
             except subprocess.TimeoutExpired as error:
-                raise TimeoutError(f"node {self.number} did not end") from error
+                raise TimeoutError(f"node {self.number} did not stop") from error
         else:
-            wait_until(f"node {self.number} ends", lambda: self.pid() is None, STOP_SECONDS)
+            wait_until(f"node {self.number} stops", lambda: self.pid() is None, STOP_SECONDS)
         self.pid_file.unlink(missing_ok=True)
 
     def status(self):
@@ -154,7 +154,7 @@ class Node:
         """Whether the node has a leader and is caught up. A dead one is an error at once."""
         if self.child is not None and not self.pid():
             raise RuntimeError(
-                f"node {self.number} ended with {self.child.returncode}: {self.log_tail()}")
+                f"node {self.number} exited with {self.child.returncode}: {self.log_tail()}")
         return get_status(self.operations, "/readyz") == 200
 
     def wait_ready(self, seconds=START_SECONDS):
@@ -186,7 +186,7 @@ class Cluster:
         paths = sorted(self.directory.glob("node*.json"))
         if not paths:
             raise FileNotFoundError(
-                f"no cluster in {self.directory}; cluster/cluster make-config makes one")
+                f"no cluster in {self.directory}; run cluster/cluster make-config")
         self.nodes = [Node(path, bound) for path in paths]
 
     def __getitem__(self, number):

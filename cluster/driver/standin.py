@@ -36,15 +36,15 @@ class StandIn:
                 bound_to_parent(self.command), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 start_new_session=True)
         try:
-            wait_until("the stand-in answers", self._answers)
+            wait_until("telegram-standin responds", self._answers)
         except TimeoutError:
             self.__exit__()
-            raise TimeoutError(f"the stand-in does not answer: {self.log.read_text()[-800:]}")
+            raise TimeoutError(f"telegram-standin is unresponsive: {self.log.read_text()[-800:]}")
         return self
 
     def _answers(self):
         if self.process.poll() is not None:
-            raise RuntimeError(f"the stand-in ended: {self.log.read_text()[-800:]}")
+            raise RuntimeError(f"telegram-standin exited: {self.log.read_text()[-800:]}")
         return self.get("/standin/stats") is not None
 
     def __exit__(self, *_):
