@@ -7,22 +7,22 @@ from http_probe import Probe, feed, fields, mutations, probe  # noqa: F401
 
 # What we refuse and h11 takes, by our reason. See test_http_server.py for those of fields.
 STRICTER = {
-    "a bare CR or LF or a control byte in the head",
-    "a field line without a proper name and colon",
-    "a Content-Length with other than digits",
-    "a Content-Length past all bounds",
+    "the headers contain a bare CR, a bare LF or a control character",
+    "a header line has an invalid name or no colon",
+    "Content-Length is not a number",
+    "Content-Length is too large",
     "the body is too large",
-    "more than one field that frames the body",
-    "a Transfer-Encoding in HTTP/1.0",
-    "the Host field is not a host",
-    "an expectation that is not 100-continue",
-    "a version other than HTTP/1.x",
-    "a chunk's size with other than hexadecimal digits",
-    "a bare CR or LF or a control byte in a chunk's line",
-    "a Transfer-Encoding besides chunked",
-    "a Transfer-Encoding that does not end the message",
-    "an empty Content-Length",
-    "bytes that nobody asked for",
+    "more than one Content-Length or Transfer-Encoding header",
+    "Transfer-Encoding is not allowed in HTTP/1.0",
+    "the Host header is invalid",
+    "the Expect header must be 100-continue",
+    "only HTTP/1.x is supported",
+    "a chunk size is not hexadecimal",
+    "a chunk size line contains a bare CR, a bare LF or a control character",
+    "only the chunked Transfer-Encoding is supported",
+    "Transfer-Encoding must end with chunked",
+    "Content-Length is empty",
+    "received data with no request pending",
 }
 
 CHUNKED = b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"

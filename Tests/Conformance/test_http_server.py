@@ -11,28 +11,29 @@ from http_probe import Probe, feed, fields, mutations, probe  # noqa: F401
 
 # What we refuse and h11 takes, by our reason.
 STRICTER = {
-    "a bare CR or LF or a control byte in the head": "h11 ends lines at a bare LF too, and takes "
-    "control bytes in values",
-    "a field line without a proper name and colon": "h11 joins folded lines",
-    "a framing field more than once": "h11 joins equal lengths",
-    "a Content-Length with other than digits": "h11 joins equal lengths in a list",
-    "an empty Content-Length": "h11 joins folded lines, where the length may follow",
-    "a Content-Length past all bounds": "h11 has no bound for a body that it hands on in parts",
+    "the headers contain a bare CR, a bare LF or a control character":
+        "h11 ends lines at a bare LF too, and takes control bytes in values",
+    "a header line has an invalid name or no colon": "h11 joins folded lines",
+    "duplicate Content-Length or Transfer-Encoding header": "h11 joins equal lengths",
+    "Content-Length is not a number": "h11 joins equal lengths in a list",
+    "Content-Length is empty": "h11 joins folded lines, where the length may follow",
+    "Content-Length is too large": "h11 has no bound for a body that it hands on in parts",
     "the body is too large": "h11 has no bound for a body that it hands on in parts",
-    "both Content-Length and Transfer-Encoding": "h11 lets the coding win",
-    "a Transfer-Encoding in HTTP/1.0": "h11 frames such a body all the same",
-    "the Host field is not a host": "h11 does not look into Host",
-    "not exactly one Host field": "h11 does not count Hosts in HTTP/1.0",
-    "a request line without a proper target": "h11 takes a # in a target",
-    "a target that is neither a path nor a URL": "h11 does not look at a target's form",
-    "an expectation that is not 100-continue": "h11 ignores other expectations",
-    "a version other than HTTP/1.x": "h11 reads any version as if it were 1.1",
-    "a chunk's size with other than hexadecimal digits": "h11 takes blanks and an empty "
+    "Content-Length and Transfer-Encoding cannot be used together": "h11 lets the coding win",
+    "Transfer-Encoding is not allowed in HTTP/1.0": "h11 frames such a body all the same",
+    "the Host header is invalid": "h11 does not look into Host",
+    "the request must have exactly one Host header": "h11 does not count Hosts in HTTP/1.0",
+    "the request line has an invalid target": "h11 takes a # in a target",
+    "the request target must be a path or an absolute URL": "h11 does not look at a target's form",
+    "the Expect header must be 100-continue": "h11 ignores other expectations",
+    "only HTTP/1.x is supported": "h11 reads any version as if it were 1.1",
+    "a chunk size is not hexadecimal": "h11 takes blanks and an empty "
     "extension behind the size",
-    "a bare CR or LF or a control byte in a chunk's line": "h11 takes control bytes in extensions",
-    "a Transfer-Encoding that does not end the message": "h11 asks later",
-    "too many fields": "h11 counts bytes only",
-    "the target is too long": "h11 bounds the whole head only",
+    "a chunk size line contains a bare CR, a bare LF or a control character":
+        "h11 takes control bytes in extensions",
+    "Transfer-Encoding must end with chunked": "h11 asks later",
+    "too many headers": "h11 counts bytes only",
+    "the request target is too long": "h11 bounds the whole head only",
 }
 
 # What we take and h11 refuses.

@@ -14,8 +14,8 @@ LIMIT = 1 << 20
 
 # What we refuse and wsproto takes, by our reason.
 STRICTER = {
-    "a close code that nobody may send": "wsproto takes reserved codes under 3000",
-    "a length not written in its shortest form": "RFC 6455, section 5.2 wants the shortest",
+    "invalid close code": "wsproto takes reserved codes under 3000",
+    "payload length is not minimally encoded": "RFC 6455, section 5.2 wants the shortest",
     "a message past 1048576 bytes": "wsproto has no bound",
 }
 

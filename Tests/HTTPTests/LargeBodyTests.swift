@@ -100,7 +100,10 @@ import Wire
         // Who sends on all the same loses bytes, and the request with them.
         server.receive(bytes(String(repeating: "b", count: 90)))
         server.takeBody()
-        #expect(throws: HTTPError(400, "too much sent before it was asked for")) {
+        #expect(
+            throws: HTTPError(
+                400, "too much of the body was sent before the server accepted the request")
+        ) {
             try server.nextRequest()
         }
     }
@@ -110,7 +113,7 @@ import Wire
         server.receive(Array(post("a large body").dropLast(3)))
         #expect(try server.nextRequest() == nil)
         server.peerClosed()
-        #expect(throws: HTTPError(400, "the connection closed within a request")) {
+        #expect(throws: HTTPError(400, "the connection closed before the request was complete")) {
             try server.nextRequest()
         }
         #expect(server.question == nil)

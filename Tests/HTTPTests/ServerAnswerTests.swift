@@ -150,8 +150,8 @@ func `A client that does not wait is told nothing`(input: String) throws {
     var out: [UInt8] = []
     server.respond(to: HTTPError(400, "why"), date: "today", into: &out)
     let problem =
-        #"{"type":"about:blank","title":"Not a proper request","status":400,"code":"malformed","#
-        + #""detail":"why","hint":"Correct the request; this connection is closed."}"#
+        #"{"type":"about:blank","title":"Malformed request","status":400,"code":"malformed","#
+        + #""detail":"why","hint":"Correct the request. The connection has been closed."}"#
     #expect(
         text(out) == "HTTP/1.1 400 Bad Request\r\nDate: today\r\n"
             + "Content-Type: application/problem+json\r\nContent-Length: \(problem.utf8.count)\r\n"

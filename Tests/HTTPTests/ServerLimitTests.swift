@@ -100,7 +100,7 @@ private func head(target: Int, field: Int) -> [UInt8] {
     for _ in 0..<20 { server.receive(request) }
     var out: [UInt8] = []
     server.respond(HTTPResponse(status: 200), into: &out)
-    #expect(throws: HTTPError(400, "too much sent ahead of an answer")) {
+    #expect(throws: HTTPError(400, "too much pipelined data was sent before the response")) {
         try server.nextRequest()
     }
     #expect(server.shouldClose)

@@ -66,7 +66,7 @@ func `Keys of any length are digested`(key: String, expected: String) {
 }
 
 @Test func `426 says what is wanted`() {
-    let response = HTTPError(426, "a WebSocket is wanted here").response
+    let response = HTTPError(426, "this endpoint requires a WebSocket upgrade").response
     #expect(response.header("Upgrade") == "websocket")
     #expect(response.header("Sec-WebSocket-Version") == "13")
 }

@@ -205,7 +205,7 @@ struct StateOpenTests {
         }
         write(before, to: node.directory.logPath)
         let error = failure(.vanishedTail) { _ = try node.start() }
-        #expect(error?.description.contains("state-100.db proves that index 100") == true)
+        #expect(error?.description.contains("state-100.db shows that index 100") == true)
         #expect(node.files.contains("state-100.db"))
     }
 

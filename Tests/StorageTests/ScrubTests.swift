@@ -113,10 +113,10 @@ struct ScrubTests {
     @Test(arguments: RowTable.allCases)
     func `a row that vanishes, comes from nowhere or changes is found`(table: RowTable) throws {
         let changes: [(sql: String, finding: String)] = [
-            ("DELETE FROM T WHERE major = 2", "1 rows have vanished"),
+            ("DELETE FROM T WHERE major = 2", "1 rows are missing"),
             (
                 "INSERT INTO T(COLUMNS) SELECT VALUES FROM T WHERE major = 2",
-                "1 rows are there that were never written"
+                "found 1 unexpected rows"
             ),
             ("UPDATE T SET value = x'00' WHERE major = 3", "the checksum does not match"),
         ]
@@ -167,7 +167,7 @@ struct ScrubTests {
         let crc = StateTable.crc(.history, 1, 1, [1])
         try tamper(scratch.state, "UPDATE t6 SET crc = \(crc), value = x'01'")
         let again = try StateStore.open(path: scratch.state, identity: identity)
-        #expect(walk(again)?.detail.hasSuffix("rows were exchanged for others") == true)
+        #expect(walk(again)?.detail.hasSuffix("the table checksum does not match") == true)
         again.close()
     }
 
@@ -190,7 +190,7 @@ struct ScrubTests {
             try tamper(
                 ledger.scratch.state,
                 "DELETE FROM t6 WHERE rowid = (SELECT min(rowid) FROM t6)")
-            #expect(try ledger.scrub()?.detail.hasSuffix("1 rows have vanished") == true)
+            #expect(try ledger.scrub()?.detail.hasSuffix("1 rows are missing") == true)
         }
     }
 
@@ -199,7 +199,7 @@ struct ScrubTests {
         try tamper(
             ledger.scratch.state, "UPDATE mark SET body = x'0000000000000000' WHERE id = 2")
         let error = failure(.corrupt) { _ = try ledger.open() }
-        #expect(error?.detail == "table mark, row 2 does not read")
+        #expect(error?.detail == "table mark, row 2 is corrupt")
     }
 
     @Test func `a write that finds no room leaves sums and walk as they were`() throws {

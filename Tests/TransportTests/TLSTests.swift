@@ -57,7 +57,8 @@ import Testing
     @Test(arguments: [
         (
             "expired", "node.test", TLSFailure.Kind.certificateExpired,
-            "the certificate of node.test (or one above it) has expired (certificate has expired)"
+            "the certificate of node.test (or another in its chain) has expired"
+                + " (certificate has expired)"
         ),
         (
             "future", "node.test", .certificateNotYetValid,
@@ -313,7 +314,7 @@ import Testing
         #expect(detail(goodKey, goodKey) == "\(goodKey): not a PEM certificate chain")
         #expect(
             detail(good, otherKey)
-                == "\(otherKey): the key does not belong to the certificate in \(good)")
+                == "\(otherKey): the key does not match the certificate in \(good)")
         #expect(
             detail(good, good) == "\(good): not a PEM private key, or it needs a password")
         #expect(throws: TransportError.self) {

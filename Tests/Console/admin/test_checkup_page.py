@@ -25,8 +25,9 @@ def test_ten_checks_and_the_deliveries_each_with_verdict_and_evidence(page):
 def test_what_is_bad_says_what_to_do_and_is_good_when_that_is_done(page, office):
     roster = page.locator("[data-check=roster]")
     expect(roster).to_have_attribute("data-verdict", "problem")
-    expect(roster).to_contain_text("No member is active and may reply.")
-    expect(roster.locator(".fix")).to_have_text("Add an active member with Reply.")
+    expect(roster).to_contain_text("No active member has the Reply permission.")
+    expect(roster.locator(".fix")).to_have_text(
+        "Add an active member who has the Reply permission.")
     office.add_agent("Ana")
     page.get_by_role("button", name="Run again").click()
     expect(roster).to_have_attribute("data-verdict", "ok")

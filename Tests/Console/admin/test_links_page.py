@@ -109,7 +109,7 @@ def test_a_link_that_somebody_else_changed_is_not_overwritten(link, node):
         {f"links/{key}": (desk.entry("setting", f"links/{key}"), None)}))
     link.get_by_label("Source", exact=True).fill("mine")
     link.get_by_role("button", name="Save", exact=True).click()
-    expect(link.locator("form.card").get_by_role("alert")).to_contain_text("Changed by somebody")
+    expect(link.locator("form.card").get_by_role("alert")).to_contain_text("Version conflict")
     assert node.desk.links[key]["utm"]["source"] == ""
 
 

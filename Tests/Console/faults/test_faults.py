@@ -46,10 +46,10 @@ def test_a_bad_token_says_on_the_message_who_repairs_it(desk, node):
     node.do(lambda state: state.fates.append(("failed", "Unauthorized")))
     send(desk, "Are you there?")
     bubble = desk.locator(".message.ours")
-    expect(bubble).to_contain_text("Not delivered: Unauthorized. A manager must set a new bot")
+    expect(bubble).to_contain_text("Not delivered: Unauthorized. Ask a manager to set a new bot")
     bubble.get_by_role("button", name="Send again").click()
     expect(bubble.locator(".delivery")).to_have_text("Sent")
-    expect(bubble).not_to_contain_text("A manager must")
+    expect(bubble).not_to_contain_text("Ask a manager")
 
 
 @pytest.mark.parametrize("code,fact,told,says,is_open", [
@@ -237,7 +237,7 @@ def test_an_answer_does_not_claim_a_session_that_changed_hands_meanwhile(office,
     send(page, "I can help")
     pending = page.locator(".message.pending")
     expect(pending).to_contain_text("I can help")
-    expect(pending).to_contain_text("The session changed meanwhile")
+    expect(pending).to_contain_text("Version conflict")
     assert waiting["owner"] is None
     node.do(lambda state: state.entry("session", waiting["id"]))
     pending.get_by_role("button", name="Send again").click()

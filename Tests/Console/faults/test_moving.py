@@ -55,7 +55,7 @@ def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, o
 
 def test_a_node_that_loses_its_quorum_as_the_page_arrives_costs_no_draft(desk, node, other):
     desk.get_by_role("textbox", name="Answer").fill("half a sentence")
-    refusal = {"code": "no_quorum", "title": "The cluster has no majority"}
+    refusal = {"code": "no_quorum", "title": "No quorum"}
     desk.route("**/sign-in/move", lambda route: route.fulfill(status=503, json=refusal), times=1)
     node.cut()
     desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)

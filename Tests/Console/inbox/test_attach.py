@@ -105,7 +105,7 @@ def test_a_file_that_is_refused_stays_with_its_reason_and_the_text_comes_back(of
     answer(page).fill("words")
     answer(page).press("Enter")
     row = strip(page).get_by_role("listitem")
-    expect(row).to_contain_text("as many files as it takes")
+    expect(row).to_contain_text("its limit of unsent files")
     expect(answer(page)).to_have_value("words")
     expect(page.locator(".message.ours")).to_have_count(0)
     row.get_by_role("button", name="Remove refuse.pdf").click()
@@ -135,11 +135,11 @@ def test_a_caption_that_is_too_long_is_said_before_it_goes(office, node):
 def test_a_file_that_did_not_arrive_says_so_as_a_text_does(office, node):
     page = shows(office, node, "Hello")
     node.do(lambda desk: desk.fates.append(
-        ("failed", "the node that held the file is gone: send the file again")))
+        ("failed", "the uploaded file is no longer stored; upload the file again")))
     choose(page, paper())
     page.get_by_role("button", name="Send", exact=True).click()
     bubble = page.locator(".message.ours")
     expect(bubble.locator(".delivery")).to_have_text("Not delivered")
     expect(bubble).to_contain_text("bill.pdf (2.9 kB)")
-    expect(bubble).to_contain_text("send the file again")
+    expect(bubble).to_contain_text("upload the file again")
     expect(bubble.get_by_role("link")).to_have_count(0)

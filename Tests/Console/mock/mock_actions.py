@@ -23,7 +23,7 @@ def found(desk: Desk, key: str, agent: str) -> dict:
 def checked(desk: Desk, session: dict, body: dict) -> None:
     """Compare-and-set on the version."""
     if body.get("version") != session["version"]:
-        raise Refused(409, "version_conflict", "The session changed meanwhile",
+        raise Refused(409, "version_conflict", "Version conflict",
                       owner=desk.brief(session["owner"]), version=session["version"])
 
 
@@ -41,12 +41,12 @@ def reply(desk: Desk, session: dict, agent: str, body: dict, later,
                       owner=desk.brief(session["owner"]))
     rule = spoken_of(desk, session["project"], body["text"], "out")
     if rule and rule["action"] == "confirm" and not body.get("confirm"):
-        raise Refused(422, "confirm_text", "The message needs your confirmation",
-                      detail=f"A rule of the project speaks of it: \"{rule['text']}\".")
+        raise Refused(422, "confirm_text", "Confirmation required",
+                      detail=f"The message matches the moderation rule \"{rule['text']}\".")
     if rule and rule["action"] == "block":
         mark(desk, session, rule, agent)
-        raise Refused(422, "text_blocked", "The message was not sent",
-                      detail=f"A rule of the project forbids it: \"{rule['text']}\".")
+        raise Refused(422, "text_blocked", "Message blocked",
+                      detail=f"The moderation rule \"{rule['text']}\" blocks this message.")
     more = {key: body[key] for key in ("entities", "replyTo") if body.get(key)}
     item = desk.item(session["id"], "message", "agent", agent=desk.brief(agent),
                      text=body["text"], messageKind="text", delivery="queued",
@@ -65,13 +65,13 @@ def send_file(desk: Desk, session: dict, agent: str, wanted: dict, later) -> dic
     """A photo or document: claims as an answer does; a name with "refuse" in it is refused."""
     desk.uploads.append(wanted)
     if "refuse" in wanted["name"]:
-        raise Refused(503, "overloaded", "Too many files at once",
-                      detail="This node has as many files as it takes.", hint="Try again.")
+        raise Refused(503, "overloaded", "Too many pending uploads",
+                      detail="This node has reached its limit of unsent files.", hint="Try again.")
     text = wanted.get("caption", "")
     rule = spoken_of(desk, session["project"], text, "out") if text else None
     if rule and rule["action"] == "confirm" and wanted.get("confirm") != "true":
-        raise Refused(422, "confirm_text", "The message needs your confirmation",
-                      detail=f"A rule of the project speaks of it: \"{rule['text']}\".")
+        raise Refused(422, "confirm_text", "Confirmation required",
+                      detail=f"The message matches the moderation rule \"{rule['text']}\".")
     if session["state"] == "unassigned":
         claim(desk, session, agent, {"version": session["version"]})
     more = {"entities": json.loads(wanted["entities"])} if wanted.get("entities") else {}
@@ -106,7 +106,7 @@ def mark(desk: Desk, session: dict, rule: dict, agent: str | None) -> None:
 
 ADVICE = {"Unauthorized": (
     "badToken",
-    "A manager must set a new bot token in the project's settings; then send again.")}
+    "Ask a manager to set a new bot token in the project settings, then send the message again.")}
 
 
 def deliver(desk: Desk, session: dict, item: dict, later) -> None:
@@ -171,7 +171,7 @@ def claim(desk: Desk, session: dict, agent: str, body: dict) -> None:
         raise Refused(409, "owned", "Another agent has this session",
                       owner=desk.brief(session["owner"]))
     if not desk.view(session, agent)["canClaim"]:
-        raise Refused(409, "refused", "You cannot be given this session",
+        raise Refused(409, "refused", "Agent not eligible",
                       reasons=desk.reasons(agent, session))
     desk.own(session, agent)
     desk.item(session["id"], "claimed", "agent", agent=desk.brief(agent))
@@ -184,8 +184,9 @@ def transfer(desk: Desk, session: dict, agent: str, body: dict) -> None:
     remark = {"remark": body["remark"]} if body.get("remark") else {}
     if to == "any":
         if not desk.decide(session, "transfer", but=session["owner"]):
-            raise Refused(409, "no_candidate", "Nobody can take it now",
-                          detail="It stays where it is.", hint="Name an agent, or give it back.")
+            raise Refused(409, "no_candidate", "No agent available",
+                          detail="The session was not transferred.",
+                          hint="Choose a specific agent.")
         to = desk.decisions[session["id"]]["chosen"]["id"]
         remark["decision"] = desk.decisions[session["id"]]
     else:

@@ -76,7 +76,7 @@ def sign_in(desk: Desk, body: dict) -> dict:
         if agent["login"] == body["login"] and agent["password"] == body["password"]:
             if agent["isActive"]:
                 return desk.brief(agent["id"])
-    raise Refused(401, "wrong_password", "Login or password is wrong")
+    raise Refused(401, "wrong_password", "Sign-in failed")
 
 
 def sessions(desk: Desk, request, agent: str, body, parts: list[str], later):
@@ -210,7 +210,7 @@ def post_project(desk: Desk, agent, parts, body):
         return 201, mock_hooks.made(desk, parts[1], body)
     if len(parts) == 3:
         if not body["url"].startswith("https://"):
-            raise Refused(502, "telegram", "Telegram did not take it",
+            raise Refused(502, "telegram", "Telegram request failed",
                           detail="Bad Request: bad webhook: An HTTPS URL must be provided.",
                           hint="Use the public HTTPS address.")
         return 200, {"url": body["url"], "description": "Webhook was set"}

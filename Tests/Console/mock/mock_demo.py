@@ -100,7 +100,7 @@ def talks(desk, people, shop, care, links):
     desk.customer_writes(care, user, "", "Today 16:30 is perfect.")
     say(desk, marta, ana, "Booked: today, 16:30, ask for the workshop desk.", 10)
     say(desk, marta, ana, "Please bring the key of the battery lock as well.", 9.5, "uncertain",
-        "the node that sent it stopped before it heard from Telegram")
+        "the leader changed while the message was being sent")
     desk.shift = 2 * MINUTE
     desk.customer_writes(care, user, "", "Will do. Can I wait there while you work on it?")
     noor = made["Noor Haddad"]

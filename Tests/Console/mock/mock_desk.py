@@ -30,7 +30,7 @@ class Refused(Exception):
         self.status = status
         self.body = {
             "type": "about:blank", "title": title, "status": status, "code": code,
-            "detail": f"{title}.", "hint": "Look at what is there now and decide again.",
+            "detail": f"{title}.", "hint": "Reload and try again.",
             **{name: each for name, each in more.items() if each is not None}}
 
 
@@ -161,7 +161,7 @@ class Desk(Views):
         if each["openLimit"] and open_now >= each["openLimit"]:
             found.append(("atCapacity", f"has {open_now} of {each['openLimit']} sessions open"))
         if agent in session["excluded"]:
-            found.append(("excluded", f"gave it back, until {now(-900)}"))
+            found.append(("excluded", f"is excluded from this session, until {now(-900)}"))
         presence = self.presence(agent)
         if presence == "away":
             found.append(("away", ""))

@@ -46,7 +46,7 @@ def numbers(desk: Desk, project: str, request) -> dict:
                "isMember": True, "figures": figures(40, 40 if days == 1 else 20),
                "onlineSeconds": 5400 * days, "lastSignIn": None, "isInactive": True}
               for each in desk.projects[project]["members"]]
-    alert = {"code": "successRateFell", "text": "50 % of the sessions were given in time."}
+    alert = {"code": "successRateFell", "text": "50% of new sessions were assigned on time."}
     return {"index": str(desk.index), "project": {"id": project, "name": "Desk"},
             "from": request.query["from"], "to": request.query["to"], "whole": True,
             "unassignedNow": 3, "all": figures(40, 40 if days == 1 else 20),

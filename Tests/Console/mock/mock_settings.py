@@ -22,9 +22,9 @@ def check(desk: Desk, request, parts: list[str]) -> None:
     version, who = desk.versions.get(path, (1, None))
     if request.method == "PUT" and seen not in (None, f'"{version}"'):
         name = desk.agents[who]["name"] if who else "Somebody"
-        raise Refused(412, "version_conflict", "Changed by somebody else meanwhile",
-                      detail=f"{name} changed this since you read it.",
-                      hint="Read it again and decide anew.", version=version,
+        raise Refused(412, "version_conflict", "Version conflict",
+                      detail=f"{name} changed this resource after you loaded it.",
+                      hint="Reload it and try again.", version=version,
                       changedBy=desk.brief(who), changedAt=now())
 
 

@@ -186,7 +186,7 @@ def test_only_managers_see_hooks_and_what_is_wrong_is_named(desk, receiver, add_
         add_hook(receiver)
     answer = desk.admin.attempt("POST", f"/api/v1/projects/{desk.id}/hooks", {
         "url": receiver.url, "events": ALL})
-    assert answer.status == 422 and "8 hooks" in answer.json()["detail"]
+    assert answer.status == 422 and "8 outgoing webhooks" in answer.json()["detail"]
 
 
 def test_the_last_hook_that_may_be_is_told_again_under_its_key(desk, receiver, add_hook):

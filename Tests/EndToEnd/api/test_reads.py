@@ -179,7 +179,7 @@ def test_a_key_makes_repetitions_harmless_at_any_node(patient):
     # Another intention, another key; another request under a used key is refused.
     assert make_link(apis[1], desk, "Once", "second").json()["id"] != answers[0].json()["id"]
     other = make_link(apis[2], desk, "Twice", "first")
-    assert other.status == 422 and "another request" in other.json()["detail"]
+    assert other.status == 422 and "a different request" in other.json()["detail"]
     for wrong in ("", "k" * 129):
         assert make_link(apis[0], desk, "Wrong", wrong).status == 422
     assert links(apis[0], "Wrong") == links(apis[0], "Twice") == 0

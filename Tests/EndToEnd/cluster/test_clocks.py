@@ -116,7 +116,7 @@ def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, dir
     found = checkup(desk, right)
     assert (found["verdict"], found["evidence"][0]["text"]) == ("warning", finding)
     refused = roundhouse(right, "clock", "sync")
-    assert refused.returncode == 75 and "do not agree" in refused.stderr
+    assert refused.returncode == 75 and "Clocks disagree" in refused.stderr
 
     clocks[wrong.number].set_clock(0)
     wait_until("the checkup is ok", lambda: checkup(desk, right)["verdict"] == "ok")

@@ -97,7 +97,7 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
     # It happened once, the log has one line of it, and the foreign webhook was left alone.
     assert sum(moved(cluster[n]) for n in rest) == 1
     lines = [line for n in rest
-             for line in log_lines(cluster[n], "webhook registered at another node")]
+             for line in log_lines(cluster[n], "telegram webhook failed over to another node")]
     assert len(lines) == 1 and (lines[0]["from"], lines[0]["to"]) == (victim, owner)
     assert info(foreign)["url"] == elsewhere
     seen = webhook(foreign, rest[0])
@@ -138,7 +138,7 @@ def test_a_call_that_telegram_refuses_is_made_again(new_cluster, standin):
     wait_until("the webhook is at another node", lambda: info(desk)["url"] not in (
         "", cluster[victim].url + desk.path), 25)
     wait_until("it is confirmed", lambda: webhook(desk, leader)["pointed"]["confirmed"])
-    assert log_lines(cluster[leader], "a webhook could not be looked after")
+    assert log_lines(cluster[leader], "failed to check or re-register the telegram webhook")
 
 
 def test_a_move_that_telegram_refused_goes_on_though_the_node_is_back_and_another_leads(
@@ -154,7 +154,7 @@ def test_a_move_that_telegram_refused_goes_on_though_the_node_is_back_and_anothe
         "description": "Bad Request: bad webhook: Failed to resolve host"})
     wait_until("the refusal", lambda: any(
         "resolve" in line["reason"]
-        for line in log_lines(leader, "a webhook could not be looked after")), 25)
+        for line in log_lines(leader, "failed to check or re-register the telegram webhook")), 25)
     # As the real Telegram does: the old webhook is gone although the new one is refused.
     standin.post(f"/bot{desk.token}/deleteWebhook", {})
     cluster[victim].start()

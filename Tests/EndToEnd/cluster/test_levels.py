@@ -154,10 +154,10 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
         node.start()
         node.wait_ready()
         desk.write(new_user(), "Hello", number)
-    wait_until("all know of each other", lambda: "not reached" not in level(cluster[1]).stdout)
+    wait_until("all know of each other", lambda: "unreachable" not in level(cluster[1]).stdout)
     assert level(cluster[1]).stdout.splitlines() == [
         "the cluster is at feature level 1", *(
-            f"node {n}: knows levels up to 3" for n in (1, 2, 3))]
+            f"node {n}: supports levels up to 3" for n in (1, 2, 3))]
     done = level(cluster[2], "raise")
     assert done.returncode == 0, done
     for node in cluster.nodes:
@@ -187,7 +187,7 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(node, 1)
     node.start()
     assert node.child.wait(20) == OUTDATED
-    assert "is of feature level 3 and this node applies levels up to 1" in node.log.read_text()
+    assert "is at feature level 3, but this node supports levels up to 1" in node.log.read_text()
     hold_back(node, None)
     node.start()
     node.wait_ready()
@@ -203,9 +203,10 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(joiner, 1)
     joiner.start()
     assert joiner.child.wait(20) == OUTDATED
-    assert "the cluster is at feature level 3 and this node knows" in joiner.log.read_text()
+    assert "the cluster is at feature level 3, but this node supports" in joiner.log.read_text()
     assert any(
-        "node 4 knows feature levels up to 1 and the cluster is at 3" in each.log.read_text()
+        "node 4 supports feature levels up to 1, but the cluster is at level 3"
+        in each.log.read_text()
         for each in cluster.nodes if each is not joiner)
     desk.write(new_user(), "Hello", 1)
     desk.close()

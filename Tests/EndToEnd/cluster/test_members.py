@@ -125,7 +125,7 @@ def test_one_three_five_and_back_while_traffic_flows(new_cluster):
     # A number that was used is not given again.
     used = next(number for number in (4, 5) if number != last.number)
     refused = members(last, "add", used, "127.0.0.1:1")
-    assert refused.returncode == NOT_NOW and "number was used" in refused.stderr
+    assert refused.returncode == NOT_NOW and "Node ID not available" in refused.stderr
     desk.close()
 
 
@@ -161,7 +161,7 @@ def test_members_and_transfer_at_any_node(new_cluster):
     leader = cluster.wait_leader()
     follower = next(node for node in cluster.nodes if node.number != leader.number)
     listed = done(members(follower, "list")).splitlines()
-    assert len(listed) == 4 and listed[0].split()[:2] == ["NODE", "VOTES"]
+    assert len(listed) == 4 and listed[0].split()[:2] == ["NODE", "VOTER"]
     assert peer(cluster[3]) in listed[3]
     as_json = json.loads(done(members(follower, "list", "--json")))
     assert [m["node"] for m in as_json] == [1, 2, 3] and all(m["isVoter"] for m in as_json)
@@ -172,14 +172,14 @@ def test_members_and_transfer_at_any_node(new_cluster):
     wait_until("another leads", lambda: cluster.leader().number != follower.number)
     # Refusals say why.
     for words, text in [
-            (["remove", 9], "No such member"), (["add", 2, "127.0.0.1:1"], "A member already")]:
+            (["remove", 9], "Member not found"), (["add", 2, "127.0.0.1:1"], "Already a member")]:
         refused = members(follower, *words)
         assert refused.returncode == NOT_NOW and text in refused.stderr, refused
     assert members(follower, "add", 4, "there").returncode == 64
     assert members(follower, "add", 4, "10.0.0.4:7081").returncode == 64
     assert members(follower, "promote", 4).returncode == 64
     nobody = roundhouse("transfer", "--to", 9, "--config", follower.path)
-    assert nobody.returncode == NOT_NOW and "Only a voter" in nobody.stderr
+    assert nobody.returncode == NOT_NOW and "Not a voter" in nobody.stderr
 
 
 def test_only_the_cluster_key_opens_the_operations_listener(new_cluster, tmp_path):
@@ -190,7 +190,7 @@ def test_only_the_cluster_key_opens_the_operations_listener(new_cluster, tmp_pat
     path = tmp_path / "other.json"
     path.write_text(json.dumps(node.configuration))
     refused = roundhouse("transfer", "--config", path)
-    assert refused.returncode == 77 and "does not prove" in refused.stderr
+    assert refused.returncode == 77 and "not signed with the cluster key" in refused.stderr
     for header in ([], ["-H", "Authorization: Roundhouse 00 00"]):
         status = subprocess.run(
             ["curl", "-s", "-o", "/dev/null", "-w", "%{http_code}", "-X", "POST", *header,
@@ -295,8 +295,8 @@ def test_recovery_from_a_lost_quorum(new_cluster, standin):
     assert running.returncode == 74 and "another process" in running.stderr
     survivor.kill()
     told = roundhouse("recover", "--config", survivor.path)
-    assert told.returncode == NOT_NOW and "may be lost" in told.stdout
-    assert "Nothing was changed" in told.stdout and "members by its log:  1 2 3" in told.stdout
+    assert told.returncode == NOT_NOW and "last entry is lost" in told.stdout
+    assert "Nothing was changed" in told.stdout and "members in its log:  1 2 3" in told.stdout
     survivor.start()
     wait_until("no quorum", lambda: survivor.status()["reason"] == "no leader")
     survivor.kill()
@@ -332,7 +332,7 @@ def test_recovery_of_a_founder_that_has_only_its_log(new_cluster, standin):
     for file in rows:
         file.unlink()
     told = done(roundhouse("recover", "--config", survivor.path, "--force-new-cluster"))
-    assert "members by its log:  1 2 3" in told
+    assert "members in its log:  1 2 3" in told
     survivor.start()
     survivor.wait_ready()
     assert kept in [m for session in desk.exported() for m in session["messages"]]

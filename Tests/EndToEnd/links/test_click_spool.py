@@ -88,5 +88,5 @@ def test_a_bad_row_costs_its_clicks_and_nothing_else(desk):
                and node.status()["spooledClicks"] == 0, 60)
     wait_until("the good ones are counted", lambda: counted(desk) == 1 + 3)
     assert metric(node, "roundhouse_spool_rows_left_out_total") == 2
-    assert node.log.read_text().count("spooled clicks can't be read and are left out") == 2
+    assert node.log.read_text().count("skipped unreadable spooled clicks") == 2
     assert node.pid() and click(desk) == 302

@@ -226,12 +226,12 @@ def test_an_integration_sends_files(desk):
 
 @pytest.mark.parametrize("data, kind, query, said", [
     (b"", "document", {}, "empty"),
-    (b"no picture", "photo", {}, "no picture"),
+    (b"no picture", "photo", {}, "must be a JPEG"),
     (PNG, "photo", {"caption": "a" * 1025}, "1024"),
     (PNG, "photo", {"name": "a/b"}, "name"),
     (PNG, "photo", {"name": "n" * 256}, "name"),
     (PNG, "photo", {"caption": "x", "entities": '[{"type":"bold","offset":0,"length":2}]'},
-     "not within the text"),
+     "outside the text"),
     (PNG, "photo", {"entities": "x"}, "JSON"),
 ])
 def test_what_can_not_be_sent_is_said(desk, data, kind, query, said):
@@ -394,7 +394,7 @@ def test_a_holder_that_starts_anew_before_a_files_turn_fails_it(own):
     desk.cluster[holder].start()
     desk.cluster[holder].wait_ready()
     failed = wait_delivery(desk, session, outbox, "failed", 30, leader)
-    assert "send the file again" in failed["failure"]
+    assert "upload the file again" in failed["failure"]
     wait_until("the texts", lambda: len(from_bot(desk, user)) == 2, 30)
     assert from_bot(desk, user) == [("text", "before"), ("text", "after")]
     again = sends(desk, session, PNG, kind="photo", node=holder, caption="again")
@@ -410,7 +410,7 @@ def test_a_holder_that_stays_away_has_its_files_given_up(own):
     subprocess.run(
         [binary("roundhouse"), "transfer", "--config", desk.cluster[leader].path], check=True)
     failed = wait_delivery(desk, session, outbox, "failed", 50, leader)
-    assert "send the file again" in failed["failure"]
+    assert "upload the file again" in failed["failure"]
     wait_until("the texts", lambda: len(from_bot(desk, user)) == 2, 30)
     assert from_bot(desk, user) == [("text", "before"), ("text", "after")]
 
@@ -424,7 +424,7 @@ def test_a_holder_that_dies_during_the_call_leaves_the_file_uncertain(own):
     desk.cluster[holder].kill()
     desk.cluster[holder].start()
     shown = wait_delivery(desk, session, outbox, "uncertain", 40, leader)
-    assert "may have arrived" in shown["failure"]
+    assert "while sending it" in shown["failure"]
 
 
 def test_a_leader_that_dies_during_the_call_leaves_the_file_uncertain_until_it_ends(own):

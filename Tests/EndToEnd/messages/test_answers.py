@@ -104,12 +104,12 @@ def act(action):
 
 
 @pytest.mark.parametrize("happens,code,advice", [
-    (act("block"), "blockedBot", "come back by writing"),
-    (act("deactivate"), "deactivated", "account is gone"),
-    (refuse(400, "Bad Request: chat not found"), "chatNotFound", "must press Start"),
+    (act("block"), "blockedBot", "can return by writing"),
+    (act("deactivate"), "deactivated", "account is deactivated"),
+    (refuse(400, "Bad Request: chat not found"), "chatNotFound", "presses Start"),
     (refuse(403, "Forbidden: bot can't send messages to the user"), "notAllowed", "restricted"),
-    (refuse(401, "Unauthorized"), "badToken", "A manager must set a new bot token"),
-    (refuse(400, "Bad Request: can't parse entities"), "refused", "Repair what Telegram names"),
+    (refuse(401, "Unauthorized"), "badToken", "Ask a manager to set a new bot token"),
+    (refuse(400, "Bad Request: can't parse entities"), "refused", "Fix the cause of the failure"),
 ], ids=["blocked", "deactivated", "not-found", "not-allowed", "bad-token", "refused"])
 def test_why_a_message_failed_is_told_apart_with_what_to_do(desk, happens, code, advice):
     user, session = begin(desk)

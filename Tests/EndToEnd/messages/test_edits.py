@@ -94,9 +94,9 @@ def test_what_a_customer_formats_is_kept(desk):
 
 
 @pytest.mark.parametrize("entity, said", [
-    ({"type": "bold", "offset": 0, "length": 9}, "not within the text"),
-    ({"type": "url", "offset": 0, "length": 2}, "can't be sent"),
-    ({"type": "text_link", "offset": 0, "length": 2, "url": "javascript:x"}, "can't be sent"),
+    ({"type": "bold", "offset": 0, "length": 9}, "outside the text"),
+    ({"type": "url", "offset": 0, "length": 2}, "unsupported type"),
+    ({"type": "text_link", "offset": 0, "length": 2, "url": "javascript:x"}, "invalid URL"),
     ({"type": "blink", "offset": 0, "length": 2}, "entities.type"),
     ({"type": "bold", "offset": -1, "length": 2}, "out of bounds"),
 ])
@@ -172,7 +172,7 @@ def test_only_the_author_changes_a_message(desk):
     _, session = begin(desk)
     ordinal = sent(desk, session, "mine")
     refused = desk.browser("Wei").attempt("PUT", path(session, ordinal), {"text": "yours"})
-    assert refused.status == 403 and "wrote" in refused.json()["detail"]
+    assert refused.status == 403 and "Only the author" in refused.json()["detail"]
     customer = desk.browser("Ana").attempt("DELETE", path(session, "0"))
     assert customer.status == 404
     assert desk.browser("Ana").attempt("DELETE", path(session, "998")).status == 404

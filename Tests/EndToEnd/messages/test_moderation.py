@@ -109,7 +109,8 @@ def test_a_text_that_is_repeated_under_its_key_is_answered_as_it_was_whatever_ru
 
 
 @pytest.mark.parametrize("rule, said", [
-    ({"text": "*", "match": "pattern", "direction": "in", "action": "flag"}, "nearly every text"),
+    ({"text": "*", "match": "pattern", "direction": "in", "action": "flag"},
+     "almost every message"),
     ({"text": "x", "match": "regex", "direction": "in", "action": "flag"}, "rules.match"),
     ({"text": "x", "match": "word", "direction": "up", "action": "flag"}, "rules.direction"),
     ({"text": "x", "match": "word", "direction": "in", "action": "kill"}, "rules.action"),

@@ -103,7 +103,7 @@ def test_a_session_is_shown_with_why_it_waits_and_is_changed(admin, desk):
     assert session in [each["id"] for each in listed]
     assert "\x1b" not in admin("session", "list", "--project", desk.id)
     why = admin("decision", "why", session)
-    assert "waits since" in why and "Ana: " in why and "would release it" in why
+    assert "waiting since" in why and "Ana: " in why and "would be assigned" in why
     assert admin.json("decision", "why", session)["releases"]
     assert admin.json("decision", "list", session)[0]["cause"] == "new"
     assert "Ana: " in admin("decision", "list", session)
@@ -117,7 +117,7 @@ def test_hooks_are_made_changed_renewed_and_removed(admin, desk):
     url = "https://crm.invalid/h?of=roundhouse"
     made = admin.json("hook", "create", desk.id, url, "session.assigned", "link.clicked")
     told = admin("hook", "secret", made["id"]).strip()
-    assert made["secret"].startswith("rhs_") and "; its secret: rhs_" in told
+    assert made["secret"].startswith("rhs_") and "; secret: rhs_" in told
     assert not told.endswith(made["secret"])
     [listed] = admin.json("hook", "list", "@" + desk.bot)
     assert listed["url"] == url and "secret" not in listed
@@ -128,15 +128,15 @@ def test_hooks_are_made_changed_renewed_and_removed(admin, desk):
     assert "[hook_off]" in admin("hook", "ping", made["id"], code=EX_TEMPFAIL)
     assert admin.json("hook", "waiting", made["id"]) == []
     assert admin.json("hook", "show", made["id"])["delivered"] == 0
-    assert "is no hook's id" in admin("hook", "show", url, code=EX_USAGE)
-    assert "is removed" in admin("hook", "remove", made["id"])
+    assert "is not an outgoing webhook ID" in admin("hook", "show", url, code=EX_USAGE)
+    assert f"webhook {made['id']} removed" in admin("hook", "remove", made["id"])
     assert "[not_found]" in admin("hook", "show", made["id"], code=EX_NOINPUT)
 
 
 def test_a_checkup_names_every_check_with_its_verdict(admin, desk):
     found = admin.json("checkup", desk.id)
     lines = admin("checkup", "@" + desk.bot).splitlines()
-    assert lines[0].split() == ["VERDICT", "CHECK", "FOUND"]
+    assert lines[0].split() == ["VERDICT", "CHECK", "FINDINGS"]
     for check in found["checks"]:
         assert any(line.startswith(check["verdict"]) and check["title"] in line for line in lines)
     assert len(found["checks"]) == 10
@@ -149,13 +149,13 @@ def test_a_what_if_is_a_table_with_both_sides(admin, desk):
     lines = admin(
         "whatif", "@" + desk.bot, "--from", start, "mode=onlineFirst", "assignOffline=never",
     ).splitlines()
-    assert lines[0].split() == ["AS", "IT", "WAS", "AS", "ASKED"]
-    assert any(line.startswith("given to agents") for line in lines)
-    assert any(line.startswith("sessions that come to other agents: ") for line in lines)
+    assert lines[0].split() == ["ACTUAL", "WHAT-IF"]
+    assert any(line.startswith("assigned  ") for line in lines)
+    assert any(line.startswith("sessions assigned to different agents: ") for line in lines)
     report = admin.json("whatif", desk.id, "--from", start)
     assert report["asItWas"] == report["asAsked"] and report["changed"] == 0
-    assert "no time" in admin("whatif", desk.id, "--from", "yesterday", code=EX_USAGE)
-    assert "whatif P --from TIME" in admin("whatif", desk.id, code=EX_USAGE)
+    assert "not a valid time" in admin("whatif", desk.id, "--from", "yesterday", code=EX_USAGE)
+    assert "whatif PROJECT --from TIME" in admin("whatif", desk.id, code=EX_USAGE)
     assert "[invalid]" in admin("whatif", desk.id, "--from", start, "mode=none", code=EX_DATAERR)
     assert "[journal_begins_later]" in admin("whatif", desk.id, "--from", "900d", code=EX_TEMPFAIL)
 
@@ -168,7 +168,7 @@ def test_a_password_is_reset_and_told_once(admin, desk):
     again = Api(desk.cluster[3].url)
     again.sign_in(name, changed["password"])
     told = admin("password", "reset", name).strip()
-    assert told.startswith(f"the password of {name} is changed: ")
+    assert told.startswith(f"password of {name} changed; password: ")
     # Whoever came in with the old one is out.
     wait_until("signed out", lambda: again.attempt("GET", "/api/v1/me").status == 401)
     again.sign_in(name, told.split(": ")[1])
@@ -176,13 +176,13 @@ def test_a_password_is_reset_and_told_once(admin, desk):
 
 def test_exit_codes_say_what_went_wrong(admin, desk, cluster):
     url = cluster[1].url
-    assert "say `project list" in admin("project", "dance", code=EX_USAGE)
-    assert "who asks?" in run("agent", "list", "--url", url, code=EX_USAGE)
+    assert "usage: roundhouse project list" in admin("project", "dance", code=EX_USAGE)
+    assert "no credentials" in run("agent", "list", "--url", url, code=EX_USAGE)
     words = ("agent", "list", "--url", url, "--token", "rh_secret")
-    assert "would show the secret" in run(*words, code=EX_USAGE)
-    assert "would be seen" in admin("project", "set", desk.id, "token=1:x", code=EX_USAGE)
+    assert "exposes the secret" in run(*words, code=EX_USAGE)
+    assert "visible to every user" in admin("project", "set", desk.id, "token=1:x", code=EX_USAGE)
     assert "[invalid]" in admin("project", "set", desk.id, "mode=none", code=EX_DATAERR)
-    assert "there is no nobody" in admin("agent", "show", "nobody", code=EX_NOINPUT)
+    assert "nobody was not found" in admin("agent", "show", "nobody", code=EX_NOINPUT)
     assert "[not_found]" in admin("session", "show", "999999", code=EX_NOINPUT)
     taken = ("project", "create", "Again", desk.bot)
     assert "[already_exists]" in admin(*taken, code=EX_TEMPFAIL)
@@ -192,18 +192,18 @@ def test_exit_codes_say_what_went_wrong(admin, desk, cluster):
     assert "[not_signed_in]" in run("agent", "list", "--url", url, code=EX_NOPERM, **bad)
     [port] = free_ports(1)
     nowhere = ("agent", "list", "--url", f"http://127.0.0.1:{port}")
-    assert "can't be reached" in run(*nowhere, code=EX_UNAVAILABLE, ROUNDHOUSE_TOKEN="rh_x")
+    assert "is unreachable" in run(*nowhere, code=EX_UNAVAILABLE, ROUNDHOUSE_TOKEN="rh_x")
 
 
 def test_a_file_that_can_not_be_read_or_written_has_exit_codes_of_its_own(cluster, tmp_path):
     missing = tmp_path / "not there" / "file"
     words = ("agent", "list", "--url", "https://127.0.0.1:1")
     told = run(*words, "--token-file", missing, code=EX_NOINPUT)
-    assert "can't be read" in told and "help" not in told
+    assert "cannot read" in told and "help" not in told
     told = run(*words, "--ca-file", missing, code=EX_NOINPUT, ROUNDHOUSE_TOKEN="rh_x")
     assert str(missing) in told
     told = run("backup", "--config", cluster[1].path, "--to", missing, code=EX_CANTCREAT)
-    assert "can't be written" in told
+    assert "cannot write" in told
 
 
 def test_behind_a_balancer_every_node_has_what_the_command_saw(cluster, admin):
@@ -228,7 +228,7 @@ def test_who_manages_nothing_names_projects_and_colleagues_all_the_same(new_desk
     words = ("session", "list", "--list", "waiting", "--project", "@" + desk.bot, "--json")
     assert [each["id"] for each in json.loads(run(*words, **ana))] == [session]
     run("session", "claim", session, **ana)
-    assert "there is no Lena" in run(
+    assert "Lena was not found" in run(
         "session", "transfer", session, "Lena", code=EX_NOINPUT, **ana)
     run("session", "transfer", session, "Wei", "--confirm", **ana)
     now = desk.browser("Wei").get(f"/api/v1/sessions/{session}", fresh=1)
@@ -259,7 +259,7 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     desk.admin.put(f"/api/v1/links/{link['id']}", {
         "utm": {"source": "mail"}, "prefer": {"agents": [desk.ids["Ana"]], "tags": []}})
     file = tmp_path / "configuration.json"
-    assert "no secret is in it" in admin("export", "--to", file)
+    assert "secrets are not exported" in admin("export", "--to", file)
     document = json.loads(file.read_text())
     text = file.read_text()
     assert desk.token not in text and "password" not in text and "Secret" not in text
@@ -275,12 +275,12 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
 
     other = Admin(new_cluster(nodes=1))
     told = other("import", file, "--dry-run")
-    assert f"project {desk.bot}: made" in told and "nothing was changed" in told
+    assert f"project {desk.bot}: created" in told and "nothing was changed" in told
     assert other.json("project", "list") == []
     other("import", file)
     assert other.json("export") == document
     report = other.json("import", file)["report"]
-    assert report and all(line.endswith(": as it is") for line in report)
+    assert report and all(line.endswith(": unchanged") for line in report)
     document["projects"] = [{"botUsername": desk.bot, "seats": 4}]
     file.write_text(json.dumps(document))
     assert f"project {desk.bot}: changed" in other("import", file)
@@ -290,9 +290,9 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     file.write_text(json.dumps(document))
     told = other("import", file, code=EX_DATAERR)
     assert f"project {desk.bot}: changed" in told, "what was done stays done, and is told"
-    assert "link nowhere: failed" in told and "link nowhere: made" not in told
+    assert "link nowhere: failed" in told and "link nowhere: created" not in told
     file.write_text("{}")
-    assert "does not begin with" in other("import", file, code=EX_DATAERR)
+    assert "the document lacks" in other("import", file, code=EX_DATAERR)
 
 
 def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluster, tmp_path):
@@ -316,7 +316,7 @@ def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluste
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
     subprocess.run(["sha256sum", "-c", file.name + ".sha256"], cwd=tmp_path, check=True)
     again = ("backup", "--config", cluster[follower].path, "--to", file)
-    assert "is there already" in run(*again, code=EX_IOERR)
+    assert "already exists" in run(*again, code=EX_IOERR)
     assert cluster[follower].status()["ready"]
     desk.write(new_user(), "after the backup")
     cluster.kill()
@@ -324,14 +324,14 @@ def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluste
     # A directory with data is never overwritten; an empty one only when forced.
     config = json.loads(cluster[1].path.read_text())
     restore = ("restore", file, "--config")
-    assert "empty directory" in run(*restore, cluster[1].path, code=EX_IOERR)
+    assert "empty data directory" in run(*restore, cluster[1].path, code=EX_IOERR)
     config["dataDirectory"] = str(tmp_path / "restored")
     config.pop("members")
     path = tmp_path / "node1.json"
     path.write_text(json.dumps(config))
     told = subprocess.run(
         [binary("roundhouse"), *map(str, restore), path], capture_output=True, text=True)
-    assert told.returncode == EX_TEMPFAIL and "customers\n    may get them twice" in told.stdout
+    assert told.returncode == EX_TEMPFAIL and "customers may receive them twice" in told.stdout
     assert not (tmp_path / "restored").exists()
     assert "is the only member" in run(*restore, path, "--force-new-cluster")
     restored = Cluster(tmp_path, bound=True)
@@ -358,7 +358,7 @@ def test_a_damaged_backup_is_refused(new_cluster, tmp_path):
     content[len(content) // 2] ^= 1
     file.write_bytes(content)
     words = ("restore", file, "--config", path, "--force-new-cluster")
-    assert "is not what was backed up" in run(*words, code=EX_IOERR)
+    assert "checksum mismatch" in run(*words, code=EX_IOERR)
     assert not (tmp_path / "restored").exists()
 
 
@@ -367,7 +367,7 @@ def test_a_customer_is_shown_and_erased(admin, desk):
     desk.write(user, "please forget me")
     assert "please forget me" in str(admin.json("customer", "show", f"@{desk.bot}", user))
     begun = admin("customer", "erase", desk.bot, user)
-    assert begun.startswith("erasure ") and "has begun" in begun
+    assert begun.startswith("erasure ") and "started" in begun
     wait_until("the rows say nothing of them", lambda: admin.json(
         "customer", "erasures", desk.bot)[0]["finishedAt"])
     [erased] = admin.json("customer", "erasures", desk.bot)

@@ -61,15 +61,15 @@ def test_a_cluster_from_configuration_to_stop(command, tmp_path):
     table = command("status")
     assert "leader" in table and table.count("follower") == 2
 
-    assert "node 2 has ended" in command("kill", 2, "-9")
+    assert "node 2 stopped" in command("kill", 2, "-9")
     assert "not running" in command("kill", 2, "-9", expect=1)
     assert "not running" in command("status", expect=0)
     assert "node 2 is ready" in command("restart", 2)
-    assert "node 1 has ended" in command("kill", 1)
+    assert "node 1 stopped" in command("kill", 1)
     assert "node 1 is ready" in command("start", 1)
     assert "there is no node 9" in command("restart", 9, expect=1)
     assert json.loads(command("logs", 3, "-n", 1).splitlines()[-1])["node"] == 3
-    assert command("stop").count("has ended") == 3
+    assert command("stop").count("stopped") == 3
 
 
 def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):

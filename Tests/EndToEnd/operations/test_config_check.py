@@ -36,7 +36,7 @@ def configure(node, path, value):
 def assert_both_refuse(node, named):
     before = tree(node.path.parent)
     checked = roundhouse("config", "check", node.path)
-    assert checked.returncode == EX_CONFIG and "good" not in checked.stdout
+    assert checked.returncode == EX_CONFIG and ": valid;" not in checked.stdout
     assert named in checked.stderr
     assert tree(node.path.parent) == before
     served = roundhouse("serve", "--config", node.path)
@@ -114,7 +114,7 @@ def test_a_good_configuration_passes_at_every_stage_and_nothing_changes(new_clus
 
     def check():
         checked = roundhouse("config", "check", node.path)
-        assert checked.returncode == 0 and "good" in checked.stdout, checked.stderr
+        assert checked.returncode == 0 and ": valid;" in checked.stdout, checked.stderr
         return checked.stderr
 
     def check_changes_nothing():

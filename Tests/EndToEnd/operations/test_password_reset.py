@@ -30,8 +30,8 @@ def test_an_operator_sets_a_password_that_counts_at_every_node(cluster):
     old = Api(cluster[2].url)
     old.sign_in("admin", cluster.admin_password)
     told = reset("admin", "--config", cluster[1].path).splitlines()
-    assert told[0] == "the password of the administrator admin is changed; they are signed out"
-    password = told[1].removeprefix("it is ")
+    assert told[0] == "password of administrator admin changed; the account is signed out"
+    password = told[1].removeprefix("new password: ")
     for node in cluster.nodes:
         admin = Api(node.url)
         wait_until("the new password counts", lambda admin=admin: (
@@ -69,7 +69,7 @@ def test_who_does_not_have_the_key_changes_nothing(cluster, tmp_path):
     configuration["clusterKeyFile"] = str(key)
     stranger = tmp_path / "stranger.json"
     stranger.write_text(json.dumps(configuration))
-    assert "does not prove the cluster's key" in reset(
+    assert "not signed with the cluster key" in reset(
         "admin", "--config", stranger, code=EX_NOPERM)
     bare = request(
         f"http://{cluster[1].operations}", "POST", "/password",
@@ -83,5 +83,5 @@ def test_what_makes_no_sense_is_said(cluster, tmp_path):
     short = tmp_path / "short"
     short.write_text("short\n")
     assert "8 to" in reset("admin", *config, "--new-password-file", short, code=EX_USAGE)
-    assert "--config FILE is needed" in reset("admin", code=EX_USAGE)
-    assert "say `reset-password LOGIN" in reset(*config, code=EX_USAGE)
+    assert "--config FILE is required" in reset("admin", code=EX_USAGE)
+    assert "usage: roundhouse reset-password LOGIN" in reset(*config, code=EX_USAGE)

@@ -76,7 +76,8 @@ def test_the_ten_checks_are_good_at_every_node(new_desk):
                if each["verdict"] != "ok" or each["fix"] is not None]
         assert bad == [] and found["verdict"] == "ok"
     found = {each["id"]: each["evidence"] for each in found["checks"]}
-    assert found["botToken"] == [{"verdict": "ok", "text": f"The token is @{desk.bot}'s."}]
+    assert found["botToken"] == [
+        {"verdict": "ok", "text": f"The bot token belongs to @{desk.bot}."}]
     assert f"{desk.cluster[1].url}{desk.path}" in found["webhook"][0]["text"]
 
 
@@ -90,7 +91,7 @@ def test_the_bot_token_is_revoked_is_another_bots_or_telegram_does_not_say(new_d
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"botUsername": desk.bot})
     desk.standin.post(f"/standin/bots/{desk.bot}/faults", {
         "method": "getMe", "effect": "delay", "milliseconds": 7000})
-    expect(desk, "botToken", "unknown", "has not answered for 5 seconds")
+    expect(desk, "botToken", "unknown", "no response for 5 seconds")
     desk.standin.post(f"/standin/bots/{desk.bot}/revoke", {})
     wait_for(desk, "botToken", "problem")
     expect(desk, "botToken", "problem", "Unauthorized")
@@ -116,7 +117,7 @@ def test_the_webhook_is_missing_leads_elsewhere_or_fails(new_desk):
     desk.standin.post(
         f"/standin/customers/{new_user()}/send", {"bot": desk.bot, "text": "Hello"})
     wait_for(desk, "webhook", "warning")
-    expect(desk, "webhook", "warning", "failed", " second", " ago")
+    expect(desk, "webhook", "warning", "delivery error", " second", " ago")
 
 
 def test_links_that_are_off_or_have_expired(new_desk):
@@ -126,7 +127,7 @@ def test_links_that_are_off_or_have_expired(new_desk):
              if each["project"] == desk.id}
     desk.admin.put(f"/api/v1/links/{links['poster']}", {"enabled": False})
     desk.admin.put(f"/api/v1/links/{links['letter']}", {"expires": "2020-02-29T12:00:00Z"})
-    found = expect(desk, "links", "warning", "poster is switched off", "letter expired")
+    found = expect(desk, "links", "warning", "poster is disabled", "letter expired")
     assert {each["link"]["id"] for each in found["evidence"]} == set(links.values())
 
 
@@ -144,9 +145,9 @@ def test_roster_pool_scope_and_seats_have_holes(new_desk):
     members(desk, Ana={"inScope": False}, Wei={"inScope": False})
     expect(desk, "scope", "problem", "No member")
     members(desk, Wei={"permissions": ["view"]})
-    expect(desk, "roster", "problem", "refunds names nobody")
+    expect(desk, "roster", "problem", "refunds has no active member")
     desk.admin.put(f"/api/v1/projects/{desk.id}/members", [])
-    expect(desk, "roster", "problem", "No member")
+    expect(desk, "roster", "problem", "No active member")
 
 
 def test_pages_that_show_nothing_new_and_may_not_notify(new_desk):
@@ -160,10 +161,10 @@ def test_pages_that_show_nothing_new_and_may_not_notify(new_desk):
     feed.socket.send_json({
         "type": "page", "visible": True, "notifications": "denied", "shown": "1"})
     wait_for(desk, "notifications", "warning")
-    expect(desk, "notifications", "warning", "Ana has 1 open page")
+    expect(desk, "notifications", "warning", "Ana has 1 console tab open")
     expect(desk, "stalePages", "ok")
     wait_for(desk, "stalePages", "warning", 90, lambda: feed.socket.read(0.1))
-    found = expect(desk, "stalePages", "warning", "Ana was given a session")
+    found = expect(desk, "stalePages", "warning", "Ana was assigned a session")
     assert found["evidence"][0]["agent"]["id"] == desk.ids["Ana"]
     assert desk.presence("Ana") == "hidden"
     waiting = new_user()
@@ -191,7 +192,7 @@ def test_customers_who_write_after_their_session_was_completed(new_desk):
         f"/api/v1/projects/{desk.id}/customers/{users[0]}/block", {"blocked": True})
     for user in users:
         desk.write(user, "Are you there?")
-    found = expect(desk, "completed", "warning", "barred", "waits again")
+    found = expect(desk, "completed", "warning", "blocked by the team", "unassigned again")
     assert [each["session"] for each in found["evidence"]] == sessions
 
 
@@ -218,7 +219,7 @@ def test_what_could_not_be_delivered_says_why_and_what_to_do(new_desk):
     wait_until(
         "both failed", lambda: len(check(desk, "deliveries")["evidence"]) == 2, every=0.5)
     found = expect(desk, "deliveries", "warning", "blocked by the user", "chat not found")
-    assert "come back by writing" in found["fix"] and "press Start" in found["fix"]
+    assert "can return by writing" in found["fix"] and "presses Start" in found["fix"]
     assert all(each["session"] for each in found["evidence"])
 
 
@@ -233,7 +234,7 @@ def test_a_bad_token_is_told_at_the_messages_with_who_repairs_it(new_desk):
         f"/api/v1/sessions/{desk.session_of(user)['id']}/reply", {"text": "Hi"})
     wait_until("failed", lambda: check(desk, "deliveries")["verdict"] == "warning", every=0.5)
     found = expect(desk, "deliveries", "warning", "Unauthorized")
-    assert "A manager must set a new bot token" in found["fix"]
+    assert "Ask a manager to set a new bot token" in found["fix"]
 
 
 def test_a_checkup_is_for_managers(new_desk):

@@ -145,7 +145,7 @@ def test_rules_of_a_project_that_was_not_there_yet_are_not_changed(new_desk):
     with pytest.raises(ApiError) as refused:
         ask(younger, 2, start, {"openLimit": 1})
     assert refused.value.code == "journal_begins_later"
-    assert "no such project" in refused.value.problem["detail"]
+    assert "does not contain the project" in refused.value.problem["detail"]
 
 
 def test_the_journal_has_nobodys_words(story):

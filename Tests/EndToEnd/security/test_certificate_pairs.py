@@ -35,7 +35,8 @@ def reload(node):
     """Sends SIGHUP and returns what the node logs about it."""
     start = len(node.log.read_text())
     node.signal(signal.SIGHUP)
-    wait_until("the reload is logged", lambda: "reloaded" in node.log.read_text()[start:])
+    wait_until("the reload is logged", lambda: any(
+        end in node.log.read_text()[start:] for end in ("reloaded", "reload failed")))
     return node.log.read_text()[start:]
 
 
@@ -43,7 +44,7 @@ def assert_start_is_refused(node, key):
     started = subprocess.run(
         [binary("roundhouse"), "serve", "--config", node.path], capture_output=True, text=True,
         timeout=20, check=False)
-    assert started.returncode != 0 and f"{key}: the key does not belong" in started.stderr
+    assert started.returncode != 0 and f"{key}: the key does not match" in started.stderr
 
 
 @pytest.mark.parametrize("old, new", [("rsa", "ecdsa"), ("ecdsa", "ed25519"), ("ecdsa", "ecdsa")])
@@ -54,10 +55,10 @@ def test_the_public_listener_keeps_its_pair(new_cluster, tmp_path, old, new):
     before, old_key = shown(node), key.read_bytes()
     shutil.copy(renewed, certificate)
     logged = reload(node)
-    assert "not reloaded" in logged and "does not belong" in logged
+    assert "reload failed" in logged and "does not match" in logged
     assert shown(node) == before
     shutil.copy(renewed_key, key)
-    assert "not reloaded" not in reload(node)
+    assert "reload failed" not in reload(node)
     assert shown(node) == renewed.read_text()
     node.stop()
     key.write_bytes(old_key)
@@ -70,7 +71,7 @@ def test_peers_keep_their_pair(new_cluster, tmp_path):
     key = pathlib.Path(node.configuration["peer"]["tls"]["keyFile"])
     key.write_bytes(make_pair(tmp_path, "other", "rsa")[1].read_bytes())
     logged = reload(node)
-    assert "not reloaded" in logged and "does not belong" in logged
+    assert "reload failed" in logged and "does not match" in logged
     # The other node needs a new handshake to become ready.
     cluster[2].kill()
     cluster.start()
@@ -90,4 +91,5 @@ def test_an_expired_certificate_does_not_replace_a_valid_one(new_cluster):
     (folder / "node1.pem").write_text(valid)
     assert "the certificate has expired" in reload(node)
     assert shown(node) == valid
-    wait_until("the peer certificate is reloaded all the same", lambda: says(node, "nodes loaded"))
+    wait_until("the peer certificate is reloaded all the same",
+               lambda: says(node, "loaded peer certificate"))

@@ -61,7 +61,7 @@ def test_certs_makes_what_is_missing_and_overwrites_nothing(tmp_path):
     folder = tmp_path / "c"
     first = certs("--cluster", "demo", "--directory", folder, 1, 2)
     assert first.returncode == 0, first.stderr
-    assert [line.split()[0] for line in first.stdout.splitlines()] == ["made"] * 6
+    assert [line.split()[0] for line in first.stdout.splitlines()] == ["created"] * 6
     for name in ("ca.key", "node1.key", "node2.key"):
         assert stat.S_IMODE((folder / name).stat().st_mode) == 0o600
     before = {path.name: path.read_bytes() for path in folder.iterdir()}
@@ -102,7 +102,7 @@ def test_certs_names_what_is_wrong(tmp_path):
     (folder / "away").rename(folder / "ca.key")
     (folder / "ca.pem").unlink()
     orphan = certs("--cluster", "demo", "--directory", folder, 1)
-    assert orphan.returncode == 1 and "not overwritten" in orphan.stderr
+    assert orphan.returncode == 1 and "refusing to overwrite" in orphan.stderr
     for words in (["0"], ["70000"], ["x"], ["--cluster", "no spaces", "1"]):
         assert certs("--cluster", "demo", "--directory", folder, *words).returncode == 2
 
@@ -142,18 +142,18 @@ def test_a_renewed_certificate_serves_without_a_restart(guarded):
     folder = guarded.directory / "certs"
     expire(folder, 3)
     node.signal(signal.SIGHUP)
-    wait_until("said", lambda: says(node, "a certificate between nodes has expired"))
+    wait_until("said", lambda: says(node, "peer or CA certificate expired"))
     assert metric(node, "roundhouse_peer_certificate_days_left") < 0
     assert set(node.status()["reachablePeers"]) == {1, 2}, "open connections stay"
     # Node 1 comes anew, so node 3 must dial it with what has expired.
     guarded[1].kill()
     guarded[1].start()
     wait_until("refused by name", lambda: says(
-        guarded[1], "roundhouse://local/node/3, (or one above it) has expired"))
+        guarded[1], "roundhouse://local/node/3, (or another in its chain) has expired"))
     assert 1 not in node.status()["reachablePeers"]
     make_certificates(guarded.directory, "local", [3], "--renew")
     # No signal: the node notices by itself.
-    wait_until("noticed", lambda: says(node, "certificate between nodes loaded"))
+    wait_until("noticed", lambda: says(node, "loaded peer certificate"))
     wait_until("connected", lambda: 1 in node.status()["reachablePeers"])
     assert node.pid() == pid
     assert metric(node, "roundhouse_peer_certificate_days_left") > 800
@@ -182,15 +182,15 @@ def test_strangers_are_refused_by_name_and_the_others_go_on(guarded, tmp_path):
     change(three, tls=files_of(folder, 3))
     three.start()
     wait_until("refused", lambda: says(
-        three, "no trusted authority stands behind the certificate of node 1"))
+        three, "roundhouse://local/node/1, is not signed by a trusted CA"))
     three.kill()
 
     # In clear against TLS.
     three.configuration["peer"] = {"listen": good["listen"], "insecure": True}
     three.path.write_text(json.dumps(three.configuration))
     three.start()
-    wait_until("said here", lambda: says(three, "check that both nodes have `peer.tls`"))
-    wait_until("said there", lambda: says(one, "check that the other node has `peer.tls`"))
+    wait_until("said here", lambda: says(three, "check that `peer.tls` is set on both nodes"))
+    wait_until("said there", lambda: says(one, "check that the other node also has `peer.tls`"))
     three.kill()
 
     # The certificate of another node does not even start.
@@ -198,7 +198,7 @@ def test_strangers_are_refused_by_name_and_the_others_go_on(guarded, tmp_path):
     three.path.write_text(json.dumps(three.configuration))
     three.start()
     assert three.child.wait(20) == 78
-    assert says(three, "is of node 2 of cluster") and says(three, "$.peer.tls.certificateFile")
+    assert says(three, "belongs to node 2 of cluster") and says(three, "$.peer.tls.certificateFile")
 
     # All the while the two others were a cluster; with its own files back, node 3 joins.
     three.configuration["peer"] = good

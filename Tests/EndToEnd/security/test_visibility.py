@@ -187,7 +187,7 @@ def test_clusters_that_differ_in_hidden_data_give_the_same_answers(
             # The console's permission to notify reaches the log with its next lease renewal.
             checkup = f"/api/v1/projects/{world.home['projects']}/checkup"
             wait_until("Wei may be notified", lambda w=world, path=checkup: (
-                "shows no notifications" not in str(w.admin.get(path))), 30, every=0.5)
+                "does not allow notifications" not in str(w.admin.get(path))), 30, every=0.5)
             told.append(answers(world, name, start))
     without, with_hidden = told
     assert {status for each in without.values() for status, _, _ in each} >= {200, 201, 403, 404}

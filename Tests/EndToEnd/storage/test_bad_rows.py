@@ -76,7 +76,7 @@ def has_scrubbed(node):
 
 
 @pytest.mark.parametrize("harm, words", [
-    (flip_a_byte, "the checksum does not match"), (remove_a_row, "1 rows have vanished")])
+    (flip_a_byte, "the checksum does not match"), (remove_a_row, "1 rows are missing")])
 def test_the_scrub_finds_it_and_a_peer_repairs_it(desk, harm, words):
     leader = desk.cluster.wait_leader()
     node = next(each for each in desk.cluster.nodes if each is not leader)
@@ -88,7 +88,7 @@ def test_the_scrub_finds_it_and_a_peer_repairs_it(desk, harm, words):
     node.wait_ready()
     # Nobody asks it for history: the scrub finds it.
     wait_until("it is found", lambda: words in node.log.read_text(), 20)
-    wait_until("it says so", lambda: "another node's copy replaces them" in node.log.read_text())
+    wait_until("it says so", lambda: "state.db; restoring from a peer" in node.log.read_text())
     wait_until("it is repaired", lambda: metric(node, "state_repairs") == 1, 30)
     node.wait_ready()
     assert desk.admin.at(node.url).export_sessions() == before
@@ -139,7 +139,7 @@ def test_a_vanished_row_that_decisions_need_is_found_at_the_start(desk):
     node.start()
     node.wait_ready()
     text = node.log.read_text()
-    assert "1 rows have vanished" in text and "put aside as bad-state.db" in text
+    assert "1 rows are missing" in text and "moving it to bad-state.db" in text
     wait_until("level", lambda: is_repaired(desk, node, before), 20)
 
 
@@ -171,7 +171,7 @@ def test_a_node_alone_makes_its_rows_anew_from_a_whole_log(new_cluster):
     remove_a_row(node)
     node.start()
     node.wait_ready()
-    wait_until("it is found", lambda: "1 rows have vanished" in node.log.read_text(), 20)
+    wait_until("it is found", lambda: "1 rows are missing" in node.log.read_text(), 20)
     wait_until("it is repaired", lambda: is_repaired(desk, node, before), 30)
     assert (node.data / "bad-state.db").exists()
     desk.close()
@@ -193,10 +193,10 @@ def test_a_node_alone_with_a_cut_log_serves_on_and_says_what_to_do(new_cluster):
     node.wait_ready()
     wait_until("it says so", lambda: node.status()["storageNotes"], 20)
     [note] = node.status()["storageNotes"]
-    assert "can't be replaced" in note and "restore" in note
+    assert "cannot be repaired" in note and "restore" in note
     assert note in node.log.read_text()
     with urllib.request.urlopen(f"http://{node.operations}/readyz", timeout=5) as ready:
-        assert ready.status == 200 and "can't be replaced" in ready.read().decode()
+        assert ready.status == 200 and "cannot be repaired" in ready.read().decode()
     desk.write(new_user(), "It serves on")
     answer = desk.admin.attempt("GET", "/api/v1/export/sessions?limit=1000")
     assert answer.status == 500 and answer.json()["code"] == "storage"

@@ -108,11 +108,11 @@ def expect_refusal(desk, node, code, words):
     """Webhooks and changes are refused with what to do; reading goes on. Gives the update."""
     answer, update, user = attempt(desk, node)
     assert answer.status == 503 and int(answer.headers["Retry-After"]) >= 1
-    assert words in answer.body.decode() and "make room" in answer.body.decode()
+    assert words in answer.body.decode() and "free up disk space" in answer.body.decode()
     browser = desk.browser("Ana", node.number)
     change = browser.attempt("PUT", "/api/v1/me/presence", {"away": True})
     assert change.status == 503 and change.json()["code"] == code
-    assert "room" in change.json()["hint"]
+    assert "free up disk space" in change.json()["hint"]
     sessions = desk.all_sessions(node.number)
     assert sessions and browser.history(sessions[0]["id"])
     return update, user
@@ -126,7 +126,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
     try:
         wait_until("it says so", lambda: room(node) == "full", 10)
         status, text = read(node, "/readyz")
-        assert status == 503 and str(node.data) in text and "make room" in text
+        assert status == 503 and str(node.data) in text and "free up space" in text
         assert metric(node, "disk_room") == 2 and metric(node, "disk_free_bytes") < 8 * MIB
         wait_until("the reserve goes", lambda: not (node.data / "reserve").exists(), 10)
         assert "is full" in node.log.read_text()
@@ -135,7 +135,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
              *[word for each in desk.cluster.nodes for word in ("--operations", each.operations)]],
             capture_output=True, text=True, check=False).stdout
         assert f"node {node.number}: the disk of {node.data} is full" in shown
-        refused = expect_refusal(desk, node, "disk_full", "The node can still be read")
+        refused = expect_refusal(desk, node, "disk_full", "the node serves only reads")
         for other in desk.cluster.nodes:
             if other is not node:
                 for _ in range(20):
@@ -144,7 +144,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
     finally:
         make_room()
     until_acknowledged(desk, *refused, node)
-    assert "the disk has room again" in node.log.read_text()
+    assert "disk space recovered" in node.log.read_text()
 
 
 @pytest.mark.alone
@@ -155,10 +155,10 @@ def test_a_leader_with_little_room_lets_another_lead(desk, disks):
     try:
         wait_until("it is low", lambda: room(leader) == "low", 10)
         wait_until("another leads", lambda: desk.cluster.wait_leader() in others, 10)
-        assert "another node is to lead" in leader.log.read_text()
+        assert "transferring leadership" in leader.log.read_text()
         # It serves on, and says what an operator should know.
         status, text = read(leader, "/readyz")
-        assert status == 200 and "has little room" in text
+        assert status == 200 and "is low on space" in text
         for node in desk.cluster.nodes:
             answer, _, _ = attempt(desk, node)
             assert answer.status == 200
@@ -192,9 +192,9 @@ def test_when_a_majority_is_full_nothing_is_accepted_and_everything_readable(des
         wait_until("it refuses", lambda: attempt(desk, spare)[0].status == 503, 10)
         assert "majority" in read(spare, "/readyz")[1]
         last = int(spare.status()["last"])
-        refused = expect_refusal(desk, spare, "disks_full", "no majority could keep a change")
+        refused = expect_refusal(desk, spare, "disks_full", "no quorum can store the change")
         for node in full:
-            expect_refusal(desk, node, "disk_full", "The node can still be read")
+            expect_refusal(desk, node, "disk_full", "the node serves only reads")
         assert int(spare.status()["last"]) <= last + 5
         assert request(spare.url, "GET", f"/{desk.links['spring']}", BROWSER).status == 302
         # One more with room is a majority again.

@@ -64,7 +64,7 @@ def test_a_failed_sync_ends_the_node_and_the_others_go_on(desk, leads):
     assert ended(node) == STORAGE_FAILED, node.log_tail()
     said = node.log.read_text()
     # Which file's is the first to fail depends on what is being written.
-    assert "storage failed; the node stops" in said, node.log_tail()
+    assert "storage failed; shutting down" in said, node.log_tail()
     assert "log.db" in said or "state.db" in said, node.log_tail()
 
     wait_until("the others have a leader", lambda: all(each.is_ready() for each in others))

@@ -164,10 +164,10 @@ def test_a_transfer_that_breaks_goes_on_where_it_was(new_cluster):
     wait_until("some of it has come", lambda: incoming.stat().st_size > 1 << 20, 60)
 
     # It stands still: its machine takes bytes all the same, but nothing comes from it.
-    broken = leader.log.read_text().count("snapshot not sent")
+    broken = leader.log.read_text().count("failed to send snapshot")
     away.signal(signal.SIGSTOP)
     wait_until("the leader gives it up", lambda: leader.log.read_text().count(
-        "snapshot not sent") > broken, 10)
+        "failed to send snapshot") > broken, 10)
     end = int(leader.status()["last"])
 
     def is_cut():
@@ -179,7 +179,7 @@ def test_a_transfer_that_breaks_goes_on_where_it_was(new_cluster):
     away.signal(signal.SIGCONT)
     wait_until("it goes on", lambda: "snapshot installed" in away.log.read_text(), 60)
     expect_level(desk, away)
-    assert "snapshot goes on" in away.log.read_text()
+    assert "resuming snapshot transfer" in away.log.read_text()
     assert leader.log.read_text().count("state.db copied") == 1
     desk.close()
 
@@ -196,7 +196,7 @@ def test_bad_rows_are_replaced_from_a_peer(desk):
     bad.start()
     expect_level(desk, bad)
     text = bad.log.read_text()
-    assert "state.db can't be used" in text and "snapshot installed" in text
+    assert "state.db is unusable; moving" in text and "snapshot installed" in text
     assert (bad.data / "bad-state.db").exists()
     assert desk.admin.at(bad.url).export_sessions() == desk.admin.export_sessions()
 
@@ -238,7 +238,7 @@ def test_while_rows_are_asked_for_the_node_says_so(desk):
     for path in node.data.glob("state.db*"):
         path.unlink()
     node.start()
-    wait_until("it asks", lambda: "state.db can't be used" in node.log_tail(40))
+    wait_until("it asks", lambda: "state.db is unusable; moving" in node.log_tail(40))
     assert get_status(node.operations, "/healthz") == 200
     assert get_status(node.operations, "/readyz") == 503
     answer = request(node.url, "GET", "/api/v1/me")

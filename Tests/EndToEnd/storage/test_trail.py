@@ -144,12 +144,12 @@ def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate):
     away.wait_ready(60)
     cluster.wait_level()
     [begun], [ended] = (
-        log_lines(away, message) for message in ("snapshot begins", "snapshot installed"))
+        log_lines(away, message) for message in ("receiving snapshot", "snapshot installed"))
     took = (moment(ended) - moment(begun)).total_seconds()
     size = int(begun["bytes"])
     assert size > 4 * MEBIBYTE
     # In one go: nothing broke off meanwhile.
-    assert not log_lines(away, "snapshot not taken")
+    assert not log_lines(away, "failed to receive snapshot")
     if rate == 1:
         # The first chunk waits for nothing.
         assert took > (size - MEBIBYTE / 4) / MEBIBYTE * 0.95
@@ -176,7 +176,7 @@ def loses_its_directory(cluster, is_cut):
     term = leader.status()["term"]
     lost.kill()
     shutil.rmtree(lost.data)
-    said = len(log_lines(lost, "the node must stop"))
+    said = len(log_lines(lost, "fatal error; shutting down"))
     for attempt in (1, 2):
         lost.start()
         wait_until("it ended", lambda: lost.child.poll() is not None
@@ -184,9 +184,9 @@ def loses_its_directory(cluster, is_cut):
         if leader.status()["term"] != term:
             return None
         assert lost.child.wait() == DIVERGED
-        lines = log_lines(lost, "the node must stop")
+        lines = log_lines(lost, "fatal error; shutting down")
         assert len(lines) == said + attempt
-        assert "to have been durable here but the log ends at" in lines[-1]["reason"]
+        assert "as durable on this node, but the log ends at" in lines[-1]["reason"]
     return leader, lost
 
 

@@ -39,7 +39,7 @@ time 30
 settle
 ----
 2->1 in term 1: heard 3, have 2, durable 2
-3 must stop: the leader knows entry 2 to have been durable here but the log ends at 1
+3 must stop: the leader recorded entry 2 as durable on this node, but the log ends at index 1; log entries were lost
 
 show 3
 ----

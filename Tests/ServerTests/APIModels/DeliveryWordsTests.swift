@@ -1,23 +1,23 @@
-import Routing
 import Telegram
 import Testing
 import Wire
 
 @testable import APIModels
+@testable import Routing
 
 /// What a failed delivery is called in the API, and what it says to do.
 @Suite struct DeliveryWordsTests {
     @Test(
         arguments: [
             ("Forbidden: bot was blocked by the user", "blockedBot", "blocked the bot"),
-            ("Forbidden: user is deactivated", "deactivated", "account is gone"),
-            ("Bad Request: chat not found", "chatNotFound", "must press Start"),
+            ("Forbidden: user is deactivated", "deactivated", "account is deactivated"),
+            ("Bad Request: chat not found", "chatNotFound", "presses Start"),
             ("Forbidden: bot can't initiate conversation with a user", "chatNotFound", "Start"),
-            ("Forbidden: bot can't send messages to the user", "notAllowed", "does not let"),
-            ("Unauthorized", "badToken", "A manager must set a new bot token"),
-            ("Not Found", "badToken", "then send again"),
+            ("Forbidden: bot can't send messages to the user", "notAllowed", "does not allow"),
+            ("Unauthorized", "badToken", "Ask a manager to set a new bot token"),
+            ("Not Found", "badToken", "then send the message again"),
             ("the project has no bot token that this cluster can read", "badToken", "token"),
-            ("Bad Request: message is too long", "refused", "Repair what Telegram names"),
+            ("Bad Request: message is too long", "refused", "Fix the cause of the failure"),
         ] as [(Text, String, String)])
     func `a reason has a code and words for what to do`(
         reason: Text, code: String, advice: String
@@ -25,6 +25,12 @@ import Wire
         let words = DeliveryWords(reason: reason)
         #expect(words.code == code)
         #expect(words.advice.contains(advice))
+    }
+
+    @Test func `stored reasons are translated for display, and Telegram's are not`() {
+        let stored: [Text] = [DeliveryWords.noToken, FileOffer.lost, FileOffer.inDoubt]
+        for reason in stored { #expect(StoredReason.text(reason) != reason.string) }
+        #expect(StoredReason.text("Unauthorized") == "Unauthorized")
     }
 
     @Test func `what is known of the customer is what the session says`() {

@@ -22,7 +22,7 @@ import Wire
     }
 
     @Test(arguments: [
-        (["--limit"], "--limit needs a value"), (["--json=yes"], "--json has no value"),
+        (["--limit"], "--limit needs a value"), (["--json=yes"], "--json does not take a value"),
         (["--other"], "unknown option --other"),
     ])
     func `Words that make no sense are named`(words: [String], why: String) {
@@ -71,11 +71,11 @@ import Wire
             ],
         ]
         let lines = AdminCommand.lines(of: report)
-        #expect(lines.contains { $0.hasPrefix("given to agents") && $0.hasSuffix("3") })
-        #expect(lines.contains { $0.hasPrefix("sessions of Ana") && $0.hasSuffix("0") })
-        #expect(lines.contains("sessions that come to other agents: 1"))
+        #expect(lines.contains { $0.hasPrefix("assigned  ") && $0.hasSuffix("3") })
+        #expect(lines.contains { $0.hasPrefix("assigned to Ana") && $0.hasSuffix("0") })
+        #expect(lines.contains("sessions assigned to different agents: 1"))
         #expect(lines.contains { $0.hasPrefix("9 ") && $0.hasSuffix("-") })
-        #expect(lines.last == "2 things that agents did found no place under these rules")
+        #expect(lines.last == "2 recorded agent actions could not be replayed under these rules")
     }
 
     @Test func `What came about a customer in several answers is one document`() {
@@ -200,7 +200,7 @@ import Wire
         #expect(failure.code == code)
         #expect(failure.description == "GET http://a/b: T: D. H. [c]")
         let bare = AdminFailure(HTTPResponse(status: status, body: []), of: "GET http://a/b")
-        #expect(bare.description == "GET http://a/b: the answer has status \(status)")
+        #expect(bare.description == "GET http://a/b: HTTP status \(status)")
     }
 
     // MARK: Documents

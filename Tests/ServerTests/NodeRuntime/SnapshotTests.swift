@@ -215,7 +215,7 @@ private final class Transfer {
             transfer.give(over: link)
         }
         transfer.nodes.run { !transfer.ends.isEmpty }
-        #expect(transfer.ends == ["the connection is over"])
+        #expect(transfer.ends == ["the connection closed"])
     }
 
     @Test func `an offer that comes while a chunk is being written waits for that`() throws {
@@ -305,7 +305,7 @@ private final class Transfer {
         let transfer = try Transfer(size: 600_000)
         var damaged = transfer.bytes
         damaged[300_000] ^= 1
-        let givenUp = "it arrived damaged twice"
+        let givenUp = "the snapshot failed its checksum twice"
         // On a machine with too much to do the link may break for its silence; the taker remembers
         // what it has seen.
         for attempt in 1...5 where transfer.ends.last != givenUp {
@@ -338,7 +338,7 @@ private final class Transfer {
         let transfer = try Transfer(size: 1_000, reserve: 1 << 60)
         try transfer.offer()
         transfer.nodes.run { !transfer.ends.isEmpty }
-        #expect(transfer.ends == ["the disk lacks room for it"])
+        #expect(transfer.ends == ["the receiver does not have enough disk space"])
     }
 
     @Test func `a size beyond all disks is refused`() throws {
@@ -346,7 +346,7 @@ private final class Transfer {
         transfer.header.size = .max
         try transfer.offer()
         transfer.nodes.run { !transfer.ends.isEmpty }
-        #expect(transfer.ends == ["the disk lacks room for it"])
+        #expect(transfer.ends == ["the receiver does not have enough disk space"])
     }
 
     @Test func `chunks that come while one is being written wait for it`() throws {

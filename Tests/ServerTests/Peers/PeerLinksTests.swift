@@ -219,9 +219,9 @@ extension NodeID: ExpressibleByIntegerLiteral {
 
     @Test(arguments: [
         (LinkedNodes.identity(2, cluster: "other"), true, "belongs to cluster \"other\""),
-        (LinkedNodes.identity(2, key: 8), true, "another cluster key"),
-        (LinkedNodes.identity(2), false, "node 2 is no member of this cluster"),
-        (LinkedNodes.identity(1, cluster: "demo"), true, "says it is node 1"),
+        (LinkedNodes.identity(2, key: 8), true, "a different cluster key"),
+        (LinkedNodes.identity(2), false, "node 2 is not a member of this cluster"),
+        (LinkedNodes.identity(1, cluster: "demo"), true, "identifies as node 1"),
     ])
     func `another cluster, another key, a stranger and a double stay outside`(
         _ identity: PeerLink.Identity, isMember: Bool, words: String

@@ -134,10 +134,9 @@ final class ClusterCertificates {
         let certs = try ClusterCertificates(nodes: [1, 2])
         let others = try ClusterCertificates(nodes: [1, 2])
         let heard = try outcome(others.certificates(2), dials: certs.certificates(1))
-        #expect(
-            heard.dialer.contains("no trusted authority stands behind the certificate of node 1"))
-        #expect(heard.dialer.contains("roundhouse://demo/node/1"))
-        #expect(heard.acceptor.contains("refused the TLS connection"))
+        #expect(heard.dialer.contains("is not signed by a trusted CA"))
+        #expect(heard.dialer.contains("the certificate of node 1, roundhouse://demo/node/1"))
+        #expect(heard.acceptor.contains("rejected the TLS connection"))
     }
 
     @Test func `another cluster's certificate of the same authority is refused by name`() throws {
@@ -146,7 +145,7 @@ final class ClusterCertificates {
             2, uri: "roundhouse://other/node/2", from: Self.always.from, to: Self.always.to)
         let heard = try outcome(
             certs.certificates(2, cluster: "other"), dials: certs.certificates(1))
-        let words = "the other node's certificate is of cluster \"other\""
+        let words = "the other node's certificate belongs to cluster \"other\""
         #expect(heard.acceptor.contains(words))
         // Node 2, which takes itself for one of `other`, is as careful.
         #expect(heard.dialer.contains("certificate"))
@@ -155,10 +154,10 @@ final class ClusterCertificates {
     @Test func `another node's certificate is refused by number`() throws {
         let certs = try ClusterCertificates(nodes: [1, 2, 3])
         let three = try outcome(certs.certificates(3), dials: certs.certificates(1))
-        let words = "the other node's certificate is of node 3, not of node 2"
+        let words = "the other node's certificate belongs to node 3, not node 2"
         #expect(three.acceptor.contains(words) && three.dialer.contains(words))
         let wrong = try outcome(certs.certificates(2), dials: certs.certificates(3))
-        let others = "the other node's certificate is of node 3, not of node 1"
+        let others = "the other node's certificate belongs to node 3, not node 1"
         #expect(wrong.acceptor.contains(others) && wrong.dialer.contains(others))
     }
 
@@ -170,22 +169,25 @@ final class ClusterCertificates {
         #expect(old.daysLeft < -1000 && one.daysLeft > 800 && one.authorityDaysLeft > 3000)
         let shown = try outcome(two, dials: old)
         #expect(
-            shown.dialer.contains("node 1, roundhouse://demo/node/1, (or one above it) has expired")
+            shown.dialer.contains(
+                "node 1, roundhouse://demo/node/1, (or another in its chain) has expired")
         )
         try certs.expire(2)
         let heard = try outcome(try certs.certificates(2), dials: one)
-        #expect(heard.acceptor.contains("roundhouse://demo/node/2, (or one above it) has expired"))
+        #expect(
+            heard.acceptor.contains(
+                "roundhouse://demo/node/2, (or another in its chain) has expired"))
         #expect(heard.dialer.contains("expired"))
     }
 
     @Test func `plain against TLS and TLS against plain say so`() throws {
         let certs = try ClusterCertificates(nodes: [1, 2])
         let plain = try outcome(nil, dials: certs.certificates(1))
-        #expect(plain.acceptor.contains("check that the other node has `peer.tls`"))
-        #expect(plain.dialer.contains("check that both nodes have `peer.tls`"))
+        #expect(plain.acceptor.contains("check that the other node also has `peer.tls`"))
+        #expect(plain.dialer.contains("check that `peer.tls` is set on both nodes"))
         let other = try outcome(certs.certificates(2), dials: nil)
-        #expect(other.acceptor.contains("the other node speaks TLS and this one does not"))
-        #expect(other.dialer.contains("check that it has `peer.tls`"))
+        #expect(other.acceptor.contains("the other node uses TLS and this node does not"))
+        #expect(other.dialer.contains("check that it also has `peer.tls`"))
     }
 
     @Test func `nobody without a certificate gets in`() throws {
@@ -291,14 +293,15 @@ final class ClusterCertificates {
         }
         #expect(problem(certs.files(1)) == "")
         #expect(
-            problem(certs.files(2)).contains("is of node 2 of cluster \"demo\", and this is node 1")
+            problem(certs.files(2)).contains(
+                "belongs to node 2 of cluster \"demo\", but this is node 1")
         )
         var mixed = certs.files(1)
         mixed.authority = others.files(1).authority
-        #expect(problem(mixed).contains("does not come from the authority"))
+        #expect(problem(mixed).contains("is not signed by the CA"))
         mixed = certs.files(1)
         mixed.key = certs.files(2).key
-        #expect(problem(mixed).contains("the key does not belong to the certificate"))
+        #expect(problem(mixed).contains("the key does not match the certificate"))
         mixed.key = certs.directory + "/none"
         #expect(problem(mixed).contains("No such file"))
         try FileManager.default.setAttributes(
@@ -306,7 +309,7 @@ final class ClusterCertificates {
         #expect(problem(certs.files(1)).contains("chmod 600"))
         try certs.sign(
             2, uri: "https://demo/node/1", from: Self.always.from, to: Self.always.to)
-        #expect(problem(certs.files(2)).contains("which is no node's"))
+        #expect(problem(certs.files(2)).contains("so it is not a node certificate"))
     }
 }
 
