@@ -1,7 +1,8 @@
 """`make bench`: Roundhouse beside etcd, nginx and a small bot, in one run on this machine.
 
 Each system runs alone with its load, under the same conditions, from the same generator. Prints a
-table and `ratio NAME VALUE` lines, ours divided by theirs, and rewrites docs/BENCHMARKS.md.
+table and `ratio NAME VALUE` lines, ours divided by theirs, and updates the results in
+docs/internals/benchmarks.md.
 """
 
 import argparse
@@ -21,6 +22,7 @@ sys.path.insert(0, str(ROOT / "cluster"))
 
 import load  # noqa: E402
 import machine  # noqa: E402
+import page  # noqa: E402
 import peers  # noqa: E402
 from driver.configuration import make_cluster  # noqa: E402
 from driver.consoles import Consoles  # noqa: E402
@@ -44,6 +46,13 @@ FLOORS = {
     "webhook_p50_1": ("at most 1.0", lambda ratio: ratio <= 1.0),
     "redirect_rps": ("at least 0.5", lambda ratio: ratio >= 0.5),
     "bot_rps": ("at least 20", lambda ratio: ratio >= 20),
+}
+MEANINGS = {
+    "webhook_rps_256": "throughput relative to etcd, 256 connections",
+    "webhook_p99_256": "p99 relative to etcd, 256 connections",
+    "webhook_p50_1": "p50 relative to etcd, one connection",
+    "redirect_rps": "throughput relative to nginx",
+    "bot_rps": "throughput relative to the bot",
 }
 # Microseconds that one decision of the pure core may take, by how many agents.
 DECISION_FLOORS = {5: 2.0, 500: 60.0}
@@ -127,10 +136,11 @@ class Bench:
             int(node.status()["stateWritten"]) >= applied[node.number]
             for node in cluster.nodes))
         behind = time.monotonic() - begun
-        verdict = "" if behind < STATE_DATABASE_SECONDS else ", MORE THAN ALLOWED"
+        limit = STATE_DATABASE_SECONDS
+        verdict = "" if behind < limit else f" (OVER THE {limit:g} s LIMIT)"
         self.remarks.append(
-            f"After the webhooks with {connections} connections state.db was complete on all"
-            f" nodes {behind * 1000:.0f} ms later{verdict}.")
+            f"After the {connections}-connection webhook load, state.db caught up in"
+            f" {behind * 1000:.0f} ms{verdict}.")
 
     def _wait_for_search(self, cluster, admin):
         """search.db gives way to the load; what it has left is not the next load's to bear."""
@@ -139,14 +149,14 @@ class Bench:
         wait_until("search.db follows", lambda: all(
             int(admin.at(node.url).get("/api/v1/search", text="nowhere")["searchIndex"]) >= applied
             for node in cluster.nodes), 300, every=0.2)
-        self.remarks[-1] += f" search.db took {time.monotonic() - begun:.1f} s more."
+        self.remarks[-1] += f" Indexing took another {time.monotonic() - begun:.1f} s."
 
     def redirects(self, directory):
         """Clicks at one node of three, and how long their spool takes to drain."""
         with running_cluster(directory) as (cluster, _):
             follower = next(n for n in cluster.nodes if n is not cluster.wait_leader())
             source = load.Load(follower.public, "redirect.lua", [f"/{LINK}"], numbered=False)
-            figures = self.measure("roundhouse", "redirect", source, REDIRECT_CONNECTIONS)
+            self.measure("roundhouse", "redirect", source, REDIRECT_CONNECTIONS)
             left = spooled(follower)
             if not stored_all_detail(follower):
                 raise RuntimeError("some clicks were over their budget and not stored in full")
@@ -154,8 +164,8 @@ class Bench:
             wait_until("the spool drains", lambda: spooled(follower) == 0, 600, every=0.2)
             took = time.monotonic() - begun
             self.remarks.append(
-                f"When the redirects ended ({figures['requests']} measured), {left} clicks"
-                f" were in the node's spool; they were replicated {took:.1f} s later.")
+                f"After the redirect load, replicating the {left:,} spooled clicks took"
+                f" {took:.1f} s.")
 
     def ratios(self):
         """Ours divided by theirs."""
@@ -222,28 +232,33 @@ def log_tails(directory, lines=5):
 
 
 def report(bench, facts):
-    """docs/BENCHMARKS.md from this run."""
-    text = [(HERE / "BENCHMARKS.head.md").read_text().rstrip(), "", "## The last run", ""]
-    text += [f"- {fact}" for fact in facts] + [""]
-    text += ["| system | load | connections | per second | p50 ms | p90 ms | p99 ms | p99.9 ms |"
-             " stolen |", "|---|---|--:|--:|--:|--:|--:|--:|--:|"]
-    for (system, what, connections), f in bench.results.items():
-        text.append(
-            f"| {system} | {what} | {connections} | {f['rps']:,.0f} | {f['p50_us'] / 1000:.2f} |"
-            f" {f['p90_us'] / 1000:.2f} | {f['p99_us'] / 1000:.2f} | {f['p999_us'] / 1000:.2f} |"
-            f" {f['stolen']:.0%} |")
-    text += ["", "| ratio, ours divided by theirs | value | floor | |", "|---|--:|---|---|"]
-    for name, value in bench.ratios().items():
-        words, holds = FLOORS[name]
-        verdict = "holds" if holds(value) else "MISSED"
-        text.append(f"| `{name}` | {value:.2f} | {words} | {verdict} |")
-    text += ["", "| one decision among | microseconds | floor | |", "|---|--:|---|---|"]
-    for agents, value in bench.decision_us.items():
-        most = DECISION_FLOORS[agents]
-        verdict = "holds" if value <= most else "MISSED"
-        text.append(f"| {agents} agents | {value:.2f} | at most {most:g} | {verdict} |")
-    text += [""] + [f"- {remark}" for remark in bench.remarks] + [""]
-    (ROOT / "docs" / "BENCHMARKS.md").write_text("\n".join(text))
+    """Writes the results to the manual."""
+    lines = page.paragraph(
+        f"Each load ran for {bench.seconds} s after a warm-up of {bench.warm_up} s.")
+    lines += page.table(
+        ["Load", "Connections", "Requests/s", "p50 ms", "p99 ms", "Steal"],
+        [[f"{system} {what}", connections, f"{figures['rps']:,.0f}",
+          f"{figures['p50_us'] / 1000:.2f}", f"{figures['p99_us'] / 1000:.2f}",
+          f"{figures['stolen']:.0%}"]
+         for (system, what, connections), figures in bench.results.items()])
+    # Each target is (name, meaning, result, target, whether it is met).
+    targets = [
+        (name, MEANINGS[name], value, FLOORS[name][0], FLOORS[name][1](value))
+        for name, value in bench.ratios().items()]
+    targets += [
+        (f"decision_us_{agents}", f"microseconds per decision, {agents} agents", value,
+         f"at most {DECISION_FLOORS[agents]:g}", value <= DECISION_FLOORS[agents])
+        for agents, value in bench.decision_us.items()]
+    lines += page.table(
+        ["Measurement", "Result", "Target"],
+        [[f"`{name}`: {meaning}", f"{value:.2f}", target]
+         for name, meaning, value, target, _ in targets])
+    lines += [f"- {remark}" for remark in bench.remarks] + [""]
+    missed = [
+        f"`{name}` misses its target: the result is {value:.2f} and should be {target}."
+        for name, _, value, target, is_met in targets if not is_met]
+    lines += page.paragraph(" ".join(missed) or "All targets are met.")
+    page.rewrite("bench", facts, lines)
 
 
 def main():
@@ -258,7 +273,6 @@ def main():
     base = ROOT / ".build" / "bench"
     shutil.rmtree(base, ignore_errors=True)
     base.mkdir(parents=True)
-    (ROOT / "docs").mkdir(exist_ok=True)
     facts = machine.facts(base)
     print("\n".join(facts), flush=True)
     bench = Bench(arguments.seconds, arguments.warm_up)

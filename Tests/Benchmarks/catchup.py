@@ -4,8 +4,8 @@ Three real nodes, customers and agents' consoles. First the most webhooks a seco
 takes is measured; then the other follower is killed, ENTRIES webhooks pass as fast as answers come,
 and while half of the measured maximum comes in at its own pace, whatever becomes of the answers,
 the killed node is started again. What each second's webhooks met is kept, so that the time before,
-during and after can be told apart. Prints one line of JSON at the end and rewrites its section of
-docs/SCALE.md.
+during and after can be told apart. Prints one line of JSON at the end and updates
+docs/internals/benchmarks.md.
 """
 
 import argparse
@@ -189,43 +189,30 @@ def running_cluster(directory):
 
 
 def report(figures, phases, facts):
-    """The section of the last run."""
-    lines = [f"- {fact}" for fact in facts]
-    copy = (f", of {figures['copy_mib']:,} MiB, copied and hashed in {figures['copy_s']} s"
-            if "copy_mib" in figures else "")
-    lines += [
-        f"- One follower takes at most {figures['maximum_per_s']:,} webhooks a second with"
-        f" {CONNECTIONS} connections; {figures['half_per_s']:,} a second come while the node"
-        " comes back.",
-        f"- {figures['missed']:,} entries were missed. The node came back by"
-        f" **{figures['by']}**{copy}; it was ready after {figures['ready_s']} s and level with the"
-        f" others after **{figures['catch_up_s']} s**. Elections in the whole run:"
-        f" {figures['elections']}.",
-        f"- Until then **{figures['at_once_percent']} %** were acknowledged at once: the first try"
-        f" answered within {AT_ONCE_SECONDS:.0f} s of the moment it was due (bound:"
-        f" {AT_ONCE_PERCENT:.0f} %). **p99 {figures['p99_ms']} ms**"
-        f" (bound: {P99_BOUND_MS:.0f} ms).",
-        "", "| webhooks | count | not acknowledged | at once % | p50 ms | p99 ms | p99.9 ms |"
-        " longest ms |", "|---|--:|--:|--:|--:|--:|--:|--:|"]
-    words = {
-        "before": "before the node is started", "copy": "of these: while the copy is made",
-        "during": "until it is level", "after": "afterwards"}
-    for name in ("before", "during", "copy", "after"):
-        if name == "copy" and figures["by"] == "log":
-            continue
-        f = phases[name]
-        lines.append(
-            f"| {words[name]} | {f['webhooks']:,} | {f['not_acknowledged']:,} |"
-            f" {f['at_once_percent']:.2f} | {f['p50_ms']:.2f} | {f['p99_ms']:.2f} |"
-            f" {f['p999_ms']:.2f} | {f['p100_ms']:.2f} |")
-    page.rewrite("The last return", lines)
+    """Writes the results to the manual."""
+    source = "a snapshot" if figures["by"] == "snapshot" else "the log"
+    if "copy_mib" in figures:
+        source += f" ({figures['copy_mib']:,} MiB, copied in {figures['copy_s']} s)"
+    lines = page.paragraph(
+        f"The follower missed {figures['missed']:,} entries and **caught up in"
+        f" {figures['catch_up_s']} s** from {source}. The load was {figures['half_per_s']:,}"
+        f" webhooks per second, and the run had {figures['elections']} elections. The targets"
+        f" during the catch-up are {AT_ONCE_PERCENT:.0f}% acknowledged within"
+        f" {AT_ONCE_SECONDS:.0f} s and a p99 of at most {P99_BOUND_MS:.0f} ms.")
+    titles = {"before": "Before the restart", "during": "During the catch-up", "after": "After"}
+    lines += page.table(
+        ["Phase", f"Acknowledged within {AT_ONCE_SECONDS:.0f} s", "p50 ms", "p99 ms", "Maximum ms"],
+        [[title, f"{phases[name]['at_once_percent']:.2f}%",
+          *(f"{phases[name][key]:.2f}" for key in ("p50_ms", "p99_ms", "p100_ms"))]
+         for name, title in titles.items()])
+    page.rewrite("catchup", facts, lines)
 
 
 def main():
     """Ends with 1 when a bound does not hold."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--entries", type=int, default=1_000_000)
-    parser.add_argument("--no-report", action="store_true", help="leave docs/SCALE.md alone")
+    parser.add_argument("--no-report", action="store_true", help="do not update the manual")
     arguments = parser.parse_args()
     base = ROOT / ".build" / "catchup"
     shutil.rmtree(base, ignore_errors=True)

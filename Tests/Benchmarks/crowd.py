@@ -3,8 +3,8 @@
 One cluster is filled by `state-filler` as for `make scale`, then two nodes join it. For each round
 an empty one is made beside it. In turns a follower of each takes as many webhooks as it can, each
 of them a new customer's who is given to an agent, while the other cluster has nothing to do: what
-else goes on in the machine meets both. Prints one line of JSON at the end and rewrites its section
-of docs/SCALE.md.
+else goes on in the machine meets both. Prints one line of JSON at the end and updates
+docs/internals/benchmarks.md.
 """
 
 import argparse
@@ -28,7 +28,7 @@ from driver.consoles import Consoles  # noqa: E402
 from driver.processes import Cluster, binary, bound_to_parent  # noqa: E402
 from driver.seeding import administrator, seed, sign_in_all, wait_receiving  # noqa: E402
 from driver.waiting import free_ports, wait_until  # noqa: E402
-from scale import AGENTS, MESSAGES, NO_LIMITS  # noqa: E402
+from scale import AGENTS, NO_LIMITS  # noqa: E402
 from times import Times  # noqa: E402
 
 # The name that `state-filler` finds in the files.
@@ -169,30 +169,21 @@ def ratio(empty, filled):
 
 
 def report(figures, rounds, facts):
-    """The section of the last run."""
-    lines = [f"- {fact}" for fact in facts]
-    lines += [
-        f"- {figures['sessions']:,} sessions with {figures['sessions'] * MESSAGES:,} messages, one"
-        f" in ten open. Medians of {ROUNDS} rounds: {figures['per_s']:,} webhooks a"
-        f" second over them, {figures['empty_per_s']:,} in the empty cluster. **The median of the"
-        f" rounds' ratios is {figures['ratio']:.2f}** (bound: {FLOOR}).",
-        "",
-        "| round | empty: webhooks/s | p50 ms | p99 ms | filled: webhooks/s | p50 ms | p99 ms |"
-        " ratio |",
-        "|--:|--:|--:|--:|--:|--:|--:|--:|"]
-    for number, sides in enumerate(rounds, 1):
-        cells = [
-            f"{per_s(side):,} | {side.milliseconds(.5):.2f} | {side.milliseconds(.99):.2f}"
-            for side in sides]
-        lines.append(f"| {number} | {' | '.join(cells)} | {ratio(*sides):.2f} |")
-    page.rewrite("The last crowd", lines)
+    """Writes the results to the manual."""
+    ratios = [ratio(*sides) for sides in rounds]
+    page.rewrite("crowd", facts, page.paragraph(
+        f"With {figures['sessions']:,} stored sessions, the cluster accepted {figures['per_s']:,}"
+        f" webhooks per second, against {figures['empty_per_s']:,} when empty (medians of"
+        f" {len(rounds)} rounds). The ratio per round ranged from {min(ratios):.2f} to"
+        f" {max(ratios):.2f}, with a **median of {figures['ratio']:.2f}** (target: at least"
+        f" {FLOOR})."))
 
 
 def main():
     """Ends with 1 when the bound does not hold."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--sessions", type=int, default=1_000_000)
-    parser.add_argument("--no-report", action="store_true", help="leave docs/SCALE.md alone")
+    parser.add_argument("--no-report", action="store_true", help="do not update the manual")
     arguments = parser.parse_args()
     base = ROOT / ".build" / "crowd"
     shutil.rmtree(base, ignore_errors=True)

@@ -1,7 +1,8 @@
 """`make limits`: the longest event-loop stall that each operation can cause.
 
 Sends every operation of docs/openapi.yaml, the webhook, the redirect and the operations listener
-their worst accepted input and inputs just past the limits. docs/LIMITS.md describes the method.
+their worst accepted input and inputs just past the limits. docs/internals/benchmarks.md describes
+the method.
 """
 
 import argparse

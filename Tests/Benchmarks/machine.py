@@ -27,7 +27,7 @@ def brief_facts(directory):
     return [
         f"{os.cpu_count()} cores, {processor[1] if processor else platform.machine()},"
         f" Linux {platform.release().split('-')[0]}",
-        f"fdatasync of 600 new bytes: {sync_microseconds(directory):.0f} microseconds (median)",
+        f"median fdatasync of 600 bytes: {sync_microseconds(directory):.0f} microseconds",
     ]
 
 

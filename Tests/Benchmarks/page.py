@@ -1,15 +1,29 @@
-"""docs/SCALE.md: each command rewrites the section of its last run, and leaves the rest alone."""
+"""Maintains the marked result blocks of docs/internals/benchmarks.md."""
 
 import pathlib
+import textwrap
 
-PAGE = pathlib.Path(__file__).resolve().parent.parent.parent / "docs" / "SCALE.md"
+PAGE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "internals" / "benchmarks.md"
+COLUMNS = 120
 
 
-def rewrite(heading, lines):
-    """Puts these lines in the place of what follows a heading of the third level."""
+def paragraph(text):
+    """The lines of a wrapped paragraph, followed by an empty line."""
+    return [*textwrap.wrap(text, COLUMNS, break_on_hyphens=False), ""]
+
+
+def table(header, rows):
+    """The lines of a table, followed by an empty line. All columns but the first align right."""
+    heading, *body = (f"| {' | '.join(map(str, cells))} |" for cells in [header, *rows])
+    return [heading, "|---|" + "--:|" * (len(header) - 1), *body, ""]
+
+
+def rewrite(name, facts, lines):
+    """Replaces the block `name` with the facts about the machine and the given lines."""
+    begin, end = f"<!-- begin results: {name} -->", f"<!-- end results: {name} -->"
     text = PAGE.read_text().splitlines()
-    start = text.index(f"### {heading}") + 1
-    end = next(
-        (n for n in range(start, len(text)) if text[n].startswith("#")), len(text))
-    body = ["", *lines, ""] if end < len(text) else ["", *lines]
-    PAGE.write_text("\n".join(text[:start] + body + text[end:]) + "\n")
+    if begin not in text or end not in text[text.index(begin):]:
+        raise RuntimeError(f"{PAGE} needs the line {begin} followed by the line {end}")
+    block = ["", *paragraph(f"Measured on {'; '.join(facts)}."), *lines]
+    text[text.index(begin) + 1:text.index(end)] = block
+    PAGE.write_text("\n".join(text) + "\n")

@@ -3,7 +3,7 @@
 A node of its own is filled by `state-filler`, which holds conversations of five messages through
 the real consensus, routing and files, in four steps; after each it is started as it is in service,
 its files out of the page cache. What a completed and an open session take is the difference of two
-steps. Prints one line of JSON at the end and rewrites its section of docs/SCALE.md.
+steps. Prints one line of JSON at the end and updates docs/internals/benchmarks.md.
 """
 
 import argparse
@@ -45,7 +45,6 @@ class Scale:
         self.cluster = Cluster(directory, bound=True)
         self.node = self.cluster[1]
         self.closed = self.open = 0
-        self.starts = []
 
     def found(self):
         """The project and its agents, by the real way; the node is down afterwards."""
@@ -95,7 +94,6 @@ class Scale:
             "state_bytes": (self.node.data / "state.db").stat().st_size,
         }
         self.node.stop()
-        self.starts.append(start)
         print(json.dumps(start), flush=True)
         return start
 
@@ -158,47 +156,40 @@ def measure(directory, sessions):
         "bytes_per_closed_at_the_end": round(
             (cold["rss"] - third["rss"]) / (sessions - sum(counts))),
         "state_mib": cold["state_bytes"] >> 20, "holds": cold["ready_s"] < READY_SECONDS,
-    }, scale.starts
+    }
 
 
-def report(figures, starts, facts):
-    """The section of the last run."""
-    lines = [f"- {fact}" for fact in facts]
-    lines += [
-        f"- {figures['sessions']:,} sessions, {figures['open']:,} of them open, with"
-        f" {figures['messages']:,} messages; state.db has {figures['state_mib']:,} MiB.",
-        f"- **Ready {figures['ready_s']:.2f} s** after the process was started with nothing of its"
-        f" files in the page cache, {figures['ready_warm_s']:.2f} s with all of it"
-        f" (bound: {READY_SECONDS:.0f} s).",
-        f"- Resident: {figures['rss_mib']:,} MiB, at most {figures['peak_mib']:,} MiB while it"
-        " loaded.",
-        f"- **{figures['bytes_per_closed']} bytes for each completed session,"
-        f" {figures['bytes_per_open']} for each open one**"
-        f" ({figures['bytes_per_closed_at_the_end']} for each completed one of the last step).",
-        "", "| completed | open | ready s | rows loaded s | resident MiB | highest MiB |"
-        " state.db MiB | page cache |", "|--:|--:|--:|--:|--:|--:|--:|---|"]
-    for start in starts:
-        lines.append(
-            f"| {start['closed']:,} | {start['open']:,} | {start['ready_s']:.2f} |"
-            f" {start['load_s']:.2f} | {start['rss'] >> 20:,} | {start['peak'] >> 20:,} |"
-            f" {start['state_bytes'] >> 20:,} | {'empty' if start['cold'] else 'full'} |")
-    page.rewrite("The last restart", lines)
+def report(figures, facts):
+    """Writes the results to the manual."""
+    lines = page.paragraph(
+        f"The node holds {figures['sessions']:,} sessions, {figures['open']:,} of them open, and"
+        f" {figures['messages']:,} messages.")
+    lines += page.table(["Measurement", "Result"], [
+        [f"Startup, cold page cache (target: under {READY_SECONDS:.0f} s)",
+         f"{figures['ready_s']:.2f} s"],
+        ["Startup, warm page cache", f"{figures['ready_warm_s']:.2f} s"],
+        ["Resident memory", f"{figures['rss_mib']:,} MiB"],
+        ["Peak memory during startup", f"{figures['peak_mib']:,} MiB"],
+        ["Memory per completed session", f"{figures['bytes_per_closed']} bytes"],
+        ["Memory per open session", f"{figures['bytes_per_open']} bytes"],
+        ["Size of `state.db`", f"{figures['state_mib']:,} MiB"]])
+    page.rewrite("scale", facts, lines)
 
 
 def main():
     """Ends with 1 when the bound does not hold."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--sessions", type=int, default=1_000_000)
-    parser.add_argument("--no-report", action="store_true", help="leave docs/SCALE.md alone")
+    parser.add_argument("--no-report", action="store_true", help="do not update the manual")
     arguments = parser.parse_args()
     base = ROOT / ".build" / "scale"
     shutil.rmtree(base, ignore_errors=True)
     base.mkdir(parents=True)
     facts = machine.brief_facts(base)
     with tempfile.TemporaryDirectory(dir=base) as directory:
-        figures, starts = measure(pathlib.Path(directory), arguments.sessions)
+        figures = measure(pathlib.Path(directory), arguments.sessions)
     if not arguments.no_report:
-        report(figures, starts, facts)
+        report(figures, facts)
     print(json.dumps(figures))
     return 0 if figures["holds"] else 1
 
