@@ -1,14 +1,21 @@
 openapi: 3.1.0
 info:
-  title: Roundhouse
+  title: Roundhouse API
   version: 0.1.0
-  summary: Which agent answers which Telegram user.
+  summary: Routes Telegram conversations to support agents.
   description: |
-    Every path is served by every node alike. Identifiers are strings of digits, times are RFC 3339 in UTC with
-    milliseconds. Answers may get further fields in a later release; a client passes over those that it does not know.
-    Besides the answers listed, any request may get 405 `method_not_allowed`, and what is no proper request of HTTP/1.1
-    gets 400 `malformed`, 413 `too_large`, 414 `target_too_long`, 417, 501 and 505 `not_supported`, or 431
-    `head_too_large`. What stands behind sign-ins, keys, the three outcomes of a change and how new an answer is: docs/API.md.
+    Every node serves the same API. IDs are strings of digits. Times are RFC 3339 timestamps in UTC with milliseconds.
+    Later releases may add fields to responses, so clients must ignore unknown fields.
+
+    A *manager* is a project member with the `manage` permission. Administrators have the `view` and `manage`
+    permissions in every project.
+
+    In addition to the listed responses, any request can fail with 405 `method_not_allowed`. An invalid, oversized or
+    unsupported HTTP request fails with 400 `malformed`, 413 `too_large`, 414 `target_too_long`, 431 `head_too_large`,
+    or `not_supported` with status 417, 501 or 505.
+
+    See docs/reference/api.md for authentication, pagination, idempotency keys, ETags and consistency. See
+    docs/reference/error-codes.md for all error codes, and docs/concepts/routing.md for the routing rules.
   license: {name: Apache 2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -18,24 +25,27 @@ security:
   - secureCookie: []
   - token: []
 tags:
-  - {name: signing in}
-  - {name: sessions, description: What agents do.}
-  - {name: administration, description: 'Projects, agents and links.'}
-  - {name: live, description: 'What happens, as it happens.'}
+  - {name: signing in, description: 'Sign in, sign out and move a sign-in to another node.'}
+  - {name: sessions, description: 'Read, reply to, transfer and complete sessions.'}
+  - {name: administration, description: 'Manage projects, agents, magic links and integrations, and read reports.'}
+  - {name: live, description: Receive real-time updates over a WebSocket.}
 
 paths:
   /api/v1/sign-in:
     post:
       operationId: signIn
       tags: [signing in]
-      summary: Signs an agent in and sets the cookie.
+      summary: Sign in
+      description: >-
+        Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
+        without use, and after 7 days at the latest.
       security: []
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/SignIn'}}}
       responses:
         '200':
-          description: Signed in. The cookie counts at every node.
+          description: The agent is signed in.
           headers:
             Set-Cookie:
               schema: {type: string}
@@ -59,11 +69,11 @@ paths:
     post:
       operationId: moveSignIn
       tags: [signing in]
-      summary: Goes on with a sign-in at this node's address.
-      description: |
-        For a console whose node is gone. The ticket is one of `/me/move`, `from` the origin of the page that brought it. Where
-        the browser has a cookie of the same agent already, nothing changes; else the sign-in gets a new cookie here and
-        the old one counts no more.
+      summary: Move a sign-in to this node
+      description: >-
+        Redeems a ticket from `POST /api/v1/me/move`. The console uses this operation to fail over to a node with a
+        different host name. The node issues a new cookie with the same expiry and invalidates the old cookie, so a
+        ticket works only once. Nothing changes if the request already has a valid cookie for the same agent.
       security: []
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
@@ -73,7 +83,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Move'}}}
       responses:
         '200':
-          description: Signed in.
+          description: The agent is signed in.
           headers:
             Set-Cookie:
               schema: {type: string}
@@ -97,14 +107,15 @@ paths:
     post:
       operationId: signOut
       tags: [signing in]
-      summary: Ends this sign-in at every node.
+      summary: Sign out
+      description: Ends the current sign-in on every node. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '204':
-          description: Signed out.
+          description: The agent is signed out.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -119,19 +130,50 @@ paths:
     get:
       operationId: live
       tags: [live]
-      summary: A WebSocket with everything that happens in the caller's sight.
-      description: The `Origin` must be this site. The messages are described in docs/API.md.
+      summary: Open the live event stream
+      description: |
+        Opens a WebSocket that reports changes visible to the caller. The `Origin` header must be this site. Not
+        available to API tokens. An agent is online while at least one such connection is open. The node sends a ping
+        every 10 seconds and closes a connection that has been silent for 35 seconds.
+
+        Each message is a JSON object with a `type` field. The node sends these types:
+
+        - `hello` (`index`, `node`): The first message on a connection.
+        - `session` (`index`, `session`): A session was created or changed. `session` is a `Session` object.
+        - `gone` (`index`, `session`): The session with this ID is no longer visible to the caller. Ignore unknown IDs.
+        - `item` (`index`, `session`, `item`): A `HistoryItem` was added to the session with this ID, or its delivery
+          state changed.
+        - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`.
+        - `project` (`index`, `project`): A project's name, members or tags changed. `project` is an `OwnProject`
+          object.
+        - `refresh`: The client must reload `/api/v1/me` and its lists. The node sends `refresh` when the caller's
+          permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when
+          changes exceed 200 messages per second (400 in a burst).
+        - `signedOut`: The sign-in has ended. The node then closes the connection.
+
+        The client can send these types:
+
+        - `page` (`visible`, `notifications`, `shown`): Reports the state of the browser tab. `visible` is a boolean.
+          `notifications` is `granted` if the browser allows notifications. `shown` is the `index` of the last message
+          displayed; omit it or send `"0"` to opt out. A client that reports `shown` must send it every 5 seconds while
+          the value grows. A visible tab that has not displayed an assignment for 60 seconds is stale and no longer
+          makes its agent eligible for new sessions.
+        - `away` (`away`): Sets the caller's away status.
       parameters:
         - name: after
           in: query
-          description: The last log index that the page has shown.
+          description: >-
+            The last log index that the client has seen. The node first sends the sessions, projects and agents that
+            have changed since then.
           schema: {type: string, pattern: '^[0-9]{1,20}$'}
         - name: hidden
           in: query
-          description: For how many seconds the page has been hidden; without it, it is visible.
+          description: >-
+            The number of seconds for which the tab has been hidden. Omit this parameter if the tab is visible.
+            Reconnecting does not restart the project's `hiddenGraceSeconds`.
           schema: {type: string, pattern: '^[0-9]{1,10}$'}
       responses:
-        '101': {description: Messages follow.}
+        '101': {description: The connection was upgraded to a WebSocket.}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -144,13 +186,13 @@ paths:
     get:
       operationId: me
       tags: [sessions]
-      summary: The caller and the projects that they see.
+      summary: Retrieve the current agent
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The caller.
+          description: The caller's account and projects.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Me'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -164,8 +206,11 @@ paths:
     post:
       operationId: moveTicket
       tags: [signing in]
-      summary: A ticket with which this page may go on at another node.
-      description: For pages at a node's public URL, which send it as their `Origin`; not for API tokens.
+      summary: Create a failover ticket
+      description: >-
+        Returns a ticket that lets the console continue the current sign-in on another node. The ticket is valid for 15
+        minutes, and only for the origin that requested it. The `Origin` header must be the public URL of a node. Not
+        available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -187,7 +232,7 @@ paths:
     put:
       operationId: setAway
       tags: [sessions]
-      summary: Says whether the caller wants new sessions.
+      summary: Set the current agent's away status
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -197,7 +242,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Presence'}}}
       responses:
         '200':
-          description: The caller, as they are now.
+          description: The caller's account and projects.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Me'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -213,17 +258,23 @@ paths:
     get:
       operationId: listSessions
       tags: [sessions]
-      summary: Sessions that the caller may see.
+      summary: List sessions
+      description: Returns only sessions that are visible to the caller.
       parameters:
         - name: list
           in: query
           description: |
-            The caller's open ones, those that wait, completed or all ones of the caller's projects, or open ones that got no
-            first reply in the projects that the caller manages.
+            The list to return:
+
+            - `mine`: Open sessions assigned to the caller, most recent message first.
+            - `waiting`: Unassigned sessions, in queue order.
+            - `completed`: Completed sessions, newest first.
+            - `all`: Sessions in any state, newest first.
+            - `alerted`: Open sessions with `isAlerted` set in projects that the caller manages, newest first.
           schema: {type: string, enum: [mine, waiting, completed, all, alerted], default: mine}
         - name: project
           in: query
-          description: Of this project alone.
+          description: Only return sessions of this project.
           schema: {$ref: '#/components/schemas/ID'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -231,8 +282,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: |
-            A page. `mine` begins with the newest message, `waiting` with the head of the queue.
+          description: A page of sessions.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Sessions'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -249,7 +299,10 @@ paths:
     get:
       operationId: session
       tags: [sessions]
-      summary: One session, why its owner was chosen, and what keeps it waiting.
+      summary: Retrieve a session
+      description: >-
+        Includes the latest routing decision. For an unassigned session, `blockers` and `releases` explain why the
+        session is waiting.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -275,24 +328,25 @@ paths:
     get:
       operationId: history
       tags: [sessions]
-      summary: What happened in a session, the newest page first, the oldest item of a page first.
+      summary: List a session's history
+      description: The first page contains the newest items. Within a page, items are ordered oldest first.
       parameters:
         - name: before
           in: query
-          description: Only items with a smaller ordinal.
+          description: Only return items whose ordinal is less than this value.
           schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
         - name: from
           in: query
-          description: |
-            A later session of the same customer that the caller sees: the earlier one in the path is then read together with
-            it, whoever had it.
+          description: >-
+            The ID of a later session of the same customer. A caller who can see that session may read this earlier
+            session too, regardless of who was assigned to it.
           schema: {$ref: '#/components/schemas/ID'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page; `next` is the `before` of the page further back.
+          description: A page of history items. Pass `next` as `before` to get older items.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/History'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -311,7 +365,17 @@ paths:
     put:
       operationId: changeMessage
       tags: [sessions]
-      summary: Changes the text of a message that the caller wrote, or the caption of a file; at Telegram, or before it goes.
+      summary: Edit a message
+      description: |
+        Replaces the text of a message or the caption of a file. Only the author can edit a message. The new text is
+        limited to 4,096 characters, or 1,024 for a caption. Moderation rules apply as they do to a reply.
+
+        A `queued` message is edited in place, and its old text is discarded. A `sent` message keeps its old text in the
+        history, and a new `revised` item tracks the delivery of the edit. Search finds the text that the customer
+        currently sees. Editing a message in any other state fails with 409 `wrong_state`.
+
+        If Telegram's response to an edit or deletion is lost, Roundhouse tries again, up to five attempts in total. Use
+        `POST /api/v1/outbox/{id}/resend` to retry an edit or deletion that failed.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -321,7 +385,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Reply'}}}
       responses: &revised
         '202':
-          description: It waits in the outbox; the session's history shows what becomes of it.
+          description: The change was accepted. The session's history shows its delivery state.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Outbox'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -338,7 +402,11 @@ paths:
     delete:
       operationId: deleteMessage
       tags: [sessions]
-      summary: Deletes a message that the caller wrote, within 48 hours; or withdraws it before it goes.
+      summary: Delete a message
+      description: >-
+        Only the author can delete a message. A `queued` or `failed` message becomes `withdrawn`. A `sent` message is
+        deleted in Telegram, and a new `deleted` item tracks the delivery of the deletion. The original text stays in
+        the history. Deleting a sent message that is more than 48 hours old fails with 422 `invalid`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -351,13 +419,16 @@ paths:
     post:
       operationId: tellTyping
       tags: [sessions]
-      summary: Lets the customer see for five seconds that the session's agent is typing.
+      summary: Send a typing indicator
+      description: >-
+        Shows the customer a typing indicator for 5 seconds. Only the assigned agent can send one. A node forwards at
+        most one indicator per session every 4 seconds. Indicators are not stored or retried.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '204':
-          description: Told to Telegram, or not, every four seconds at most; nothing says which.
+          description: The request was accepted. This does not confirm that Telegram received the indicator.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -375,25 +446,32 @@ paths:
     get:
       operationId: file
       tags: [sessions]
-      summary: The file in a message, of the customer or, once it is sent, of an agent; brought from Telegram, 20 MB at most.
+      summary: Download a message's file
+      description: >-
+        Fetches the file from Telegram with the project's bot token. Nodes do not store files. A file sent by an agent
+        is available once its `delivery` is `sent`. The Bot API limits downloads to 20 MB; a larger file fails with 422
+        `file_too_large`.
       parameters:
         - name: size
           in: query
-          description: Of a picture, the whole or a small one.
+          description: >-
+            `large` returns the full file. `thumbnail` returns the preview image, which for a photo is the largest size
+            of at most 400 pixels.
           schema: {type: string, enum: [large, thumbnail], default: large}
         - name: from
           in: query
-          description: |
-            A later session of the same customer that the caller sees: the earlier one in the path is then read together with
-            it, whoever had it.
+          description: >-
+            The ID of a later session of the same customer. A caller who can see that session may read this earlier
+            session too, regardless of who was assigned to it.
           schema: {$ref: '#/components/schemas/ID'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: |
-            The bytes, as an attachment. The type is what they are by their beginning: a picture, a sound or a film that
-            browsers show, else application/octet-stream.
+          description: >-
+            The file, served as an attachment with a sandboxing `Content-Security-Policy` and `nosniff`. The content
+            type is detected from the first bytes of the file. Anything other than a common image, audio or video
+            format, including HTML and SVG, is served as `application/octet-stream`.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             Content-Disposition: {schema: {type: string}}
@@ -418,33 +496,45 @@ paths:
     post:
       operationId: sendFile
       tags: [sessions]
-      summary: Sends a photo or document to the customer; claims a waiting session first.
+      summary: Send a file
       description: |
-        The body is the file itself, with its own Content-Type and, above 256 KiB, with a Content-Length: whether the sender
-        may send it is decided before it is read. A photo has 10 MB at most, a document 20 MB. The node that takes it keeps
-        it in memory until it is delivered; when that node is gone before, the message fails and says so.
+        Sends a photo or a document to the customer. Permissions, claiming and moderation work as they do for a reply.
+        The message can be edited, deleted and resent like a text message.
+
+        Send the file as the raw request body with its own `Content-Type`. A body above 256 KiB requires
+        `Content-Length` and must arrive at 64 KiB per second or faster. The node checks permissions before it reads
+        such a body. The path and query together are limited to 14 KiB. To retry with an `Idempotency-Key`, send the
+        same file and query.
+
+        The receiving node keeps the file in memory until it is delivered, or for 10 minutes after the delivery becomes
+        `failed` or `uncertain`. Each account can hold 128 MiB per node; further uploads fail with 503 `overloaded`. If
+        that node restarts or is unreachable for a minute, the message becomes `failed`, or `uncertain` if it was being
+        sent. Upload the file again in that case.
       parameters:
         - name: kind
           in: query
           required: true
-          description: A photo is a picture that Telegram makes smaller; a document goes as it is.
+          description: >-
+            A `photo` is a JPEG, PNG, GIF or WebP image of up to 10 MB, which Telegram compresses. A `document` is any
+            file of up to 20 MB and is sent unchanged.
           schema: {type: string, enum: [photo, document]}
         - name: name
           in: query
           required: true
-          description: The file's name, without slashes and control characters; 255 bytes of UTF-8 at most.
+          description: >-
+            The file name, up to 255 bytes of UTF-8. Slashes, backslashes and control characters are not allowed.
           schema: {type: string, minLength: 1, maxLength: 255}
         - name: caption
           in: query
-          description: What stands under the file.
+          description: The text shown below the file.
           schema: {type: string, maxLength: 1024}
         - name: entities
           in: query
-          description: How the caption looks, as the JSON of the field `entities` of a reply.
+          description: The formatting of the caption, as a JSON array of `Entity` objects.
           schema: {type: string, maxLength: 8192}
         - name: confirm
           in: query
-          description: That a caption of which a rule of the project speaks is to be sent all the same.
+          description: Send the file even if its caption matches a moderation rule with the action `confirm`.
           schema: {type: string, enum: ['true']}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -455,7 +545,7 @@ paths:
         content: {'*/*': {schema: {type: string, format: binary}}}
       responses:
         '201':
-          description: The file is in the outbox.
+          description: The file is queued for delivery.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Outbox'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -478,7 +568,13 @@ paths:
     post:
       operationId: reply
       tags: [sessions]
-      summary: Answers the customer; claims a waiting session first.
+      summary: Reply to a session
+      description: |
+        Queues a message to the customer. The caller must be the assigned agent or a manager. Replying to an unassigned
+        session claims it. A manager who cannot claim the session can still reply, and the session stays unassigned.
+
+        Text longer than 4,096 characters is split into as many as 16 messages, and its formatting is preserved. Text
+        that matches a moderation rule can fail with 422 `confirm_text` or `text_blocked`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -489,7 +585,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Reply'}}}
       responses:
         '201':
-          description: The answer is in the outbox.
+          description: The reply is queued for delivery.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Outbox'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -510,7 +606,10 @@ paths:
     post:
       operationId: addNote
       tags: [sessions]
-      summary: Writes a private note; nobody but its author ever reads it.
+      summary: Add a private note
+      description: >-
+        Only the author can read the text of a private note. Other agents who can see the session see that the note
+        exists and who wrote it.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -520,7 +619,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/About'}}}
       responses:
         '201':
-          description: The note is written.
+          description: The private note was added.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -538,8 +637,10 @@ paths:
     get:
       operationId: listNotes
       tags: [sessions]
-      summary: The caller's own notes, also on sessions that went out of their sight.
-      description: With a sign-in alone; API tokens read no notes, in histories neither.
+      summary: List your private notes
+      description: >-
+        Includes notes on sessions that are no longer visible to the caller. API tokens cannot read private notes,
+        either here or in a session's history.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Behind'}
@@ -547,7 +648,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, newest first.
+          description: A page of private notes, newest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Notes'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -564,7 +665,8 @@ paths:
     post:
       operationId: addRemark
       tags: [sessions]
-      summary: Writes a remark for all who see the session.
+      summary: Add a team note
+      description: Every agent who can see the session can read a team note. The customer cannot.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -574,7 +676,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/About'}}}
       responses:
         '201':
-          description: The remark is written.
+          description: The team note was added.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -594,7 +696,8 @@ paths:
     post:
       operationId: setTags
       tags: [sessions]
-      summary: Sets and removes tags.
+      summary: Add or remove session tags
+      description: Requires the `reply` or `manage` permission. A session can have up to 16 tags.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -604,11 +707,11 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/TagsChange'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -627,13 +730,13 @@ paths:
     get:
       operationId: cannedReplies
       tags: [sessions]
-      summary: The project's canned replies, filled in for this customer and agent.
+      summary: List canned replies for a session
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: All of them.
+          description: All of the project's canned replies, with placeholders filled in for this session and the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CannedReplies'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -648,39 +751,50 @@ paths:
     get:
       operationId: search
       tags: [sessions]
-      summary: Finds texts, or sessions where no text is asked for, that the caller may see.
+      summary: Search messages and sessions
+      description: >-
+        With `text`, returns matching messages and team notes together with their sessions. Private notes are not
+        searched. Without `text`, returns the sessions that match the filters. Results include only sessions that are
+        visible to the caller.
       parameters:
         - name: text
           in: query
-          description: All of these words; by their beginning, one letter as a whole word, Chinese, Japanese and Korean anywhere.
+          description: >-
+            The words to search for, up to 200 bytes. A result contains all of the words. Each word matches as a prefix,
+            except that a single letter must match a whole word. Chinese, Japanese and Korean text matches at any
+            position.
           schema: {type: string, maxLength: 200}
         - name: project
           in: query
-          description: Of this project alone.
+          description: Only return sessions of this project.
           schema: {$ref: '#/components/schemas/ID'}
         - name: status
           in: query
-          description: In this state alone.
+          description: Only return sessions in this state.
           schema: {type: string, enum: [unassigned, assigned, completed]}
         - name: agent
           in: query
-          description: Whose it is or was last.
+          description: Only return sessions whose current or most recent agent has this ID.
           schema: {$ref: '#/components/schemas/ID'}
         - name: link
           in: query
-          description: That this link led to.
+          description: Only return sessions that the customer reached through this magic link.
           schema: {$ref: '#/components/schemas/ID'}
         - name: tag
           in: query
-          description: With this tag.
+          description: Only return sessions with this tag.
           schema: {type: string}
         - name: from
           in: query
-          description: Not before this moment.
+          description: >-
+            Only return messages sent at or after this time. Without `text`, the filter applies to each session's last
+            message.
           schema: {$ref: '#/components/schemas/Time'}
         - name: to
           in: query
-          description: Before this moment.
+          description: >-
+            Only return messages sent before this time. Without `text`, the filter applies to each session's last
+            message.
           schema: {$ref: '#/components/schemas/Time'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Behind'}
@@ -688,7 +802,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, newest first; it may be short and another one follow.
+          description: A page of results, newest first. A page can be short or empty and still have a `next` cursor.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Found'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -705,7 +819,11 @@ paths:
     post:
       operationId: claim
       tags: [sessions]
-      summary: Takes a waiting session.
+      summary: Claim a session
+      description: >-
+        Assigns an unassigned session to the caller. The caller needs the `reply` permission and a seat, must be in the
+        project's agent scope and the session's pool, and must be below the open session limit. Presence and
+        `newPerMinute` do not restrict claims. The project's `claim` setting can require claiming in queue order.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -716,13 +834,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -743,7 +861,14 @@ paths:
     post:
       operationId: transfer
       tags: [sessions]
-      summary: Hands a session to an agent, or to whom the mode chooses.
+      summary: Transfer a session
+      description: |
+        Assigns the session to another agent. The caller must be a manager, or the assigned agent with the `transfer`
+        permission. A manager can also assign an unassigned session.
+
+        A named agent must be active and have the `reply` permission and a seat. Agent scope and pools do not apply to a
+        named agent. With `"to": "any"`, the routing rules choose the agent. If no other agent is eligible, the request
+        fails with 409 `no_candidate`.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -754,13 +879,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Transfer'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -781,7 +906,10 @@ paths:
     post:
       operationId: takeOver
       tags: [sessions]
-      summary: Makes another's session, or a waiting one, a manager's own.
+      summary: Take over a session
+      description: >-
+        Assigns an open session to the caller, whether the session is unassigned or assigned to another agent. The
+        caller needs the `manage` and `reply` permissions and a seat. Presence and session limits do not apply.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -792,13 +920,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -819,7 +947,11 @@ paths:
     post:
       operationId: giveBack
       tags: [sessions]
-      summary: Puts a session back into the queue, at its old place.
+      summary: Unassign a session
+      description: >-
+        Routes the session to another agent, or returns it to its original position in the queue. Only the assigned
+        agent can unassign a session. Routing then skips that agent for this session for up to 15 minutes. Fails with
+        409 `wrong_state` if the customer has blocked the bot or deleted their Telegram account.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -830,13 +962,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -857,7 +989,10 @@ paths:
     post:
       operationId: complete
       tags: [sessions]
-      summary: Ends a session.
+      summary: Complete a session
+      description: >-
+        The caller must be the assigned agent or a manager. After completion, the session's `failed` and `uncertain`
+        messages can no longer be resent and do not appear in the checkup.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -868,13 +1003,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -895,7 +1030,10 @@ paths:
     post:
       operationId: reopen
       tags: [sessions]
-      summary: Opens a completed session again.
+      summary: Reopen a session
+      description: >-
+        Reopens a completed session and assigns it to the caller. The session must be the customer's most recent one.
+        The caller needs the `reply` permission and a seat.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -906,13 +1044,13 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
       responses:
         '200':
-          description: The session, as it is now.
+          description: The updated session.
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             ETag: {$ref: '#/components/headers/ETag'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
         '204':
-          description: Done, and the session went out of the caller's sight.
+          description: The request succeeded, and the session is no longer visible to the caller.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -933,21 +1071,24 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's number at Telegram.
+        description: The customer's Telegram user ID.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: exportCustomer
       tags: [administration]
-      summary: Everything that is kept of a customer.
-      description: All sessions with their messages, and the links and clicks that led to them, without agents'
-        private notes and decisions. Some megabytes an answer; `next` leads to the rest.
+      summary: Export a customer's data
+      description: >-
+        Returns the customer's sessions and messages, and the links and clicks that led to those sessions. The export
+        omits routing decisions and the text of private notes. A response holds about 4 MiB of stored data; pass `next`
+        as `cursor` to get the rest. Requires the `manage` permission. Each account can run two reports or customer
+        exports per node at a time.
       parameters:
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The data.
+          description: The customer's data.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/CustomerData'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -961,16 +1102,29 @@ paths:
     delete:
       operationId: eraseCustomer
       tags: [administration]
-      summary: Erases what is kept of a customer, on every node.
-      description: For managers. An open session is completed. A pseudonym stands in the place of the customer's number;
-        who writes again is somebody new. The answer tells how far it is; it goes on by itself.
+      summary: Erase a customer's data
+      description: |
+        Starts erasing the customer's data on every node. Requires the `manage` permission.
+
+        The request immediately completes the customer's open session, discards undelivered messages and lifts any
+        block. If the same Telegram user writes again, they are treated as a new customer.
+
+        A background job then removes names, languages, tags, message content, private and team notes, locations,
+        contacts, file IDs, start payloads and the text of matched moderation rules. A pseudonym replaces the Telegram
+        user ID. The customer's clicks keep only their link, time, node, kind and UTM parameters, even if they are
+        recorded later. Event types, timestamps, agents and routing decisions are kept. Each node then rebuilds its
+        search index and restarts its routing journal, so simulations cannot go back past an erasure. See
+        docs/operating/privacy.md.
+
+        Returns 404 if the customer has never written or is already erased. Returns 422 `invalid` while 100 erasures are
+        in progress.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '202':
-          description: It has begun.
+          description: The erasure has started. Retrieve it to follow its progress.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Erasure'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -990,8 +1144,10 @@ paths:
     get:
       operationId: listErasures
       tags: [administration]
-      summary: The project's customers who were erased, by pseudonym, with how far each node is.
-      description: For managers. The last 1000 of the cluster are remembered; the audit log goes further back.
+      summary: List erasures
+      description: >-
+        Requires the `manage` permission. The cluster keeps its last 1,000 finished erasures. Older erasures appear only
+        in the audit log.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -999,7 +1155,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The erasures, from the oldest on.
+          description: A page of erasures, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Erasures'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1016,11 +1172,13 @@ paths:
       - name: erasure
         in: path
         required: true
+        description: The ID of the erasure.
         schema: {$ref: '#/components/schemas/ID'}
     get:
       operationId: showErasure
       tags: [administration]
-      summary: How far the erasure of a customer is, node by node.
+      summary: Retrieve an erasure
+      description: Reports the progress of an erasure on each node. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1043,15 +1201,16 @@ paths:
       - name: user
         in: path
         required: true
-        description: The customer's number at Telegram.
+        description: The customer's Telegram user ID.
         schema: {$ref: '#/components/schemas/ID'}
     post:
       operationId: blockCustomer
       tags: [sessions]
-      summary: Blocks a customer, or lets them write again.
-      description: |
-        For managers, and the agent who has the session. An open session is completed. With the version of the session that
-        the caller saw it is refused when an open one has changed since.
+      summary: Block or unblock a customer
+      description: >-
+        Blocking completes the customer's open session. Messages from a blocked customer are stored but do not open a
+        session. A manager can block any customer, including one who has not written yet. The assigned agent can block
+        the customer of their session. An API token needs the `manage` scope.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1061,7 +1220,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Block'}}}
       responses:
         '204':
-          description: Done.
+          description: The customer was blocked or unblocked.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1080,14 +1239,18 @@ paths:
     post:
       operationId: resend
       tags: [sessions]
-      summary: Sends a message again that failed or whose fate is uncertain.
+      summary: Resend a message
+      description: >-
+        Queues a `failed` or `uncertain` message again. The path takes the `outbox` ID of the history item. The caller
+        must be the assigned agent or a manager. An `uncertain` message may already have arrived, so resending it can
+        deliver a duplicate.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '204':
-          description: It is queued again.
+          description: The message is queued for delivery.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1104,7 +1267,8 @@ paths:
     get:
       operationId: listProjects
       tags: [administration]
-      summary: The projects that the caller manages.
+      summary: List projects
+      description: Returns the projects that the caller manages.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -1112,7 +1276,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of projects, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Projects'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1124,8 +1288,8 @@ paths:
     post:
       operationId: createProject
       tags: [administration]
-      summary: Makes a project.
-      description: For administrators. `name`, `botUsername` and `webhookSecret` are needed here.
+      summary: Create a project
+      description: Requires an administrator. A new project has no members.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1155,7 +1319,8 @@ paths:
     get:
       operationId: project
       tags: [administration]
-      summary: A project's settings and members.
+      summary: Retrieve a project
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1176,7 +1341,8 @@ paths:
     put:
       operationId: updateProject
       tags: [administration]
-      summary: Changes settings; absent fields stay.
+      summary: Update a project
+      description: Omitted fields keep their values. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1187,7 +1353,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/ProjectChange'}}}
       responses:
         '200':
-          description: The project, as it is now.
+          description: The updated project.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Project'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1208,14 +1374,15 @@ paths:
     get:
       operationId: members
       tags: [administration]
-      summary: A project's ordered list of agents.
+      summary: List a project's members
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: The members.
+          description: All members, in routing order.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Members'}}}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -1229,11 +1396,17 @@ paths:
     put:
       operationId: setMembers
       tags: [administration]
-      summary: Sets the whole ordered list of a project's agents.
+      summary: Replace a project's members
+      description: >-
+        Replaces the whole member list, which can have up to 1,000 entries. The order of the list determines the
+        round-robin order and which members get seats. A member who is removed or loses the `reply` permission also
+        loses their open sessions. Requires the `manage` permission.
       parameters:
         - name: handOver
           in: query
-          description: Which member gets the sessions of who leaves; without it the queue does.
+          description: >-
+            The member who takes over those open sessions. This member must have the `reply` permission. By default, the
+            sessions return to the queue.
           schema: {$ref: '#/components/schemas/ID'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1248,7 +1421,7 @@ paths:
               items: {$ref: '#/components/schemas/NewMember'}
       responses:
         '200':
-          description: The project, as it is now.
+          description: The updated project. The `ETag` header refers to the member list.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Project'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1269,16 +1442,16 @@ paths:
     get:
       operationId: getWebhook
       tags: [administration]
-      summary: Where Telegram delivers a project's updates, and who pointed it there.
+      summary: Retrieve the Telegram webhook status
       description: >-
-        Asks Telegram. When a node at which a webhook is registered is gone for 10 seconds, the leader registers a living
-        node's public URL instead.
+        Calls Telegram's `getWebhookInfo`. If the webhook points to a node that has been unreachable for 10 seconds, the
+        leader registers the public URL of a reachable node instead. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The webhook; `problem` says why Telegram could not be asked.
+          description: The webhook status. If the call to Telegram failed, `problem` gives the reason.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WebhookState'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1290,7 +1463,9 @@ paths:
     post:
       operationId: setWebhook
       tags: [administration]
-      summary: Points Telegram at this cluster.
+      summary: Register the Telegram webhook
+      description: >-
+        Calls Telegram's `setWebhook` with the project's bot token and webhook secret. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1299,7 +1474,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/Webhook'}}}
       responses:
         '200':
-          description: Telegram took it.
+          description: Telegram accepted the webhook.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WebhookSet'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1318,14 +1493,15 @@ paths:
     get:
       operationId: getModeration
       tags: [administration]
-      summary: What a project does not want said.
+      summary: Retrieve moderation rules
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: All rules.
+          description: The project's moderation rules.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Moderation'}}}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -1339,7 +1515,8 @@ paths:
     put:
       operationId: updateModeration
       tags: [administration]
-      summary: Replaces what a project does not want said.
+      summary: Replace moderation rules
+      description: The new rules apply only to later messages. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1350,7 +1527,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/ModerationChange'}}}
       responses:
         '200':
-          description: All rules, as they are now.
+          description: The updated moderation rules.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Moderation'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1371,14 +1548,15 @@ paths:
     get:
       operationId: getDesk
       tags: [administration]
-      summary: What a project's desk says and files by.
+      summary: Retrieve tags and message templates
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: All of it.
+          description: The project's session tags, canned replies and automatic messages.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Desk'}}}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -1392,7 +1570,8 @@ paths:
     put:
       operationId: updateDesk
       tags: [administration]
-      summary: Changes what a project's desk says and files by; absent fields stay.
+      summary: Update tags and message templates
+      description: Omitted fields keep their values. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1403,7 +1582,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/DeskChange'}}}
       responses:
         '200':
-          description: All of it, as it is now.
+          description: The updated session tags, canned replies and automatic messages.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Desk'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1422,15 +1601,17 @@ paths:
     post:
       operationId: rebuildSearch
       tags: [administration]
-      summary: Makes the search index of the node that is asked anew.
-      description: For administrators.
+      summary: Rebuild the search index
+      description: >-
+        Rebuilds the search index of the node that receives the request. Text searches on that node are incomplete until
+        the rebuild finishes. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '204':
-          description: It has begun.
+          description: The rebuild has started.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1449,16 +1630,17 @@ paths:
     get:
       operationId: checkup
       tags: [administration]
-      summary: Looks a project over, and asks Telegram about its bot.
-      description: |
-        Answers within some seconds, also when Telegram does not: what it would have told is `unknown` then. Nothing is
-        kept.
+      summary: Run a project checkup
+      description: >-
+        Checks the project's bot, webhook, links, members and deliveries for problems. The node waits up to 5 seconds
+        for Telegram. If Telegram does not respond, the checks that depend on it are `unknown`. Results are not stored.
+        Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: Every check, whatever it found.
+          description: The results of all checks. The status is 200 even if a check found a problem.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Checkup'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1475,10 +1657,17 @@ paths:
     post:
       operationId: whatIf
       tags: [administration]
-      summary: How a time would have looked under other rules.
+      summary: Simulate different routing settings
       description: |
-        The node that is asked plays its routing journal twice, as it was and under the changes, which nothing follows: no rule
-        and no session is changed by it. Absent changes leave what was.
+        Replays a past time range from this node's routing journal twice: with the actual settings, and with the
+        requested changes. Customer messages and agent presence are replayed as recorded. A simulated agent replies to
+        and completes a session after the same delays as the actual agent. The simulation changes no data. Requires the
+        `manage` permission, and the `manage` scope for an API token.
+
+        A replay is limited to 500,000 log entries, counted from the last journal checkpoint before `from`. The node
+        settings `limits.journalDays` and `limits.journalMiB` determine how far back the journal goes. Installing a
+        snapshot restarts the journal. A node runs one simulation at a time and queues four more, with at most two per
+        account.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1487,7 +1676,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/WhatIfQuestion'}}}
       responses:
         '200':
-          description: Both, and what differs.
+          description: The results of both replays and their differences.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/WhatIf'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1506,7 +1695,8 @@ paths:
     get:
       operationId: listPools
       tags: [administration]
-      summary: The named pools of a project.
+      summary: List pools
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -1514,7 +1704,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of pools, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Pools'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1527,7 +1717,8 @@ paths:
     post:
       operationId: createPool
       tags: [administration]
-      summary: Makes a pool.
+      summary: Create a pool
+      description: A project can have up to 48 pools. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1557,7 +1748,8 @@ paths:
     get:
       operationId: pool
       tags: [administration]
-      summary: One named pool.
+      summary: Retrieve a pool
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1578,7 +1770,8 @@ paths:
     put:
       operationId: updatePool
       tags: [administration]
-      summary: Changes a pool; absent fields stay.
+      summary: Update a pool
+      description: Omitted fields keep their values. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1589,7 +1782,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/PoolChange'}}}
       responses:
         '200':
-          description: The pool, as it is now.
+          description: The updated pool.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Pool'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1606,7 +1799,10 @@ paths:
     delete:
       operationId: removePool
       tags: [administration]
-      summary: Removes a pool; links that name it use the project's own.
+      summary: Delete a pool
+      description: >-
+        Links and waiting sessions that used the pool fall back to all members of the project. Requires the `manage`
+        permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1614,7 +1810,7 @@ paths:
         - {$ref: '#/components/parameters/IfUnchanged'}
       responses:
         '204':
-          description: It is gone.
+          description: The pool was deleted.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1634,7 +1830,8 @@ paths:
     get:
       operationId: listHooks
       tags: [administration]
-      summary: Where the project's events are posted to.
+      summary: List outgoing webhooks
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -1642,7 +1839,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of outgoing webhooks, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Hooks'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1655,8 +1852,11 @@ paths:
     post:
       operationId: createHook
       tags: [administration]
-      summary: Makes a hook.
-      description: 'Events of these kinds are posted there from now on, signed with the secret in this answer, which is never shown again.'
+      summary: Create an outgoing webhook
+      description: >-
+        Subscribes a URL to the project's events. The response is the only place where the signing `secret` appears. The
+        `HookPost` schema describes payloads, signatures and retries. A project can have up to 8 outgoing webhooks.
+        Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1666,7 +1866,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/NewHook'}}}
       responses:
         '201':
-          description: The new hook; without `secret` when this repeats an earlier request under its key.
+          description: The new webhook. The response to an idempotent retry omits `secret`.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Hook'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1686,14 +1886,15 @@ paths:
     get:
       operationId: hook
       tags: [administration]
-      summary: A hook, and how it fares.
+      summary: Retrieve an outgoing webhook
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
       responses:
         '200':
-          description: The hook.
+          description: The webhook and its delivery statistics.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Hook'}}}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -1707,8 +1908,10 @@ paths:
     put:
       operationId: updateHook
       tags: [administration]
-      summary: Changes a hook; absent fields stay.
-      description: What waits is tried at once.
+      summary: Update an outgoing webhook
+      description: >-
+        Omitted fields keep their values. An update resets the retry delay, so pending deliveries are attempted
+        immediately. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1719,7 +1922,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/HookChange'}}}
       responses:
         '200':
-          description: The hook, as it is now.
+          description: The updated webhook.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Hook'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1736,7 +1939,8 @@ paths:
     delete:
       operationId: removeHook
       tags: [administration]
-      summary: Removes a hook, with what waits for it.
+      summary: Delete an outgoing webhook
+      description: Also discards the webhook's pending deliveries. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1744,7 +1948,7 @@ paths:
         - {$ref: '#/components/parameters/IfUnchanged'}
       responses:
         '204':
-          description: It is gone.
+          description: The webhook was deleted.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1764,7 +1968,10 @@ paths:
     post:
       operationId: renewHookSecret
       tags: [administration]
-      summary: Makes a new secret; the old one signs nothing more.
+      summary: Rotate an outgoing webhook's secret
+      description: >-
+        All later delivery attempts are signed with the new secret. The response is the only place where the new
+        `secret` appears. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1772,7 +1979,7 @@ paths:
         - {$ref: '#/components/parameters/IfUnchanged'}
       responses:
         '200':
-          description: The hook; without `secret` when this repeats an earlier request under its key.
+          description: The webhook with its new secret. The response to an idempotent retry omits `secret`.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Hook'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1793,15 +2000,17 @@ paths:
     post:
       operationId: pingHook
       tags: [administration]
-      summary: Tries a hook with an event that says nothing.
-      description: It goes behind what waits already.
+      summary: Send a test event
+      description: >-
+        Queues a `ping` event after the webhook's pending deliveries. Fails with 409 `hook_off` if the webhook is
+        disabled. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '202':
-          description: It waits.
+          description: The event is queued for delivery.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/HookPing'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1821,7 +2030,8 @@ paths:
     get:
       operationId: listDeliveries
       tags: [administration]
-      summary: What waits for a hook.
+      summary: List pending deliveries
+      description: Returns the payloads that are queued for an outgoing webhook. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -1829,7 +2039,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of pending deliveries, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/HookDeliveries'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1846,19 +2056,22 @@ paths:
       - name: delivery
         in: path
         required: true
-        description: The `id` of a delivery.
+        description: The ID of the delivery.
         schema: {type: string, pattern: '^[0-9]{1,19}-[0-9]{1,19}$'}
     delete:
       operationId: passOverDelivery
       tags: [administration]
-      summary: Gives a delivery up, so that those behind it are tried.
+      summary: Skip a pending delivery
+      description: >-
+        Removes a delivery from the webhook's queue and attempts the next one immediately. Requires the `manage`
+        permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '204':
-          description: It is not tried any more.
+          description: The delivery was skipped.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -1875,14 +2088,14 @@ paths:
     get:
       operationId: cluster
       tags: [administration]
-      summary: This node's view of the cluster.
-      description: For administrators; the same as `/status` on the operations listener.
+      summary: Retrieve the cluster status
+      description: Returns the same data as `/status` on the node's operations listener. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The status.
+          description: The status of the cluster as seen by this node.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1896,7 +2109,8 @@ paths:
     get:
       operationId: listAgents
       tags: [administration]
-      summary: Every agent, for administrators and managers.
+      summary: List agents
+      description: Requires an administrator or a manager of any project.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -1904,7 +2118,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of all agent accounts, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Agents'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1916,8 +2130,8 @@ paths:
     post:
       operationId: createAgent
       tags: [administration]
-      summary: Makes an account.
-      description: For administrators.
+      summary: Create an agent
+      description: Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1947,8 +2161,8 @@ paths:
     get:
       operationId: agent
       tags: [administration]
-      summary: One account.
-      description: For who manages a project.
+      summary: Retrieve an agent
+      description: Requires an administrator or a manager of any project.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1969,10 +2183,13 @@ paths:
     put:
       operationId: updateAgent
       tags: [administration]
-      summary: Changes an account; absent fields stay.
+      summary: Update an agent
       description: |
-        For administrators; agents may change their own name and password. A new password ends every sign-in of the agent but the
-        one that asks. An API token does not change the password of the agent for whom it acts.
+        Omitted fields keep their values. Administrators can update any account. Other agents can change only their own
+        name and password. The last active administrator cannot be deactivated or demoted.
+
+        Changing a password ends all of the agent's sign-ins except the one that made the request. An agent can change
+        their own password up to 10 times per minute. An API token cannot change the password of the agent it acts for.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1983,7 +2200,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/AgentChange'}}}
       responses:
         '200':
-          description: The agent, as they are now.
+          description: The updated agent.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Agent'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2005,15 +2222,15 @@ paths:
     post:
       operationId: forceOffline
       tags: [administration]
-      summary: Signs an agent out everywhere.
-      description: For administrators.
+      summary: Sign an agent out everywhere
+      description: Ends all of the agent's sign-ins. The agent's API tokens stay valid. Requires an administrator.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '200':
-          description: The agent, as they are now.
+          description: The updated agent.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Agent'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2031,8 +2248,9 @@ paths:
     get:
       operationId: listTokens
       tags: [administration]
-      summary: The API tokens, without the tokens themselves.
-      description: For signed-in administrators.
+      summary: List API tokens
+      description: >-
+        The response does not contain the secret token values. Requires an administrator. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -2040,7 +2258,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of API tokens, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Tokens'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2052,8 +2270,10 @@ paths:
     post:
       operationId: createToken
       tags: [administration]
-      summary: Makes an API token.
-      description: For signed-in administrators. The token is in this answer and never again.
+      summary: Create an API token
+      description: >-
+        The response is the only place where the secret `token` appears; the cluster stores only its hash. A cluster can
+        have up to 1,000 tokens. Requires an administrator. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2063,7 +2283,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/NewToken'}}}
       responses:
         '201':
-          description: The new token; without `token` when this repeats an earlier request under its key.
+          description: The new API token. The response to an idempotent retry omits `token`.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Token'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2083,15 +2303,17 @@ paths:
     delete:
       operationId: revokeToken
       tags: [administration]
-      summary: Ends an API token, at every node.
-      description: For signed-in administrators.
+      summary: Revoke an API token
+      description: >-
+        Invalidates the token on every node. Accounts created and passwords set with the token stay valid. Requires an
+        administrator. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
         - {$ref: '#/components/parameters/Key'}
       responses:
         '204':
-          description: It counts no more.
+          description: The token was revoked.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -2108,7 +2330,8 @@ paths:
     get:
       operationId: listLinks
       tags: [administration]
-      summary: The links of the projects that the caller manages.
+      summary: List magic links
+      description: Returns the links of all projects that the caller manages.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -2116,7 +2339,7 @@ paths:
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page, oldest first.
+          description: A page of links, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Links'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2128,7 +2351,8 @@ paths:
     post:
       operationId: createLink
       tags: [administration]
-      summary: Makes a magic link.
+      summary: Create a magic link
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2158,7 +2382,8 @@ paths:
     get:
       operationId: getLink
       tags: [administration]
-      summary: A link.
+      summary: Retrieve a magic link
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2179,7 +2404,13 @@ paths:
     put:
       operationId: updateLink
       tags: [administration]
-      summary: Changes a link; absent fields stay.
+      summary: Update a magic link
+      description: |
+        Omitted fields keep their values. Requires the `manage` permission.
+
+        A click fixes the target project, the pool, and any language set by a rule or the `lang` parameter. An update
+        does not change these for earlier clicks. The link's `prefer` and `language` fields are read when the customer
+        starts the bot.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2190,7 +2421,7 @@ paths:
         content: {application/json: {schema: {$ref: '#/components/schemas/LinkChange'}}}
       responses:
         '200':
-          description: The link, as it is now.
+          description: The updated link.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2211,13 +2442,14 @@ paths:
     get:
       operationId: drawLink
       tags: [administration]
-      summary: A link's address as a QR symbol.
+      summary: Retrieve a magic link's QR code
+      description: Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The picture.
+          description: An SVG image of a QR code that encodes the link's `url`.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {image/svg+xml: {schema: {type: string}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2232,21 +2464,36 @@ paths:
     get:
       operationId: listAudit
       tags: [administration]
-      summary: Who changed what of the configuration, newest first.
+      summary: List audit log entries
+      description: >-
+        The audit log records changes to projects, members, tags, message templates, moderation rules, pools, links,
+        webhooks, accounts, API tokens and the feature level. It also records erasures. Requests that were rejected or
+        changed nothing are not recorded. Entries are kept for 400 days, subject to the per-account limit in
+        docs/reference/limits.md. Administrators see all entries. Managers see the entries of their projects.
       parameters:
-        - {name: project, in: query, description: Only of this project., schema: {$ref: '#/components/schemas/ID'}}
-        - {name: actor, in: query, description: Only by this account., schema: {$ref: '#/components/schemas/ID'}}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - name: project
+          in: query
+          description: Only return entries of this project.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: actor
+          in: query
+          description: Only return changes made by this agent.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - {$ref: '#/components/parameters/Behind'}
         - name: format
           in: query
-          description: A table has all lines from the cursor on, one row for each field.
+          description: >-
+            `csv` returns all entries from the cursor onward, with one row per changed field, and ignores `limit`.
           schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page.
+          description: A page of audit log entries, newest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/AuditLines'}}
@@ -2266,19 +2513,29 @@ paths:
     get:
       operationId: countNumbers
       tags: [administration]
-      summary: What managers measure a project and its agents by.
+      summary: Retrieve project statistics
+      description: >-
+        Returns assignment, reply and workload statistics for the project and for each agent. Requires the `manage`
+        permission. Each account can run two reports per node at a time.
       parameters:
         - name: from
           in: query
-          description: From this time on; absent is 24 hours before `to`.
+          description: >-
+            The start of the time range, inclusive, as an RFC 3339 timestamp. Defaults to 24 hours before `to`.
           schema: {type: string}
-        - {name: to, in: query, description: Until before this time; absent is now., schema: {type: string}}
-        - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to now.
+          schema: {type: string}
+        - name: format
+          in: query
+          description: '`csv` returns one row for the project and one row per agent.'
+          schema: {type: string, enum: [json, csv], default: json}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: The numbers.
+          description: The statistics.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/Numbers'}}
@@ -2298,21 +2555,30 @@ paths:
     get:
       operationId: reportLink
       tags: [administration]
-      summary: How often a link was clicked, and what became of it.
+      summary: Retrieve a magic link's report
+      description: >-
+        Returns the link's click counts, conversion funnel and attribution. Requires the `manage` permission. A node
+        runs up to four reports at a time, and up to two per account. Further requests fail with 503 `overloaded`.
       parameters:
-        - {name: from, in: query, description: Only clicks from this time on., schema: {type: string}}
-        - {name: to, in: query, description: Only clicks before this time., schema: {type: string}}
+        - name: from
+          in: query
+          description: Only count clicks at or after this RFC 3339 timestamp.
+          schema: {type: string}
+        - {name: to, in: query, description: Only count clicks before this RFC 3339 timestamp., schema: {type: string}}
         - name: uniqueHours
           in: query
-          description: A visitor is unique again after so many hours without a click.
+          description: A returning visitor counts as unique again after this many hours without a click.
           schema: {type: integer, minimum: 1, maximum: 8784, default: 24}
         - name: by
           in: query
+          description: The property by which `items` groups the clicks. Without this parameter, `items` is empty.
           schema: {$ref: '#/components/schemas/ClickProperty'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
-          description: The part that a table has; JSON has all.
+          description: >-
+            The part of the report to return when `format` is `csv`. `breakdown` returns `items`, and `totals` returns
+            `clicks`.
           schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2338,18 +2604,26 @@ paths:
     get:
       operationId: compareLinks
       tags: [administration]
-      summary: The links of a project side by side.
+      summary: Compare a project's magic links
+      description: >-
+        Returns click counts, conversion funnel and attribution for each link and for all links combined. Requires the
+        `manage` permission. Each account can run two reports per node at a time.
       parameters:
-        - {name: from, in: query, description: Only clicks from this time on., schema: {type: string}}
-        - {name: to, in: query, description: Only clicks before this time., schema: {type: string}}
+        - name: from
+          in: query
+          description: Only count clicks at or after this RFC 3339 timestamp.
+          schema: {type: string}
+        - {name: to, in: query, description: Only count clicks before this RFC 3339 timestamp., schema: {type: string}}
         - name: uniqueHours
           in: query
-          description: A visitor is unique again after so many hours without a click.
+          description: A returning visitor counts as unique again after this many hours without a click.
           schema: {type: integer, minimum: 1, maximum: 8784, default: 24}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
-          description: The part that a table has; JSON has all.
+          description: >-
+            The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
+            cover all links combined.
           schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2375,18 +2649,22 @@ paths:
     get:
       operationId: listClicks
       tags: [administration]
-      summary: The clicks on a link, in no order of time.
+      summary: List a magic link's clicks
+      description: Clicks are not sorted by time. Requires the `manage` permission.
       parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 500, default: 100}
         - name: cursor
           in: query
-          description: The `next` of the page before.
+          description: The `next` value from the previous page.
           schema: {type: string, pattern: '^-?[0-9]{1,19}[.][0-9]{1,19}$'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page.
+          description: A page of clicks.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Clicks'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2402,22 +2680,25 @@ paths:
     get:
       operationId: exportSessions
       tags: [administration]
-      summary: Every session with its events and decisions, oldest first.
-      description: For administrators, and for programs that check a cluster. A page has some megabytes at most, and
-        so may have fewer sessions than asked for and yet a next one.
+      summary: Export all sessions
+      description: >-
+        Returns every session with its events and routing decisions, for tools that verify a cluster. A page holds about
+        4 MiB of stored data, so it can have fewer than `limit` sessions and still have a `next` cursor. Requires an
+        administrator.
       parameters:
         - name: after
           in: query
-          description: Only sessions behind this one; the `next` of the page before.
+          description: Only return sessions with a greater ID. Pass the `next` value from the previous page.
           schema: {type: string, pattern: '^[0-9]{1,18}$', default: '0'}
         - name: limit
           in: query
+          description: The maximum number of items to return.
           schema: {type: integer, minimum: 1, maximum: 1000, default: 200}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
         '200':
-          description: A page.
+          description: A page of sessions, oldest first.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/ExportedSessions'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -2434,29 +2715,31 @@ components:
       type: apiKey
       in: cookie
       name: roundhouse
-      description: Over plain HTTP.
+      description: The sign-in cookie for plain HTTP connections.
     secureCookie:
       type: apiKey
       in: cookie
       name: __Host-roundhouse
-      description: Over TLS.
+      description: The sign-in cookie for TLS connections.
 
     token:
       type: http
       scheme: bearer
-      description: An API token, `rh_...`. It acts for an agent, within its scopes.
+      description: >-
+        An API token (`rh_...`). A token acts for one agent and is limited by both its scopes and that agent's
+        permissions.
 
   headers:
     ETag:
-      description: The version in quotes, for If-Match.
+      description: The session's `version` in double quotes, for use in `If-Match`. New messages alone do not change it.
       schema: {type: string, pattern: '^"[0-9]+"$'}
     SettingETag:
-      description: |
-        The version of what is configured, a dash, and a digest of this answer. If-Match compares the version alone. From
-        feature level 2 on.
+      description: >-
+        The resource's version, a hyphen and a digest of the response body. `If-Match` compares only the version. Absent
+        below feature level 2.
       schema: {type: string, pattern: '^"[0-9]+-[0-9a-f]+"$'}
     Index:
-      description: The log index up to which the answering node had applied the log.
+      description: The last log index that the responding node had applied.
       schema: {type: string, pattern: '^[0-9]+$'}
 
   parameters:
@@ -2468,157 +2751,172 @@ components:
     Limit:
       name: limit
       in: query
-      description: Most items on the page.
+      description: The maximum number of items to return.
       schema: {type: integer, minimum: 1, maximum: 200, default: 50}
     Cursor:
       name: cursor
       in: query
-      description: The `next` of the page before.
+      description: The `next` value from the previous page.
       schema: {type: string, pattern: '^[0-9]{1,16}-[0-9]{1,18}$|^[1-9][0-9]{0,17}$'}
     Fresh:
       name: fresh
       in: query
-      description: The answer shows all that was decided anywhere when the request arrived.
+      description: >-
+        Requests a linearizable read. The response reflects every change committed before the request arrived. A node
+        without a quorum returns 503 `no_quorum`.
       schema: {type: string, enum: ['1']}
     AtLeast:
       name: Roundhouse-At-Least
       in: header
-      description: The node answers once it has applied this log index, or says `behind`.
+      description: >-
+        The node waits up to 2 seconds until it has applied this log index, and otherwise returns 503 `behind`. Pass the
+        last `Roundhouse-Index` that you received to read your own writes on any node.
       schema: {type: string, pattern: '^[0-9]{1,19}$'}
     IfMatch:
       name: If-Match
       in: header
-      description: The ETag of the session, instead of the field `version` or the same.
+      description: The session's ETag, as an alternative to the `version` field. If both are sent, they must be equal.
       schema: {type: string, pattern: '^"[0-9]{1,16}"$'}
     IfUnclaimed:
       name: If-Match
       in: header
-      description: |
-        The ETag of the session: where it waits, and so is claimed with this, it must be as it was then. Without one it must be
-        as the node knows it. `*` is any.
+      description: >-
+        The session's ETag. If the request would claim the session, it fails unless the session still has this version.
+        Without this header, the node uses the latest version that it knows. `*` has the same effect as omitting the
+        header.
       schema: {type: string, pattern: '^"[0-9]{1,16}"$|^[*]$'}
     IfUnchanged:
       name: If-Match
       in: header
-      description: |
-        The ETag, or the field `etag` in quotes: the change is made if nobody has changed it since. `*` is any.
+      description: >-
+        The resource's ETag, or its `etag` field in double quotes. The request fails with 412 if the resource has
+        changed since that version. `*` matches any version.
       schema: {type: string, pattern: '^"[0-9]{1,16}(-[0-9a-f]{1,16})?"$|^[*]$'}
     IfNoneMatch:
       name: If-None-Match
       in: header
-      description: The ETag that the client has.
+      description: An ETag from an earlier response. The node returns 304 if the response body is unchanged.
       schema: {type: string, pattern: '^"[0-9]{1,16}-[0-9a-f]{1,16}"$'}
     Things:
       name: limit
       in: query
-      description: Most items on the page.
+      description: The maximum number of items to return.
       schema: {type: integer, minimum: 1, maximum: 1000, default: 1000}
     Behind:
       name: cursor
       in: query
-      description: The `next` of the page before.
+      description: The `next` value from the previous page.
       schema: {$ref: '#/components/schemas/ID'}
     Ordinal:
       name: ordinal
       in: path
       required: true
-      description: The `ordinal` of an item of the session's history.
+      description: The `ordinal` of an item in the session's history.
       schema: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}
     Key:
       name: Idempotency-Key
       in: header
-      description: Under one key a change is done once, however often it is sent.
+      description: >-
+        A unique key chosen by the client. Requests with the same key take effect at most once, on any node. Keys are
+        kept for up to 24 hours.
       schema: {type: string, minLength: 1, maxLength: 128}
 
   responses:
     NotModified:
-      description: As If-None-Match has it; without a body.
+      description: The response body is unchanged since the ETag in `If-None-Match`.
       headers:
         Roundhouse-Index: {$ref: '#/components/headers/Index'}
         ETag: {$ref: '#/components/headers/SettingETag'}
     Malformed:
-      description: Not a request of HTTP. `malformed`.
+      description: The request is not valid HTTP (`malformed`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotSignedIn:
-      description: '`not_signed_in` or `wrong_password`.'
+      description: The credentials are missing or invalid (`not_signed_in`, `wrong_password`).
       headers: {WWW-Authenticate: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Forbidden:
-      description: '`forbidden`, `needs_scope` (of an API token), `owned` (names the `owner`) or `cross_site`.'
+      description: >-
+        The caller lacks a permission (`forbidden`), the API token is not allowed to make this request (`needs_scope`),
+        the session is assigned to another agent (`owned`), or the request came from another site (`cross_site`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotFound:
-      description: '`not_found`: nothing here, or not for the caller.'
+      description: The resource does not exist or is not visible to the caller (`not_found`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Conflict:
-      description: |
-        `version_conflict` (has `owner` and `version`), `already_exists`, `wrong_state`, `not_head`, `refused` (has
-        `reasons`), `no_candidate`, `owned`, `other_bot`, `hook_off` or `needs_level`. Nothing was changed.
+      description: >-
+        The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
+        `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
-      description: |
-        `version_conflict`: changed since If-Match saw it. Of a session it has `owner` and `version`, of a setting `version`
-        and, where the audit log knows, `changedBy` and `changedAt`.
+      description: The resource has changed since the version in `If-Match` (`version_conflict`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionRequired:
-      description: '`version_missing`: neither the field `version` nor If-Match.'
+      description: The request has neither a `version` field nor an `If-Match` header (`version_missing`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TooLarge:
-      description: '`too_large`: the body is larger than this node takes.'
+      description: The request body is too large (`too_large`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     HeadTooLarge:
-      description: '`target_too_long` or `head_too_large`: a caption with many entities, say.'
+      description: >-
+        The URL or the headers are too long, for example because a caption has many entities (`target_too_long`,
+        `head_too_large`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotJSON:
-      description: '`not_json`: the body is not declared as application/json.'
+      description: The request's `Content-Type` is not `application/json` (`not_json`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotRaw:
-      description: '`not_raw`: the body is a form; it must be the file itself.'
+      description: The request body is a form. Send the raw file instead (`not_raw`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Invalid:
-      description: |
-        `invalid` (names the field or parameter), `needs_confirmation` (has `reasons`), `confirm_text`, `text_blocked`,
-        `private_address` or `file_too_large` (above the 20 MB that Telegram gives bots).
+      description: >-
+        A field or parameter is invalid (`invalid`, `private_address`), the request must be confirmed
+        (`needs_confirmation`, `confirm_text`), a moderation rule blocks the text (`text_blocked`), or the file exceeds
+        Telegram's 20 MB download limit (`file_too_large`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     UpgradeRequired:
-      description: '`upgrade_required`: a WebSocket is wanted here.'
+      description: The request is not a supported WebSocket handshake (`upgrade_required`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     AccountLimit:
-      description: '`account_limit`: the account has reached one of its own limits.'
+      description: The account has reached a per-account limit (`account_limit`). See docs/reference/limits.md.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TooManySignIns:
-      description: '`too_many_sign_ins`: wait a minute.'
+      description: There were too many failed sign-ins (`too_many_sign_ins`). Try again in a minute.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Storage:
-      description: '`storage`: this node can not read its files.'
+      description: The node cannot read its database (`storage`). Try another node.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Telegram:
-      description: '`telegram`: the Bot API refused, or could not be reached.'
+      description: The Telegram Bot API rejected the call or could not be reached (`telegram`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Unavailable:
-      description: |
-        `no_quorum`, `overloaded`, `not_ready`, `joining`, `behind`, `repairing`, `disk_full` or `disks_full`. Nothing
-        was changed; another node, or this one in a moment, may do it.
+      description: >-
+        The node cannot serve the request now, and nothing was changed (`no_quorum`, `overloaded`, `not_ready`,
+        `joining`, `behind`, `repairing`, `search_fails`, `disk_full`, `disks_full`). Retry later or on another node.
       headers: {Retry-After: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     JournalBeginsLater:
-      description: '`journal_begins_later`: the routing journal of this node does not go back that far, or the project whose rules are to change was not there yet; `detail` says which.'
+      description: >-
+        The time range starts before this node's routing journal does, or before the project was created
+        (`journal_begins_later`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     WhatIfInvalid:
-      description: '`invalid` (names the field) or `stretch_too_long` (`detail` says how many log entries it has, and how many may be).'
+      description: A field is invalid (`invalid`), or the time range contains too many log entries (`stretch_too_long`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     WhatIfUnavailable:
-      description: |
-        `journal_fails` (this node's routing journal does not read), `overloaded` (others are being played), `not_ready`,
-        `joining`, `behind` or `repairing`.
+      description: >-
+        The node cannot read its routing journal (`journal_fails`), has too many simulations in progress (`overloaded`),
+        or cannot serve requests now (`no_quorum`, `not_ready`, `joining`, `behind`, `repairing`).
       headers: {Retry-After: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     UnknownOutcome:
-      description: '`unknown_outcome`: the change may still take effect. Look before you repeat it.'
+      description: >-
+        The request timed out and may still take effect (`unknown_outcome`). Retry with the same `Idempotency-Key`, or
+        check the current state with `fresh=1` before you retry.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
 
   schemas:
     Problem:
-      description: What went wrong, as RFC 9457 writes it.
+      description: An error in the format of RFC 9457.
       type: object
       required: [type, title, status, code, detail, hint]
       properties:
@@ -2626,7 +2924,7 @@ components:
         title: {type: string}
         status: {type: integer, minimum: 400, maximum: 599}
         code:
-          description: Stable, for programs.
+          description: A stable, machine-readable error code. See docs/reference/error-codes.md.
           type: string
           enum:
             - account_limit
@@ -2678,30 +2976,101 @@ components:
             - version_missing
             - wrong_password
             - wrong_state
-        detail: {type: string, description: What happened.}
-        hint: {type: string, description: What to do.}
+        detail: {type: string, description: A human-readable explanation of what failed.}
+        hint: {type: string, description: A human-readable suggestion for resolving the error.}
         reasons:
+          description: Why the agent is not eligible for the session. Present for `refused` and `needs_confirmation`.
           type: array
           items: {$ref: '#/components/schemas/Reason'}
-        owner: {$ref: '#/components/schemas/Named'}
-        version: {type: integer, minimum: 0}
-        changedBy: {$ref: '#/components/schemas/Named'}
-        changedAt: {$ref: '#/components/schemas/Time'}
+        owner:
+          $ref: '#/components/schemas/Named'
+          description: The session's assigned agent, if any. Present for `owned` and `version_conflict`.
+        version:
+          type: integer
+          minimum: 0
+          description: The current version of the resource. Present for `version_conflict`.
+        changedBy:
+          $ref: '#/components/schemas/Named'
+          description: >-
+            The agent who last changed the resource, if the audit log has the change. Present for `version_conflict`.
+        changedAt:
+          $ref: '#/components/schemas/Time'
+          description: >-
+            When the resource was last changed, if the audit log has the change. Present for `version_conflict`.
 
     ID: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
     Time: {type: string, format: date-time}
-    Index: {type: string, pattern: '^[0-9]+$', description: A log index.}
-    ETag: {type: string, pattern: '^[0-9]+$', description: 'What If-Match takes, in quotes; absent before feature level 2.'}
-    Next: {type: [string, 'null'], description: Where the next page begins; null on the last.}
-    Limit: {type: integer, minimum: 0, maximum: 1000000, description: '0: no limit.'}
-    Rate: {type: integer, minimum: 0, maximum: 240, description: 'New sessions in a minute; 0: no limit.'}
-    Presence: {type: object, required: [away], properties: {away: {type: boolean}}}
-    PresenceWord: {type: string, enum: [receiving, hidden, away, offline]}
-    Permission: {type: string, enum: [view, reply, transfer, manage]}
-    Mode: {type: string, enum: [roundRobin, onlineFirst]}
-    Balance: {type: string, enum: [roundRobin, leastLoaded, random]}
-    Scope: {type: string, enum: [allAgents, specifiedAgents]}
-    Claim: {type: string, enum: [any, head]}
+    Index:
+      type: string
+      pattern: '^[0-9]+$'
+      description: >-
+        A position in the cluster's replicated log. At the top level of a read response, `index` is the last entry that
+        the node had applied.
+    ETag:
+      type: string
+      pattern: '^[0-9]+$'
+      description: The version of the resource. Send it in double quotes as `If-Match`. Absent below feature level 2.
+    Next: {type: [string, 'null'], description: 'The cursor of the next page, or null on the last page.'}
+    Limit: {type: integer, minimum: 0, maximum: 1000000, description: 0 means no limit.}
+    Rate:
+      type: integer
+      minimum: 0
+      maximum: 240
+      description: The maximum number of new sessions per agent per minute. 0 means no limit.
+    Presence:
+      type: object
+      required: [away]
+      properties:
+        away:
+          type: boolean
+          description: >-
+            Set to true to stop receiving new sessions. The project's `assignOffline` setting can still assign sessions
+            to an agent who is away.
+    PresenceWord:
+      type: string
+      enum: [receiving, hidden, away, offline]
+      description: |
+        An agent's availability:
+
+        - `receiving`: The agent has the console open and can receive new sessions.
+        - `hidden`: The console is connected, but each tab is stale or has been hidden for longer than
+          `hiddenGraceSeconds`.
+        - `away`: The console is connected, and the agent has set their status to away.
+        - `offline`: The agent has no console connected.
+    Permission:
+      type: string
+      enum: [view, reply, transfer, manage]
+      description: |
+        A member's permission in a project:
+
+        - `view`: See all sessions.
+        - `reply`: Receive, claim and reply to sessions. See unassigned sessions and the member's own sessions.
+        - `transfer`: Transfer the member's own sessions.
+        - `manage`: See and act on all sessions, change the project's settings and read its reports.
+    Mode:
+      type: string
+      enum: [roundRobin, onlineFirst]
+      description: >-
+        How routing chooses among the eligible agents. `roundRobin` (the default) takes turns in member list order.
+        `onlineFirst` uses the `balance` setting. The mode also determines the default of `assignOffline`.
+    Balance:
+      type: string
+      enum: [roundRobin, leastLoaded, random]
+      description: >-
+        How the `onlineFirst` mode chooses an agent: in turn (`roundRobin`, the default), by fewest open sessions
+        (`leastLoaded`), or at random (`random`).
+    Scope:
+      type: string
+      enum: [allAgents, specifiedAgents]
+      description: >-
+        Which members routing considers: all members with the `reply` permission (`allAgents`, the default), or only
+        those with `inScope` set (`specifiedAgents`).
+    Claim:
+      type: string
+      enum: [any, head]
+      description: >-
+        Which unassigned session an agent can claim: any session (`any`, the default), or only the first session in the
+        queue that the agent is eligible for (`head`).
     Named:
       type: object
       required: [id, name]
@@ -2714,14 +3083,16 @@ components:
       required: [ticket, from]
       properties:
         ticket: {type: string}
-        from: {type: string, description: The origin of the page that brought the ticket.}
+        from:
+          type: string
+          description: The origin that requested the ticket. The console takes it from `document.referrer`.
     MoveTicket:
       type: object
       required: [ticket, seconds, nodes]
       properties:
         ticket: {type: string}
-        seconds: {type: integer, description: How long it is good.}
-        nodes: {type: array, items: {type: string}, description: Where browsers reach the other nodes.}
+        seconds: {type: integer, description: The number of seconds until the ticket expires.}
+        nodes: {type: array, items: {type: string}, description: The public URLs of the other nodes.}
     SignIn:
       type: object
       required: [login, password]
@@ -2730,69 +3101,107 @@ components:
       type: object
       required: [text]
       properties:
-        text: {type: string, minLength: 1, maxLength: 65536, description: At most 65536 bytes.}
+        text:
+          type: string
+          minLength: 1
+          maxLength: 65536
+          description: >-
+            The message as plain text, up to 65,536 bytes. Markup is not parsed; use `entities` for formatting.
         entities: {$ref: '#/components/schemas/Entities'}
-        confirm: {type: boolean, description: Sends it although a rule of the project speaks of it.}
+        confirm:
+          type: boolean
+          description: Send the text even if it matches a moderation rule with the action `confirm`.
         replyTo:
-          description: Of a reply alone. The ordinal of the message of this session that it answers.
+          description: >-
+            The ordinal of a message in this session to quote. Quoting a message that has not been sent yet fails with
+            409 `wrong_state`. If the customer has deleted the quoted message, the reply is still sent. Ignored when
+            editing a message.
           type: string
           pattern: '^[0-9]+$'
     Versioned:
-      description: Without `version` the request carries If-Match.
+      description: Send either the `version` field or an `If-Match` header.
       type: object
       properties:
         version: {$ref: '#/components/schemas/Version'}
     Version:
-      description: Changes with owner or state only; a change carries the one it saw.
+      description: >-
+        The session's `version` as last seen by the caller. The request fails with `version_conflict` if the session's
+        agent or state has changed since then.
       type: integer
       minimum: 0
       maximum: 9007199254740991
     Transfer:
-      description: Without `version` the request carries If-Match.
+      description: Send either the `version` field or an `If-Match` header.
       type: object
       required: [to]
       properties:
         version: {$ref: '#/components/schemas/Version'}
-        to: {type: string, pattern: '^([1-9][0-9]{0,17}|any)$', description: 'An agent''s id or `any`.'}
-        remark: {type: string, maxLength: 4096}
-        confirm: {type: boolean, description: 'Needed when the agent is offline, away or full.'}
+        to:
+          type: string
+          pattern: '^([1-9][0-9]{0,17}|any)$'
+          description: The ID of the receiving agent, or `any` to let the routing rules choose.
+        remark: {type: string, maxLength: 4096, description: 'A team note about the transfer, up to 4,096 bytes.'}
+        confirm:
+          type: boolean
+          description: >-
+            Must be true if the receiving agent is not `receiving` or is at their open session limit. Otherwise the
+            request fails with 422 `needs_confirmation`.
     Block:
       type: object
       required: [blocked]
       properties:
         blocked: {type: boolean}
-        version: {$ref: '#/components/schemas/Version'}
+        version:
+          $ref: '#/components/schemas/Version'
+          description: >-
+            The version of the customer's open session. If provided, the request fails with 409 when that session has
+            changed.
     Outbox:
       type: object
       required: [outbox]
-      properties: {outbox: {$ref: '#/components/schemas/ID'}}
+      properties:
+        outbox:
+          $ref: '#/components/schemas/ID'
+          description: The ID of the outgoing message. It matches the `outbox` field of the history item.
     Webhook:
       type: object
       properties:
-        url: {type: string, maxLength: 1024, description: 'An http or https URL; without it this node''s own address.'}
+        url:
+          type: string
+          maxLength: 1024
+          description: >-
+            The HTTP or HTTPS base URL at which Telegram reaches the cluster. The project's `webhookPath` is appended
+            unless the URL already ends with it. Defaults to this node's public URL.
     WebhookSet:
       type: object
       required: [url, description]
-      properties: {url: {type: string}, description: {type: string}}
+      properties:
+        url: {type: string, description: The registered URL.}
+        description: {type: string, description: Telegram's confirmation message.}
     WebhookState:
       type: object
       required: [url, nodes, pending, lastError, lastErrorAt, problem, pointed, entrances]
       properties:
-        url: {type: [string, 'null'], description: 'As Telegram tells it; empty: none; null: Telegram could not be asked.'}
+        url:
+          type: [string, 'null']
+          description: >-
+            The URL registered with Telegram. Empty if no webhook is registered. Null if the call to Telegram failed.
         nodes:
           type: array
           items: {type: integer}
-          description: The nodes whose public URL it is; none of a foreign one, which is never replaced unasked.
-        pending: {type: [integer, 'null'], description: Updates that wait at Telegram.}
-        lastError: {type: [string, 'null'], description: Why a delivery failed last.}
+          description: >-
+            The nodes whose public URL matches `url`. If no node matches, the cluster never replaces the URL
+            automatically.
+        pending: {type: [integer, 'null'], description: The number of updates queued at Telegram.}
+        lastError: {type: [string, 'null'], description: Telegram's most recent delivery error.}
         lastErrorAt: {type: [string, 'null'], format: date-time}
-        problem: {type: [string, 'null'], description: Why Telegram could not be asked.}
+        problem: {type: [string, 'null'], description: 'Why the call to Telegram failed, or null if it succeeded.'}
         pointed:
           oneOf: [{$ref: '#/components/schemas/WebhookPoint'}, {type: 'null'}]
-          description: Who pointed it where, through the cluster; null when nobody did.
+          description: The last registration that the cluster recorded, or null if there is none.
         entrances:
           type: array
-          description: The nodes' public URLs.
+          description: The public URL of each node.
           items:
             type: object
             required: [node, url]
@@ -2802,14 +3211,15 @@ components:
       required: [url, node, gone, by, at, confirmed]
       properties:
         url: {type: string}
-        node: {type: [integer, 'null'], description: The node whose public URL it is.}
-        gone: {type: [integer, 'null'], description: 'The node that was gone, when the cluster itself chose.'}
+        node: {type: [integer, 'null'], description: 'The node whose public URL was registered, if any.'}
+        gone: {type: [integer, 'null'], description: 'The unreachable node that caused an automatic failover, or null.'}
         by:
           $ref: '#/components/schemas/MaybeNamed'
           description: >-
-            Who pointed it there; null when the cluster itself did, or, without `gone`, when the cluster found it there.
+            The agent who registered the webhook. Null after an automatic failover. If `gone` is null too, the cluster
+            found the webhook already registered.
         at: {type: string, format: date-time}
-        confirmed: {type: boolean, description: Whether Telegram has confirmed it.}
+        confirmed: {type: boolean, description: Whether Telegram has confirmed the registration.}
 
     Me:
       type: object
@@ -2826,21 +3236,27 @@ components:
             away: {type: boolean}
             presence: {$ref: '#/components/schemas/PresenceWord'}
         projects: {type: array, items: {$ref: '#/components/schemas/OwnProject'}}
-        nodes: {type: array, items: {type: string}, description: 'The public addresses, this node''s first.'}
-        node: {type: string}
+        nodes:
+          type: array
+          items: {type: string}
+          description: The public URLs of all nodes, starting with the responding node.
+        node: {type: string, description: The ID of the responding node.}
         index: {$ref: '#/components/schemas/Index'}
 
     OwnProject:
       type: object
-      description: A project as an agent has it who sees it.
+      description: A project in which the caller has at least one permission.
       required: [id, name, botUsername, mode, permissions, members, tags]
       properties:
         id: {$ref: '#/components/schemas/ID'}
         name: {type: string}
         botUsername: {type: string}
         mode: {$ref: '#/components/schemas/Mode'}
-        permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
-        tags: {type: array, items: {type: string}, description: What its sessions can be tagged with.}
+        permissions:
+          type: array
+          items: {$ref: '#/components/schemas/Permission'}
+          description: The caller's permissions in the project.
+        tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         members:
           type: array
           items:
@@ -2853,13 +3269,23 @@ components:
 
     Source:
       type: [object, 'null']
-      description: A link that led here; of a session the last and the first, of a customer those over all sessions.
+      description: The magic link that a customer came from, or null if there is none.
       required: [link, name, status]
       properties:
-        link: {type: string}
-        name: {type: string}
-        status: {type: string, enum: [click, pending, shared, foreignToken]}
+        link: {type: string, description: The ID of the link.}
+        name: {type: string, description: The name of the link. Empty if `status` is `foreignToken`.}
+        status:
+          type: string
+          enum: [click, pending, shared, foreignToken]
+          description: |
+            How the customer's start token relates to a click:
+
+            - `click`: The token belongs to a recorded click.
+            - `pending`: The token is valid, but its click has not been recorded yet.
+            - `shared`: Another Telegram user used the same token first.
+            - `foreignToken`: The token belongs to another project and has no effect on routing.
     Session:
+      description: A conversation between one customer and one project.
       type: object
       required: [id, project, state, version, owner, customer, source, firstSource, openedAt, waitingSince, lastMessage, unread,
         canClaim, isAlerted, pool, spokenLanguage, tags, previous]
@@ -2867,59 +3293,122 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/ID'}
         state: {type: string, enum: [unassigned, assigned, completed]}
-        version: {type: integer, minimum: 0}
-        owner: {$ref: '#/components/schemas/MaybeNamed'}
+        version:
+          type: integer
+          minimum: 0
+          description: Increases when the session's agent or state changes. New messages alone do not change it.
+        owner:
+          $ref: '#/components/schemas/MaybeNamed'
+          description: The assigned agent. Null unless `state` is `assigned`.
         customer:
           type: object
           required: [id, name, username, language, isBlocked, unreachable, isBarred, firstSource, lastSource]
           properties:
-            id: {type: string}
+            id: {type: string, description: "The customer's Telegram user ID, or a negative pseudonym after erasure."}
             name: {type: string}
             username: {type: string}
-            language: {type: string}
-            isBlocked: {type: boolean, description: The customer has blocked the bot.}
+            language: {type: string, description: The language reported by Telegram.}
+            isBlocked: {type: boolean, description: Whether the customer has blocked the bot.}
             unreachable:
-              description: Why Telegram delivers nothing to them; null where it does, as far as is known.
+              description: >-
+                Why Telegram cannot deliver messages to the customer, or null if no problem is known. The values are
+                described under `failureCode` in `HistoryItem`. The field is cleared when the customer writes again. A
+                successful delivery also clears `chatNotFound` and `notAllowed`. `blockedBot` and `deactivated` complete
+                an unassigned session.
               type: [string, 'null']
               enum: [blockedBot, deactivated, chatNotFound, notAllowed, null]
-            isBarred: {type: boolean, description: The desk has blocked the customer.}
-            firstSource: {$ref: '#/components/schemas/Source'}
-            lastSource: {$ref: '#/components/schemas/Source'}
-        source: {$ref: '#/components/schemas/Source'}
-        firstSource: {$ref: '#/components/schemas/Source'}
+            isBarred: {type: boolean, description: Whether the team has blocked the customer.}
+            firstSource:
+              $ref: '#/components/schemas/Source'
+              description: The customer's first link across this session and all earlier ones.
+            lastSource:
+              $ref: '#/components/schemas/Source'
+              description: The customer's last link across this session and all earlier ones.
+        source: {$ref: '#/components/schemas/Source', description: The last link that led to this session.}
+        firstSource: {$ref: '#/components/schemas/Source', description: The first link that led to this session.}
         openedAt: {$ref: '#/components/schemas/Time'}
-        waitingSince: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        waitingSince:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: >-
+            The time that determines the session's position in the queue. Null unless `state` is `unassigned`.
         lastMessage:
           type: [object, 'null']
           required: [text, kind, at, from]
           properties:
-            text: {type: string}
-            kind: {type: string, description: "withheld, without a text, where a rule hides it until an agent asks for it."}
+            text: {type: string, description: The first 160 bytes of the message.}
+            kind:
+              type: string
+              description: >-
+                The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
+                the action `confirm`, the type is `withheld` and `text` is empty.
             at: {$ref: '#/components/schemas/Time'}
             from: {type: string, enum: [customer, agent]}
-        unread: {type: integer, minimum: 0}
-        canClaim: {type: boolean}
-        isAlerted: {type: boolean, description: Nobody whom it went to gave a first reply in time.}
-        pool: {$ref: '#/components/schemas/MaybeNamed'}
-        spokenLanguage: {type: string}
+        unread: {type: integer, minimum: 0, description: The number of customer messages since an agent last replied.}
+        canClaim: {type: boolean, description: Whether the caller can claim the session now.}
+        isAlerted:
+          type: boolean
+          description: >-
+            Whether the first-reply timer expired and the session could not be reassigned. A reply or a transfer clears
+            the alert.
+        pool:
+          $ref: '#/components/schemas/MaybeNamed'
+          description: The pool to which a magic link restricted the session, or null.
+        spokenLanguage:
+          type: string
+          description: >-
+            The language used for routing. In order of precedence, it comes from the matching link rule, the first 8
+            characters of the click's `lang` parameter, the link's `language`, or Telegram. Later changes to the
+            customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
         previous:
-          description: The customer's session before this one, from feature level 2 on and unless it was erased.
+          description: >-
+            The ID of the customer's previous session. Null if there is none, if it was erased, or if this session was
+            opened below feature level 2.
           oneOf: [{$ref: '#/components/schemas/ID'}, {type: 'null'}]
-        decision: {$ref: '#/components/schemas/Decision'}
-        blockers: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
-        releases: {type: array, items: {$ref: '#/components/schemas/Release'}}
-        triedAll: {type: boolean, description: False where more changes might release it than are tried.}
+        decision:
+          $ref: '#/components/schemas/Decision'
+          description: The latest routing decision. Present only when you retrieve a single session.
+        blockers:
+          type: array
+          items: {$ref: '#/components/schemas/Candidate'}
+          description: >-
+            Each member with the reasons that currently make them ineligible. Present only when you retrieve a single
+            unassigned session.
+        releases:
+          type: array
+          items: {$ref: '#/components/schemas/Release'}
+          description: >-
+            Changes that would each be enough to get the session assigned. Sessions that have waited longer may be
+            assigned first. Present only together with `blockers`.
+        triedAll:
+          type: boolean
+          description: >-
+            False if `releases` may be incomplete. The node evaluates at most 64 changes: project settings first, then
+            future times, then members in list order.
     Release:
-      description: A single change that would release a waiting session.
+      description: One change that would allow an unassigned session to be assigned.
       type: object
       required: [code, text]
       properties:
         code:
+          description: |
+            The required change:
+
+            - `openLimit`, `newPerMinute`: Raise that limit of `agent` to `limit`.
+            - `notAway`, `pageVisible`, `online`: `agent` clears their away status, shows the console tab or comes
+              online.
+            - `activated`, `mayReply`: Activate the account of `agent`, or grant them the `reply` permission.
+            - `inScope`, `inPool`: Add `agent` to the agent scope or to the session's pool.
+            - `projectOpenLimit`, `projectNewPerMinute`, `seats`: Set that project limit to `limit`, where 0 means no
+              limit.
+            - `assignedOffline`: Set `assignOffline` to assign immediately.
+            - `assigned`: Turn off `claimOnly`.
+            - `routedOutsideHours`: Route sessions outside business hours.
+            - `time`: Wait until the time in `until`.
           type: string
           enum: [openLimit, newPerMinute, notAway, pageVisible, online, activated, mayReply, inScope, inPool,
             projectOpenLimit, projectNewPerMinute, seats, assignedOffline, assigned, routedOutsideHours, time]
-        text: {type: string}
+        text: {type: string, description: A human-readable description of the change.}
         agent: {$ref: '#/components/schemas/Named'}
         limit: {type: integer}
         until: {$ref: '#/components/schemas/Time'}
@@ -2931,116 +3420,248 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Session'}}
         next: {$ref: '#/components/schemas/Next'}
     Reason:
+      description: A reason why an agent is not eligible for a session.
       type: object
       required: [code, text]
       properties:
         code:
+          description: |
+            The reason:
+
+            - `deactivated`: The account is deactivated.
+            - `cannotReply`: The agent lacks the `reply` permission.
+            - `overSeat`: The agent has no seat.
+            - `notInScope`: The agent is outside the project's agent scope.
+            - `linkRestricted`: The agent is not in the session's pool.
+            - `atCapacity`: The agent has reached an open session limit.
+            - `rateLimited`: The agent has reached a `newPerMinute` limit.
+            - `excluded`: The session is being moved away from this agent, or the agent recently unassigned it.
+            - `away`: The agent's status is away.
+            - `notReceiving`: The agent's console tabs are hidden or stale.
+            - `offline`: The agent has no console connected.
+            - `neverSignedIn`: The agent has never signed in.
           type: string
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
             away, notReceiving, offline, neverSignedIn]
-        text: {type: string}
+        text: {type: string, description: A human-readable explanation.}
     Candidate:
+      description: A project member as evaluated for one session.
       type: object
       required: [agent, reasons, chosen]
       properties:
         agent: {$ref: '#/components/schemas/Named'}
-        reasons: {type: array, items: {$ref: '#/components/schemas/Reason'}}
+        reasons:
+          type: array
+          items: {$ref: '#/components/schemas/Reason'}
+          description: Why the agent is not eligible. Empty for an eligible agent.
         chosen: {type: boolean}
     Decision:
+      description: A routing decision, with the evaluation of every member.
       type: object
       required: [index, at, cause, mode, chosen, override, candidates]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         at: {$ref: '#/components/schemas/Time'}
         cause:
+          description: |
+            What triggered the decision:
+
+            - `new`, `reopen`: A customer's message opened or reopened the session.
+            - `drain`: The queue was re-evaluated while the session was waiting.
+            - `transfer`: The session was transferred or taken over.
+            - `giveBack`: The agent unassigned the session.
+            - `leaving`: The agent was deactivated, was removed from the project or lost the `reply` permission.
+            - `unanswered`: The first-reply timer expired.
+            - `gone`: The agent was offline for longer than `goneSeconds`.
+            - `claim`, `reopenByHand`: An agent claimed or reopened the session.
+            - `question`: A dry run that assigns nothing. Dry runs are not stored in the history.
           type: string
           enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand]
         mode: {$ref: '#/components/schemas/Mode'}
-        pool: {$ref: '#/components/schemas/Named'}
-        tier: {type: integer, minimum: 0, description: 'The tier that had a candidate; 0 is the most wanted.'}
-        chosen: {$ref: '#/components/schemas/MaybeNamed'}
-        override: {type: boolean, description: Given by a person's word although load or presence spoke against it.}
+        pool:
+          $ref: '#/components/schemas/Named'
+          description: The pool that restricted the decision. Absent if no pool applied.
+        tier:
+          type: integer
+          minimum: 0
+          description: >-
+            The preference tier of the chosen agent, where 0 is the best match. Tiers rank members by the link's
+            `prefer` rule and then by language. Absent if no preference applied.
+        chosen:
+          $ref: '#/components/schemas/MaybeNamed'
+          description: The chosen agent, or null if the session remained unassigned.
+        override:
+          type: boolean
+          description: Whether a manual assignment overrode the agent's presence or session limits.
         candidates: {type: array, items: {$ref: '#/components/schemas/Candidate'}}
     HistoryItem:
+      description: A message or event in a session. Optional fields are present only where they apply.
       type: object
       required: [ordinal, at, kind, from]
       properties:
-        ordinal: {type: string, pattern: '^[0-9]+$'}
+        ordinal:
+          type: string
+          pattern: '^[0-9]+$'
+          description: The position of the item in the session's history, starting at 0.
         at: {$ref: '#/components/schemas/Time'}
         kind:
+          description: |
+            The type of item:
+
+            - `message`: A message from the customer or an agent, or an automatic message.
+            - `revised`, `deleted`: An agent edited or deleted the message in `of`. If that message was already sent,
+              this item has its own `delivery`.
+            - `edited`: The customer edited a message. The item has the new content and is added to the customer's
+              latest session. A live location has one such item, which is overwritten with each new position.
+            - `callback`: The customer pressed a button. `text` is the callback data.
+            - `assigned`: Routing assigned the waiting session to the agent in `to`.
+            - `claimed`, `gaveBack`, `completed`, `reopened`: `agent` claimed, unassigned, completed or reopened the
+              session.
+            - `transferred`: `agent` transferred the session to the agent in `to`.
+            - `tookOver`: The manager in `agent` took over the session. `text` is the name of the previous agent, if
+              any.
+            - `requeued`, `handedOver`: `agent` was deactivated, was removed or lost the `reply` permission. The session
+              was routed again (`requeued`) or given to the successor in `to` (`handedOver`).
+            - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered` or `gone`.
+            - `alerted`: `agent` sent no first reply in time, and the session could not be reassigned.
+            - `autoCompleted`: The auto-complete timer completed the session.
+            - `blocked`, `unblocked`: The customer blocked or unblocked the bot.
+            - `unreachable`: Telegram cannot deliver messages to the customer. `text` is the failure code.
+            - `barred`, `unbarred`: `agent` blocked or unblocked the customer.
+            - `flooded`: The customer exceeded `messagesPerMinute`, and the excess messages were dropped.
+            - `noted`: `agent` added a private note. `text` is present only for the author, and never for an API token.
+            - `remarked`: `agent` added a team note.
+            - `tagged`: `agent` changed the session's tags.
+            - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, tagged, moderated]
-        from: {type: string, enum: [customer, agent, system]}
+        from:
+          type: string
+          enum: [customer, agent, system]
+          description: >-
+            The origin of the item. `system` covers automatic messages and all events that the customer did not cause,
+            such as claims and transfers.
         agent: {$ref: '#/components/schemas/Named'}
         to: {$ref: '#/components/schemas/Named'}
         text: {type: string}
-        messageKind: {type: string}
-        unsupported: {type: boolean, description: True where the message is of a kind that can't be shown.}
-        number: {type: string, pattern: '^[0-9]+$', description: Telegram's number of the message in its chat.}
-        album: {type: string, maxLength: 64, description: The parts of one album have this in common.}
+        messageKind:
+          type: string
+          description: >-
+            The Telegram content type. The supported types are `text`, `photo`, `document`, `voice`, `audio`, `video`,
+            `video_note`, `animation`, `sticker`, `location`, `venue` and `contact`.
+        unsupported: {type: boolean, description: True if `messageKind` is not a supported type.}
+        number:
+          type: string
+          pattern: '^[0-9]+$'
+          description: The Telegram message ID. An outgoing message has one only after it is sent.
+        album:
+          type: string
+          maxLength: 64
+          description: The album ID. Each part of an album is a separate message with the same ID.
         replyTo:
-          description: The ordinal of the message that it answers, where that is in this session and was looked for.
+          description: >-
+            The ordinal of the quoted message. For a customer's message, only the history operation returns this field,
+            and only if the quoted message is in the same session, on the same page or among the 500 items before it.
           type: string
           pattern: '^[0-9]+$'
         replyToNumber:
-          description: Telegram's number of the message that a customer's message answers.
+          description: The Telegram message ID of the message that the customer quoted.
           type: string
           pattern: '^[0-9]+$'
         location: {$ref: '#/components/schemas/Location'}
         contact: {$ref: '#/components/schemas/Contact'}
         entities: {$ref: '#/components/schemas/Entities'}
         file:
-          description: What is told of the file in the message; the path .../messages/{ordinal}/file gives it, an agent's once it is sent.
+          description: The attached file. Download it from `/api/v1/sessions/{id}/messages/{ordinal}/file`.
           type: object
           required: [hasThumbnail]
           properties:
             name: {type: string}
-            mimeType: {type: string, description: What the sender's app says it is.}
-            size: {type: integer, minimum: 1, description: In bytes; what is above 20 MB can't be had.}
+            mimeType: {type: string, description: The media type declared by the sender. Roundhouse does not verify it.}
+            size: {type: integer, minimum: 1, description: The size in bytes. Files above 20 MB cannot be downloaded.}
             hasThumbnail: {type: boolean}
-        opening: {type: string, enum: [opened, reopened]}
-        source: {type: string, description: The name of the link that led here.}
-        delivery: {type: string, enum: [queued, sending, sent, failed, uncertain, withdrawn]}
-        failure: {type: string, description: Why it failed or is uncertain.}
+        opening:
+          type: string
+          enum: [opened, reopened]
+          description: Present if this message opened or reopened the session.
+        source: {type: string, description: The name of the magic link that this message came from.}
+        delivery:
+          type: string
+          enum: [queued, sending, sent, failed, uncertain, withdrawn]
+          description: |
+            The delivery state of an outgoing message, edit or deletion:
+
+            - `queued`: Waiting to be sent.
+            - `sending`: A call to Telegram is in progress.
+            - `sent`: Telegram confirmed the delivery.
+            - `failed`: The delivery failed and is not retried automatically.
+            - `uncertain`: Telegram's response was lost, so the message may or may not have arrived.
+            - `withdrawn`: The author deleted the message before it was sent.
+        failure:
+          type: string
+          description: The error message from Telegram or Roundhouse. Present if `delivery` is `failed` or `uncertain`.
         failureCode:
-          description: What the failure means; only where delivery is failed.
+          description: |
+            The cause of a `failed` delivery:
+
+            - `blockedBot`: The customer blocked the bot. Complete the session. The customer can return by writing
+              again.
+            - `deactivated`: The customer's Telegram account was deleted. Complete the session.
+            - `chatNotFound`: The customer has not started this bot and must press Start first.
+            - `notAllowed`: Telegram returned 403 for another reason. Check that the customer wrote to this bot and that
+              the bot is not restricted.
+            - `badToken`: The bot token is missing, unreadable or rejected by Telegram. Set a new token and resend.
+            - `refused`: Telegram rejected the request. Fix the error described in `failure`.
           type: string
           enum: [blockedBot, deactivated, chatNotFound, notAllowed, badToken, refused]
-        advice: {type: string, description: 'What to do about the failure, for people.'}
-        outbox: {$ref: '#/components/schemas/ID'}
+        advice: {type: string, description: A human-readable suggestion for resolving the failure.}
+        outbox:
+          $ref: '#/components/schemas/ID'
+          description: The ID of the outgoing message, for use with `POST /api/v1/outbox/{id}/resend`.
         of:
-          description: The ordinal of the message that was changed or deleted; of a customer's where it is in this session and was looked for.
+          description: >-
+            The ordinal of the message that was edited or deleted. For a customer's edit, this field is present under
+            the same conditions as `replyTo`.
           type: string
           pattern: '^[0-9]+$'
-        ofNumber: {type: string, pattern: '^[0-9]+$', description: Telegram's number of the message that a customer changed.}
-        changed: {type: boolean, description: Whether the text was changed before it went.}
-        override: {type: boolean, description: True where a person gave or took it although load or presence spoke against it.}
-        remark: {type: string}
-        added: {type: array, items: {type: string}, description: Tags that were set.}
-        removed: {type: array, items: {type: string}, description: Tags that were removed.}
+        ofNumber:
+          type: string
+          pattern: '^[0-9]+$'
+          description: The Telegram message ID of the message that the customer edited.
+        changed: {type: boolean, description: True if the author edited the message before it was sent.}
+        override:
+          type: boolean
+          description: True if a manual assignment overrode the agent's presence or session limits.
+        remark: {type: string, description: The team note attached to a transfer.}
+        added: {type: array, items: {type: string}, description: The tags that were added.}
+        removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
-          description: What a rule says of the text of the item before, or, when it was blocked, of one not taken.
+          description: >-
+            The moderation rule that matched the preceding item. If `action` is `block`, the matching message was not
+            stored.
           type: object
           required: [action, rule, version]
           properties:
             action: {type: string, enum: [flag, confirm, block]}
-            rule: {type: string}
-            version: {$ref: '#/components/schemas/Index'}
+            rule: {type: string, description: The `text` of the rule.}
+            version:
+              $ref: '#/components/schemas/Index'
+              description: The version of the project's moderation rules at the time of the match.
         decision: {$ref: '#/components/schemas/Decision'}
     Location:
-      description: The place that a message (location, venue) consists of, in degrees of WGS 84.
+      description: A location or venue, in WGS 84 degrees. Text fields are truncated to 255 bytes.
       type: object
       required: [latitude, longitude]
       properties:
         latitude: {type: number, minimum: -90, maximum: 90}
         longitude: {type: number, minimum: -180, maximum: 180}
-        live: {type: boolean, description: True where it follows its sender.}
+        live: {type: boolean, description: True for a live location.}
         title: {type: string, maxLength: 255}
         address: {type: string, maxLength: 255}
     Contact:
-      description: The person that a message consists of, as the sender's telephone knows them.
+      description: A contact that the customer shared. Text fields are truncated to 255 bytes.
       type: object
       required: [phoneNumber, firstName]
       properties:
@@ -3048,7 +3669,9 @@ components:
         firstName: {type: string, maxLength: 255}
         lastName: {type: string, maxLength: 255}
     Entities:
-      description: How the text looks, in MessageEntities of the Bot API; overlapping ones are allowed.
+      description: >-
+        The formatting of a text, as Telegram `MessageEntity` objects. Entities can overlap but must lie within the
+        text. Other entity types in customer messages, such as mentions, commands and custom emoji, are omitted.
       type: array
       maxItems: 100
       items: {$ref: '#/components/schemas/Entity'}
@@ -3057,12 +3680,21 @@ components:
       required: [type, offset, length]
       properties:
         type:
+          description: '`url` appears only in customer messages and cannot be sent.'
           type: string
           enum: [bold, italic, underline, strikethrough, spoiler, code, pre, blockquote, text_link, url]
-        offset: {type: integer, minimum: 0, maximum: 65536, description: In UTF-16 units.}
-        length: {type: integer, minimum: 1, maximum: 65536, description: In UTF-16 units.}
-        url: {type: string, maxLength: 2048, description: Where a text_link leads; http or https.}
-        language: {type: string, maxLength: 64, description: Of a pre.}
+        offset:
+          type: integer
+          minimum: 0
+          maximum: 65536
+          description: The start of the entity, in UTF-16 code units.
+        length:
+          type: integer
+          minimum: 1
+          maximum: 65536
+          description: The length of the entity, in UTF-16 code units.
+        url: {type: string, maxLength: 2048, description: The HTTP or HTTPS target of a `text_link` entity.}
+        language: {type: string, maxLength: 64, description: The programming language of a `pre` entity.}
     History:
       type: object
       required: [index, items, next, previous]
@@ -3071,19 +3703,21 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/HistoryItem'}}
         next: {$ref: '#/components/schemas/Next'}
         previous:
-          description: The customer's session before the one that was read, which is read with `from`.
+          description: >-
+            The ID of the customer's previous session, or null. To read its history, pass the ID of a later session that
+            you can see as `from`.
           oneOf: [{$ref: '#/components/schemas/ID'}, {type: 'null'}]
 
     About:
       type: object
       required: [text]
       properties:
-        text: {type: string, minLength: 1, maxLength: 4096, description: At most 4096 bytes.}
+        text: {type: string, minLength: 1, maxLength: 4096, description: 'The text of the note, up to 4,096 bytes.'}
     Written:
       type: object
       required: [index]
       properties:
-        index: {$ref: '#/components/schemas/Index'}
+        index: {$ref: '#/components/schemas/Index', description: The log index at which the note was written.}
     Notes:
       type: object
       required: [index, items, next]
@@ -3095,7 +3729,7 @@ components:
             type: object
             required: [index, session, at, text]
             properties:
-              index: {$ref: '#/components/schemas/Index'}
+              index: {$ref: '#/components/schemas/Index', description: The log index at which the note was written.}
               session: {$ref: '#/components/schemas/ID'}
               at: {$ref: '#/components/schemas/Time'}
               text: {type: string}
@@ -3103,14 +3737,28 @@ components:
     TagsChange:
       type: object
       properties:
-        add: {type: array, maxItems: 80, items: {type: string}, description: Tags of the project's list.}
-        remove: {type: array, maxItems: 80, items: {type: string}}
+        add:
+          type: array
+          maxItems: 80
+          items: {type: string}
+          description: The tags to add. Each tag must be in the project's tag list.
+        remove: {type: array, maxItems: 80, items: {type: string}, description: The tags to remove.}
     CannedReply:
       type: object
       required: [name, text]
       properties:
-        name: {type: string, minLength: 1, maxLength: 64}
-        text: {type: string, minLength: 1, maxLength: 4096}
+        name:
+          type: string
+          minLength: 1
+          maxLength: 64
+          description: A name that is unique in the project, up to 64 bytes.
+        text:
+          type: string
+          minLength: 1
+          maxLength: 4096
+          description: >-
+            A template of up to 4,096 bytes. The placeholders `{customer}`, `{agent}` and `{project}` are replaced with
+            the corresponding names.
     CannedReplies:
       type: object
       required: [index, items, next]
@@ -3130,20 +3778,42 @@ components:
             required: [session]
             properties:
               session: {$ref: '#/components/schemas/Session'}
-              item: {$ref: '#/components/schemas/HistoryItem'}
+              item:
+                $ref: '#/components/schemas/HistoryItem'
+                description: The matching history item. Present only in a text search.
         next: {$ref: '#/components/schemas/Next'}
-        searchIndex: {type: string, pattern: '^[0-9]+$', description: Texts of entries up to this index are found.}
+        searchIndex:
+          type: string
+          pattern: '^[0-9]+$'
+          description: The last log index that this node's search index covers. Present only in a text search.
     ModerationRule:
+      description: >-
+        Matching ignores case and invisible characters. In outgoing messages, rules also match the URLs of `text_link`
+        entities. If several rules match, the strictest action applies.
       type: object
       required: [text, match, direction, action]
       properties:
-        text: {type: string, minLength: 1, maxLength: 64, description: 1 to 64 bytes.}
+        text: {type: string, minLength: 1, maxLength: 64, description: 'The words or pattern to match, 1 to 64 bytes.'}
         match:
           type: string
           enum: [word, pattern]
-          description: Whole words, or a pattern in which * is anything, ? one character and # a digit.
-        direction: {type: string, enum: [in, out, both]}
-        action: {type: string, enum: [flag, confirm, block]}
+          description: >-
+            `word` matches whole words. `pattern` matches anywhere in the text: `*` stands for any sequence of
+            characters, `?` for one character and `#` for one digit. A pattern needs at least two literal characters.
+        direction:
+          type: string
+          enum: [in, out, both]
+          description: '`in` checks customer messages, `out` checks agent messages, and `both` checks both.'
+        action:
+          type: string
+          enum: [flag, confirm, block]
+          description: |
+            What happens to a matching message:
+
+            - `flag`: The message is accepted and marked in the history.
+            - `confirm`: An agent's message is sent only with `confirm` set. The console hides a customer's message
+              until the agent reveals it.
+            - `block`: The message is discarded, and only the match is recorded.
     ModerationChange:
       type: object
       required: [rules]
@@ -3154,18 +3824,41 @@ components:
       required: [version, rules]
       properties:
         etag: {$ref: '#/components/schemas/ETag'}
-        version: {$ref: '#/components/schemas/Index'}
+        version:
+          $ref: '#/components/schemas/Index'
+          description: The log index of the last change to the rules, or `"0"` if they have never changed.
         rules: {type: array, items: {$ref: '#/components/schemas/ModerationRule'}}
     DeskChange:
+      description: >-
+        The automatic messages (`welcome`, `privacyNotice`, `nobodyAvailable` and `outOfHours`) are limited to 4,096
+        bytes each. An empty message is not sent. Automatic messages support the placeholders `{customer}`, `{project}`
+        and `{minutes}`, which is the expected wait. Lines that contain `{minutes}` are omitted while the expected wait
+        is unknown.
       type: object
       properties:
-        tags: {type: array, maxItems: 64, items: {type: string, minLength: 1, maxLength: 64}}
+        tags:
+          type: array
+          maxItems: 64
+          items: {type: string, minLength: 1, maxLength: 64}
+          description: The tags available for sessions, in display order. Each tag is limited to 64 bytes.
         cannedReplies: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CannedReply'}}
-        welcome: {type: string, maxLength: 4096}
-        privacyNotice: {type: string, maxLength: 4096}
-        nobodyAvailable: {type: string, maxLength: 4096}
-        outOfHours: {type: string, maxLength: 4096}
+        welcome: {type: string, maxLength: 4096, description: Sent when a new session opens.}
+        privacyNotice: {type: string, maxLength: 4096, description: 'Sent when a new session opens, after `welcome`.'}
+        nobodyAvailable:
+          type: string
+          maxLength: 4096
+          description: >-
+            Sent once when a session opens or reopens and either has to wait or is assigned to an agent who is not
+            `receiving`.
+        outOfHours:
+          type: string
+          maxLength: 4096
+          description: >-
+            Sent instead of `nobodyAvailable` outside business hours. If this message is empty, `nobodyAvailable` is
+            sent.
     Desk:
+      description: >-
+        A project's session tags, canned replies and automatic messages. See `DeskChange` for the writable fields.
       type: object
       required: [tags, cannedReplies, welcome, privacyNotice, nobodyAvailable, outOfHours, expectedWaitSeconds]
       properties:
@@ -3176,52 +3869,137 @@ components:
         privacyNotice: {type: string}
         nobodyAvailable: {type: string}
         outOfHours: {type: string}
-        expectedWaitSeconds: {type: [integer, 'null'], minimum: 0}
+        expectedWaitSeconds:
+          type: [integer, 'null']
+          minimum: 0
+          description: >-
+            The median wait of the last 50 sessions that were assigned from the queue. Null if there are none yet.
 
     AssignOffline:
+      description: |
+        What routing does when no otherwise eligible agent is `receiving`:
+
+        - `never`: The session waits in the queue.
+        - `{"afterSeconds": n}`: After `n` seconds, the session is assigned to an agent who is hidden, away or offline.
+        - `default`: The same as `never` in `roundRobin` mode, and as 0 seconds in `onlineFirst` mode.
       oneOf:
         - {type: string, enum: [never, default]}
         - type: object
           required: [afterSeconds]
           properties: {afterSeconds: {type: integer, minimum: 0, maximum: 604800}}
     ProjectChange:
+      description: A project's writable settings. See also docs/reference/project-settings.md.
       type: object
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
-        botUsername: {type: string, pattern: '^@?[A-Za-z0-9_]{5,32}$'}
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
+        botUsername:
+          type: string
+          pattern: '^@?[A-Za-z0-9_]{5,32}$'
+          description: The bot's Telegram username. Each project needs its own bot.
         token:
           type: string
           pattern: '^[1-9][0-9]{0,15}:[A-Za-z0-9_-]{1,63}$'
-          description: Sealed, never given out.
-        webhookSecret: {type: string, pattern: '^[A-Za-z0-9_-]{1,256}$', description: 'Sealed, never given out.'}
+          description: >-
+            The bot token from BotFather. The token is stored encrypted and is never returned. A replacement token must
+            belong to the same bot, or the request fails with 409 `other_bot`.
+        webhookSecret:
+          type: string
+          pattern: '^[A-Za-z0-9_-]{1,256}$'
+          description: >-
+            The secret that authenticates Telegram's webhook requests. The secret is stored encrypted and is never
+            returned.
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
         scope: {$ref: '#/components/schemas/Scope'}
-        seats: {$ref: '#/components/schemas/Limit'}
+        seats:
+          $ref: '#/components/schemas/Limit'
+          description: >-
+            The number of seats. Seats go to active members with the `reply` permission, in list order, and only members
+            with a seat can be assigned sessions. The default of 0 means no limit.
         claim: {$ref: '#/components/schemas/Claim'}
-        claimOnly: {type: boolean}
-        openLimit: {$ref: '#/components/schemas/Limit'}
-        newPerMinute: {$ref: '#/components/schemas/Rate'}
+        claimOnly:
+          type: boolean
+          description: >-
+            If true, sessions are never assigned automatically and wait until they are claimed or transferred. Defaults
+            to false.
+        openLimit:
+          $ref: '#/components/schemas/Limit'
+          description: The maximum number of open sessions per agent in this project. The default of 0 means no limit.
+        newPerMinute:
+          $ref: '#/components/schemas/Rate'
+          description: >-
+            The maximum number of new sessions per agent per minute in this project. The default of 0 means no limit.
         hiddenGraceSeconds:
           type: integer
           minimum: -1
           maximum: 86400
-          description: 'Negative: hidden pages count as visible.'
-        reopenSeconds: {type: integer, minimum: 0, maximum: 31536000}
-        firstReplySeconds: {type: integer, minimum: 0, maximum: 31536000, description: '0: never.'}
-        firstReplyMoves: {type: integer, minimum: 0, maximum: 100}
-        goneSeconds: {type: integer, minimum: 0, maximum: 31536000, description: '0: never.'}
-        autoCompleteSeconds: {type: integer, minimum: 0, maximum: 31536000, description: '0: never.'}
-        messagesPerMinute: {type: integer, minimum: 0, maximum: 10000, description: 'Of one customer; 0: no limit.'}
-        clickRetentionDays: {type: integer, minimum: 0, maximum: 3660, description: '0: clicks are kept for ever.'}
+          description: >-
+            How long a hidden console tab still counts as visible. With -1, hidden tabs always count as visible.
+            Defaults to 60.
+        reopenSeconds:
+          type: integer
+          minimum: 0
+          maximum: 31536000
+          description: >-
+            How long after completion a customer's message reopens the session instead of opening a new one. Defaults to
+            86400.
+        firstReplySeconds:
+          type: integer
+          minimum: 0
+          maximum: 31536000
+          description: >-
+            How long an agent has to send the first reply before the session is reassigned. The timer runs only while
+            the agent is `receiving`. The default of 0 disables the timer.
+        firstReplyMoves:
+          type: integer
+          minimum: 0
+          maximum: 100
+          description: >-
+            How many times the first-reply timer can reassign a session before it sets `isAlerted` instead. Defaults to
+            2.
+        goneSeconds:
+          type: integer
+          minimum: 0
+          maximum: 31536000
+          description: >-
+            How long an agent can be offline before their unanswered sessions are routed again. The timer runs only
+            while another agent is eligible. 0 disables the timer. Defaults to 900.
+        autoCompleteSeconds:
+          type: integer
+          minimum: 0
+          maximum: 31536000
+          description: >-
+            How long after an agent's last reply the session is completed if the customer does not write again. A
+            session stays open while its last reply is `failed` or `uncertain`, unless the customer has blocked the bot
+            or deleted their account. 0 disables the timer. Defaults to 86400.
+        messagesPerMinute:
+          type: integer
+          minimum: 0
+          maximum: 10000
+          description: >-
+            The maximum number of messages accepted from one customer per minute. Excess messages are dropped. An album
+            of up to 10 parts counts as one message. Edits and button presses share a separate limit of the same size.
+            The default of 0 means no limit.
+        clickRetentionDays:
+          type: integer
+          minimum: 0
+          maximum: 3660
+          description: How many days clicks on the project's links are kept. The default of 0 keeps clicks indefinitely.
         hours: {$ref: '#/components/schemas/Hours'}
     Hours:
+      description: A project's business hours.
       type: object
       required: [zone, week]
       properties:
-        zone: {type: string, description: 'A time zone such as Europe/Vienna; empty: always open.'}
+        zone:
+          type: string
+          description: >-
+            An IANA time zone, such as `Europe/Vienna`. An empty string removes the business hours, so the project is
+            always open.
         week:
+          description: >-
+            The weekly periods in which the project is open, in local time. In each period, `from` must be before `to`.
           maxItems: 100
           type: array
           items:
@@ -3231,17 +4009,33 @@ components:
               day: {type: string, enum: [mon, tue, wed, thu, fri, sat, sun]}
               from: {type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$'}
               to: {type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$|^24:00$'}
-        outside: {type: string, enum: [route, hold]}
-    Tags: {type: array, items: {type: string}, description: 'Languages (`lang:` and BCP 47) and skills.'}
+        outside:
+          type: string
+          enum: [route, hold]
+          description: >-
+            What happens outside business hours. `route` (the default) assigns sessions as usual. `hold` keeps sessions
+            in the queue until the project opens, but still allows claims and transfers.
+    Tags:
+      type: array
+      items: {type: string}
+      description: >-
+        Member tags. A tag is a skill, such as `billing`, or `lang:` followed by a BCP 47 language, such as
+        `lang:pt-BR`. Each tag is 1 to 64 bytes without spaces or commas and is stored in lower case. A project can use
+        up to 64 distinct member tags. Routing prefers members who match the session's language exactly, then members
+        who match its primary subtag, then all others.
     WhatIfQuestion:
       type: object
       required: [from]
       properties:
-        from: {$ref: '#/components/schemas/Time'}
-        to: {$ref: '#/components/schemas/Time', description: 'Absent, or later than now: now.'}
+        from: {$ref: '#/components/schemas/Time', description: The start of the time range to replay.}
+        to:
+          $ref: '#/components/schemas/Time'
+          description: The end of the time range. An omitted or future time means now.
         changes: {$ref: '#/components/schemas/WhatIfChanges'}
     WhatIfChanges:
-      description: What is absent stays as it was, with every change that was made to it meanwhile.
+      description: >-
+        The settings to simulate. An omitted setting follows its actual history, including changes made during the time
+        range.
       type: object
       properties:
         mode: {$ref: '#/components/schemas/Mode'}
@@ -3251,9 +4045,12 @@ components:
         seats: {$ref: '#/components/schemas/Limit'}
         openLimit: {$ref: '#/components/schemas/Limit'}
         newPerMinute: {$ref: '#/components/schemas/Rate'}
-        members: {type: array, items: {$ref: '#/components/schemas/NewMember'}, description: 'The whole ordered list, from the beginning on.'}
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/NewMember'}
+          description: A complete member list that applies from the start of the time range.
         agents:
-          description: Limits of members over all projects.
+          description: Account limits to simulate for members of the project. These limits apply across all projects.
           type: array
           items:
             type: object
@@ -3263,17 +4060,23 @@ components:
               openLimit: {$ref: '#/components/schemas/Limit'}
               newPerMinute: {$ref: '#/components/schemas/Rate'}
     WhatIfFigures:
+      description: >-
+        The results of one replay. A wait lasts from entering the queue until assignment, and is 0 for an immediate
+        assignment. The wait statistics are null if no session was assigned.
       type: object
       required: [assigned, handedOn, medianWaitSeconds, p95WaitSeconds, longestWaitSeconds, unassignedSeconds, waiting, agents]
       properties:
-        assigned: {type: integer, description: 'Sessions that became an agent''s, from the queue or at once.'}
-        handedOn: {type: integer, description: Sessions that went from one agent to another.}
-        medianWaitSeconds: {type: [number, 'null'], description: Over the assigned ones; null where there is none.}
+        assigned: {type: integer, description: The number of assignments made on arrival or from the queue.}
+        handedOn: {type: integer, description: The number of times a session moved from one agent to another.}
+        medianWaitSeconds: {type: [number, 'null']}
         p95WaitSeconds: {type: [number, 'null']}
         longestWaitSeconds: {type: [number, 'null']}
-        unassignedSeconds: {type: number, description: What all sessions together waited within the time.}
-        waiting: {type: integer, description: Sessions that waited at the end.}
+        unassignedSeconds:
+          type: number
+          description: The total time that sessions spent in the queue during the time range.
+        waiting: {type: integer, description: The number of unassigned sessions at the end of the time range.}
         agents:
+          description: The number of assignments per agent, including sessions received from other agents.
           type: array
           items:
             type: object
@@ -3286,11 +4089,11 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
-        asItWas: {$ref: '#/components/schemas/WhatIfFigures'}
-        asAsked: {$ref: '#/components/schemas/WhatIfFigures'}
-        changed: {type: integer, description: Sessions that would have come to other agents.}
+        asItWas: {$ref: '#/components/schemas/WhatIfFigures', description: The results with the actual settings.}
+        asAsked: {$ref: '#/components/schemas/WhatIfFigures', description: The results with the requested changes.}
+        changed: {type: integer, description: The number of sessions that would have been assigned to different agents.}
         differences:
-          description: The first 100 of them, with their agents in order.
+          description: The first 100 sessions counted in `changed`, each with its sequence of agents in both replays.
           type: array
           items:
             type: object
@@ -3299,23 +4102,35 @@ components:
               session: {$ref: '#/components/schemas/ID'}
               asItWas: {type: array, items: {$ref: '#/components/schemas/Named'}}
               asAsked: {type: array, items: {$ref: '#/components/schemas/Named'}}
-        notRepeated: {type: integer, description: What people did for which there was no place under the changes.}
-        unknown: {type: integer, description: What was done with sessions older than the journal knows.}
+        notRepeated:
+          type: integer
+          description: The number of recorded agent actions that could not be replayed with the requested changes.
+        unknown:
+          type: integer
+          description: The number of recorded actions on sessions that are too old to be in the journal.
         record:
-          description: How true the play is.
+          description: A comparison of the `asItWas` replay with the stored session histories.
           type: object
           required: [compared, different]
           properties:
-            compared: {type: integer, description: Assignments as it was that were compared with the sessions' histories.}
-            different: {type: integer, description: Those that differ.}
+            compared: {type: integer, description: The number of replayed assignments that were compared.}
+            different:
+              type: integer
+              description: The number of assignments that differ. This is 0 unless the journal is incomplete.
         journal:
           type: object
           required: [since, index, entries]
           properties:
-            since: {type: [string, 'null'], format: date-time, description: 'From when on this node can be asked.'}
-            index: {$ref: '#/components/schemas/Index'}
-            entries: {type: integer, description: Log entries that were played.}
+            since:
+              type: [string, 'null']
+              format: date-time
+              description: The earliest time that this node can replay.
+            index:
+              $ref: '#/components/schemas/Index'
+              description: The last log index in the journal, which can lag slightly behind the node's state.
+            entries: {type: integer, description: The number of log entries that were replayed.}
     MemberRule:
+      description: Selects the members who are listed in `agents` or have at least one of the `tags`.
       type: object
       properties:
         agents: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/ID'}}
@@ -3323,14 +4138,27 @@ components:
     PoolChange:
       type: object
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
-        only: {$ref: '#/components/schemas/MemberRule'}
-        untilSeconds: {type: integer, minimum: -1, maximum: 604800, description: 'Negative: never.'}
+        name:
+          type: string
+          minLength: 1
+          maxLength: 100
+          description: A name that is unique in the project, 1 to 100 bytes.
+        only:
+          $ref: '#/components/schemas/MemberRule'
+          description: The members of the pool. At least one agent or tag is required.
+        untilSeconds:
+          type: integer
+          minimum: -1
+          maximum: 604800
+          description: >-
+            How long a session waits for the pool before all members of the project become eligible. The default of -1
+            keeps the restriction indefinitely.
     NewPool:
       allOf: [{$ref: '#/components/schemas/PoolChange'}]
       type: object
       required: [name, only]
     Pool:
+      description: A subset of a project's members to which a magic link can restrict its sessions.
       type: object
       required: [id, project, name, only, untilSeconds, manned, members]
       properties:
@@ -3339,9 +4167,18 @@ components:
         project: {$ref: '#/components/schemas/ID'}
         name: {type: string}
         only: {$ref: '#/components/schemas/MemberRule'}
-        untilSeconds: {type: [integer, 'null']}
-        manned: {type: boolean, description: Whether an active member is in it.}
-        members: {type: array, items: {$ref: '#/components/schemas/Named'}}
+        untilSeconds:
+          type: [integer, 'null']
+          description: >-
+            How long a session waits for the pool before all members become eligible. Null means indefinitely.
+        manned:
+          type: boolean
+          description: >-
+            Whether the pool has an active member with the `reply` permission. Routing ignores a pool that has none.
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/Named'}
+          description: The members that `only` currently selects.
     Pools:
       type: object
       required: [index, items, next]
@@ -3358,26 +4195,50 @@ components:
         at: {$ref: '#/components/schemas/Time'}
         verdict: {$ref: '#/components/schemas/Verdict'}
         checks:
-          description: The ten checks, always in the same order.
+          description: The ten project checks, always in the same order.
           type: array
           minItems: 10
           maxItems: 10
           items: {$ref: '#/components/schemas/Check'}
-        deliveries: {$ref: '#/components/schemas/Check'}
-        clocks: {$ref: '#/components/schemas/Check'}
+        deliveries: {$ref: '#/components/schemas/Check', description: The check for undelivered messages.}
+        clocks: {$ref: '#/components/schemas/Check', description: The check for clock skew in the cluster.}
     Verdict:
-      description: The worst of what was found.
+      description: >-
+        The severity of a finding, in ascending order. A check or checkup has the severity of its worst finding.
+        `unknown` means that the check could not be performed.
       enum: [ok, unknown, warning, problem]
     Check:
       type: object
       required: [id, title, verdict, evidence, fix]
       properties:
         id:
+          description: |
+            The check. Each check reports the following conditions:
+
+            - `botToken`: The token is missing, is rejected by Telegram or belongs to a bot other than `botUsername`.
+            - `webhook`: The Telegram webhook is missing, has the wrong path or does not point to a node. The check also
+              reports 100 or more pending updates, and a delivery failure in the last hour.
+            - `links`: A link is disabled or expired, leads to a bot other than the token's, uses a deleted pool, or has
+              a rule that leads to a project without a bot token.
+            - `roster`: The project or a pool has no active member with the `reply` permission.
+            - `scope`: The project or a pool has no member who is in scope and has a seat. The check also reports a link
+              whose language or `prefer` rule matches no such member, and members who are out of scope while sessions
+              are waiting.
+            - `seats`: A member with the `reply` permission has no seat.
+            - `stalePages`: A visible console tab has not displayed a session that was assigned over a minute ago.
+            - `notifications`: None of an online agent's tabs may show notifications. The verdict is `unknown` if no
+              agent is online.
+            - `completed`: One of the newest 1,000 completed sessions has a later message from a blocked customer, or a
+              previously assigned session is back in the queue.
+            - `signIns`: A member has never signed in or has not been online for 7 days.
+            - `deliveries`: An open session has `failed` or `uncertain` messages.
+            - `clocks`: A node's clock (`warning`) or log time (`problem`) is off by more than 5 seconds. See
+              docs/operating/clocks.md.
           enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, clocks]
         title: {type: string}
         verdict: {$ref: '#/components/schemas/Verdict'}
         evidence:
-          description: What was found, the worst first; beyond 20 the last item tells how many more there are.
+          description: The findings, worst first. If there are more than 20, a final item states how many were omitted.
           type: array
           minItems: 1
           maxItems: 21
@@ -3392,7 +4253,7 @@ components:
               pool: {$ref: '#/components/schemas/Named'}
               session: {$ref: '#/components/schemas/ID'}
         fix:
-          description: What to do, in sentences; null where nothing is to be done.
+          description: Human-readable advice, or null if no action is needed.
           type: [string, 'null']
     NewProject:
       allOf: [{$ref: '#/components/schemas/ProjectChange'}]
@@ -3404,10 +4265,14 @@ components:
       properties:
         agent: {$ref: '#/components/schemas/Named'}
         permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
-        inScope: {type: boolean}
+        inScope:
+          type: boolean
+          description: Whether routing considers this member when the project's `scope` is `specifiedAgents`.
         tags: {$ref: '#/components/schemas/Tags'}
         staleSince:
-          description: Since when the agent's page has not shown what they were given.
+          description: >-
+            If the member's visible console tabs are stale, the time at which they stopped displaying new assignments.
+            Otherwise null.
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
     Members: {type: array, items: {$ref: '#/components/schemas/Member'}}
     NewMember:
@@ -3416,41 +4281,57 @@ components:
       properties:
         agent: {$ref: '#/components/schemas/ID'}
         permissions: {type: array, items: {$ref: '#/components/schemas/Permission'}}
-        inScope: {type: boolean, default: true}
-        tags: {$ref: '#/components/schemas/Tags'}
+        inScope:
+          type: boolean
+          default: true
+          description: Whether routing considers this member when the project's `scope` is `specifiedAgents`.
+        tags:
+          $ref: '#/components/schemas/Tags'
+          description: The member's skills and languages. If omitted, an existing member keeps their tags.
     Project:
+      description: >-
+        A Telegram bot with its members and routing settings. See `ProjectChange` for the meaning of each setting. A
+        disabled timer is returned as null. `assignOffline` is absent if it is set to `default`.
       type: object
       required: [id, name, botUsername, hasToken, mode, balance, scope, claim, claimOnly, openLimit, newPerMinute,
         reopenSeconds, firstReplySeconds, firstReplyMoves, goneSeconds, autoCompleteSeconds, messagesPerMinute,
         clickRetentionDays, hours, hoursKnownUntil, members, webhookPath]
       properties:
         etag: {$ref: '#/components/schemas/ETag'}
-        membersETag: {$ref: '#/components/schemas/ETag'}
+        membersETag:
+          $ref: '#/components/schemas/ETag'
+          description: The version of the member list, for use in `If-Match` when replacing the members.
         id: {$ref: '#/components/schemas/ID'}
         name: {type: string}
         botUsername: {type: string}
-        hasToken: {type: boolean}
+        hasToken: {type: boolean, description: Whether a bot token is set.}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
         scope: {$ref: '#/components/schemas/Scope'}
-        seats: {type: integer, description: Absent when there is no limit.}
+        seats: {type: integer, description: Absent if there is no seat limit.}
         claim: {$ref: '#/components/schemas/Claim'}
         claimOnly: {type: boolean}
         openLimit: {type: integer}
         newPerMinute: {type: integer}
-        hiddenGraceSeconds: {type: integer, description: Absent when hidden pages count as visible.}
+        hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}
         reopenSeconds: {type: integer}
         firstReplySeconds: {type: [integer, 'null']}
         firstReplyMoves: {type: integer}
         goneSeconds: {type: [integer, 'null']}
         autoCompleteSeconds: {type: [integer, 'null']}
         messagesPerMinute: {type: integer}
-        clickRetentionDays: {type: [integer, 'null'], description: 'Null: clicks are kept for ever.'}
+        clickRetentionDays: {type: [integer, 'null'], description: Null if clicks are kept indefinitely.}
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
-        hoursKnownUntil: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        hoursKnownUntil:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: >-
+            The time up to which the cluster has converted the business hours to UTC. The cluster extends this time
+            automatically. Beyond it, the project counts as open.
         members: {type: array, items: {$ref: '#/components/schemas/Member'}}
-        webhookPath: {type: string}
+        webhookPath:
+          type: string
+          description: The path at which every node accepts Telegram updates for this project.
     Projects:
       type: object
       required: [index, items, next]
@@ -3462,22 +4343,36 @@ components:
     AgentChange:
       type: object
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
-        password: {type: string, minLength: 8, maxLength: 1024, description: 8 to 1024 bytes.}
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
+        password: {type: string, minLength: 8, maxLength: 1024, description: 'The password, 8 to 1,024 bytes.'}
         isAdmin: {type: boolean}
-        isActive: {type: boolean}
+        isActive:
+          type: boolean
+          description: >-
+            Set to false to deactivate the account. Deactivation signs the agent out, disables their API tokens and
+            removes them from their open sessions.
         handOver:
-          description: With `isActive` false, who gets the sessions; without it the queue does.
+          description: >-
+            The agent who takes over the open sessions. Allowed only when `isActive` is false. By default, the sessions
+            return to the queue.
           $ref: '#/components/schemas/ID'
-        openLimit: {$ref: '#/components/schemas/Limit'}
-        newPerMinute: {$ref: '#/components/schemas/Rate'}
+        openLimit:
+          $ref: '#/components/schemas/Limit'
+          description: The agent's maximum number of open sessions across all projects. 0 means no limit.
+        newPerMinute:
+          $ref: '#/components/schemas/Rate'
+          description: The agent's maximum number of new sessions per minute across all projects. 0 means no limit.
     NewAgent:
       type: object
       required: [login, name, password]
       properties:
-        login: {type: string, minLength: 1, maxLength: 64, description: 1 to 64 bytes.}
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
-        password: {type: string, minLength: 8, maxLength: 1024, description: 8 to 1024 bytes.}
+        login:
+          type: string
+          minLength: 1
+          maxLength: 64
+          description: A unique sign-in name, 1 to 64 bytes. It cannot be changed later.
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
+        password: {type: string, minLength: 8, maxLength: 1024, description: 'The password, 8 to 1,024 bytes.'}
         isAdmin: {type: boolean, default: false}
     Agent:
       type: object
@@ -3491,10 +4386,22 @@ components:
         isActive: {type: boolean}
         away: {type: boolean}
         presence: {$ref: '#/components/schemas/PresenceWord'}
-        openSessions: {type: integer, minimum: 0, description: Those that the caller may see.}
-        openLimit: {type: integer, minimum: 0}
-        newPerMinute: {type: integer, minimum: 0}
-        onlineSeconds: {type: integer, minimum: 0, description: Absent below feature level 2.}
+        openSessions:
+          type: integer
+          minimum: 0
+          description: The number of the agent's open sessions that are visible to the caller.
+        openLimit:
+          type: integer
+          minimum: 0
+          description: The agent's maximum number of open sessions across all projects. 0 means no limit.
+        newPerMinute:
+          type: integer
+          minimum: 0
+          description: The agent's maximum number of new sessions per minute across all projects. 0 means no limit.
+        onlineSeconds:
+          type: integer
+          minimum: 0
+          description: The total time that the agent has been online. Absent below feature level 2.
     Agents:
       type: object
       required: [index, items, next]
@@ -3503,17 +4410,29 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Agent'}}
         next: {$ref: '#/components/schemas/Next'}
 
-    TokenScope: {type: string, enum: [read, sessions, manage]}
+    TokenScope:
+      type: string
+      enum: [read, sessions, manage]
+      description: |
+        The requests that an API token can make:
+
+        - `read`: `GET` requests.
+        - `sessions`: Other requests under `/api/v1/sessions`, `/api/v1/outbox` and `/api/v1/me`.
+        - `manage`: All remaining requests. A token that acts for an administrator can create accounts and set other
+          agents' passwords.
     NewToken:
       type: object
       required: [name, scopes]
       properties:
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
         agent:
-          description: For whom it acts; without it for the one who makes it.
+          description: The agent that the token acts for. Defaults to the caller.
           $ref: '#/components/schemas/ID'
         scopes: {type: array, minItems: 1, items: {$ref: '#/components/schemas/TokenScope'}}
-        expiresAt: {type: string, format: date-time, description: From when on it counts no more.}
+        expiresAt:
+          type: string
+          format: date-time
+          description: When the token expires. By default, the token is valid until it is revoked.
     Token:
       type: object
       required: [id, name, agent, scopes, createdAt, expiresAt]
@@ -3524,7 +4443,10 @@ components:
         scopes: {type: array, items: {$ref: '#/components/schemas/TokenScope'}}
         createdAt: {$ref: '#/components/schemas/Time'}
         expiresAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
-        token: {type: string, pattern: '^rh_[A-Za-z0-9_-]{43}$'}
+        token:
+          type: string
+          pattern: '^rh_[A-Za-z0-9_-]{43}$'
+          description: The secret value to send as a bearer token. Returned only when the token is created.
     Tokens:
       type: object
       required: [index, items, next]
@@ -3533,18 +4455,37 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Token'}}
         next: {$ref: '#/components/schemas/Next'}
 
-    HookEvent: {type: string, enum: [session.assigned, session.completed, link.clicked]}
+    HookEvent:
+      type: string
+      enum: [session.assigned, session.completed, link.clicked]
+      description: |
+        An event type:
+
+        - `session.assigned`: A session was assigned to an agent by routing, a claim, a transfer, a takeover or a
+          reopening.
+        - `session.completed`: A session was completed.
+        - `link.clicked`: A person clicked one of the project's magic links. Bots and prefetches do not trigger this
+          event.
     HookChange:
       type: object
       properties:
-        url: {type: string, minLength: 1, maxLength: 1024, description: An http or https URL of ASCII characters.}
+        url:
+          type: string
+          minLength: 1
+          maxLength: 1024
+          description: >-
+            The HTTP or HTTPS URL that receives events. The URL must be ASCII and have no credentials or fragment. A
+            loopback or private address fails with 422 `private_address` unless the node sets `hooks.allowPrivate`.
         events: {type: array, minItems: 1, items: {$ref: '#/components/schemas/HookEvent'}}
-        enabled: {type: boolean}
+        enabled:
+          type: boolean
+          description: Defaults to true. A disabled webhook queues no new events but keeps its pending deliveries.
     NewHook:
       allOf:
         - {$ref: '#/components/schemas/HookChange'}
         - {type: object, required: [url, events]}
     Hook:
+      description: An outgoing webhook and its delivery statistics.
       type: object
       required: [id, project, url, events, enabled, createdAt, waiting, delivered, givenUp, dropped, failures, nextTry,
         lastDelivered, lastFailed, lastError]
@@ -3555,16 +4496,27 @@ components:
         events: {type: array, items: {$ref: '#/components/schemas/HookEvent'}}
         enabled: {type: boolean}
         createdAt: {$ref: '#/components/schemas/Time'}
-        waiting: {type: integer, minimum: 0, maximum: 10000}
-        delivered: {type: integer, minimum: 0}
-        givenUp: {type: integer, minimum: 0, description: Tried for 24 hours, or passed over.}
-        dropped: {type: integer, minimum: 0, description: Made way for newer ones.}
-        failures: {type: integer, minimum: 0, description: Tries that failed one after the other, up to now.}
-        nextTry: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}], description: 'Null: at once.'}
+        waiting: {type: integer, minimum: 0, maximum: 10000, description: The number of pending deliveries.}
+        delivered: {type: integer, minimum: 0, description: The number of successful deliveries.}
+        givenUp:
+          type: integer
+          minimum: 0
+          description: The number of deliveries that were skipped, or abandoned after 24 hours.
+        dropped:
+          type: integer
+          minimum: 0
+          description: The number of deliveries that were discarded because the queue was full.
+        failures: {type: integer, minimum: 0, description: The current number of consecutive failed attempts.}
+        nextTry:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: The earliest time of the next attempt. Null if there is no retry delay.
         lastDelivered: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         lastFailed: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         lastError: {type: [string, 'null']}
-        secret: {type: string, pattern: '^rhs_[A-Za-z0-9_-]{43}$'}
+        secret:
+          type: string
+          pattern: '^rhs_[A-Za-z0-9_-]{43}$'
+          description: The signing secret. Returned only when the webhook is created or the secret is rotated.
         etag: {$ref: '#/components/schemas/ETag'}
     Hooks:
       type: object
@@ -3577,17 +4529,38 @@ components:
       type: object
       required: [delivery]
       properties:
-        delivery: {type: string}
+        delivery: {type: string, description: The ID of the queued delivery.}
     HookPost:
-      description: The body that is posted.
+      description: |
+        The JSON body that Roundhouse posts to an outgoing webhook. Each request has these headers:
+
+        - `Roundhouse-Event`: The event type.
+        - `Roundhouse-Delivery`: The delivery ID, which equals `id`.
+        - `Roundhouse-Signature`: `t=TIMESTAMP,v1=SIGNATURE`. The timestamp is in Unix seconds. The signature is the
+          hex-encoded HMAC-SHA-256 of the timestamp, a period and the raw body. The key is the whole secret, including
+          its `rhs_` prefix. Reject a request if its signature is wrong or its timestamp is more than a few minutes old.
+
+        Respond with any 2xx status within 10 seconds. A 410 response disables the webhook. Any other result, including
+        a redirect, is retried after 5 seconds, 30 seconds, 2 minutes, 10 minutes and then every hour. When an attempt
+        fails, all deliveries older than 24 hours are abandoned.
+
+        Events are delivered in order, so a failing delivery delays all later ones. Pending deliveries survive node
+        failures. An event can arrive more than once, for example after a leader change. A webhook's queue holds 10,000
+        events. A full queue drops its oldest events; from feature level 3, it drops clicks and pings before session
+        events.
       type: object
       required: [id, event, at, project, data]
       properties:
-        id: {type: string, description: The same however often it is tried; also in Roundhouse-Delivery.}
+        id:
+          type: string
+          description: The delivery ID. It is the same for every attempt, so use it to detect duplicates.
         event: {type: string, enum: [session.assigned, session.completed, link.clicked, ping]}
         at: {$ref: '#/components/schemas/Time'}
         project: {$ref: '#/components/schemas/Named'}
         data:
+          description: >-
+            Session events have `session` and `agent`. `link.clicked` has `link` and `click`. For `ping`, this object is
+            empty.
           type: object
           properties:
             session:
@@ -3595,9 +4568,14 @@ components:
               required: [id, version, customer]
               properties:
                 id: {$ref: '#/components/schemas/ID'}
-                version: {type: integer}
-                customer: {type: [string, 'null'], description: The customer's number at Telegram.}
-            agent: {$ref: '#/components/schemas/Named'}
+                version: {type: integer, description: The session's version immediately after the event.}
+                customer:
+                  type: [string, 'null']
+                  description: The customer's Telegram user ID, or a negative pseudonym after erasure.
+            agent:
+              $ref: '#/components/schemas/Named'
+              description: >-
+                The assigned agent, or the last agent of a completed session. Absent if the session was never assigned.
             link:
               type: object
               required: [id, code, name]
@@ -3622,19 +4600,64 @@ components:
     LinkChange:
       type: object
       properties:
-        code: {type: string, pattern: '^[A-Za-z0-9_-]{1,64}$'}
-        name: {type: string, minLength: 1, maxLength: 100, description: 1 to 100 bytes.}
-        enabled: {type: boolean}
-        expires: {type: string, description: 'A time; empty: never.'}
-        open: {type: string, enum: [web, app]}
-        pool: {type: string, description: 'A pool''s id; empty: none.'}
-        prefer: {$ref: '#/components/schemas/MemberRule'}
-        language: {type: string, maxLength: 35}
+        code:
+          type: string
+          pattern: '^[A-Za-z0-9_-]{1,64}$'
+          description: >-
+            The path of the link's URL, unique in the cluster. A new link gets a random 8-character code by default.
+            Paths that Roundhouse uses itself, such as `api`, are reserved.
+        name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
+        enabled: {type: boolean, description: A disabled link responds with 410.}
+        expires:
+          type: string
+          description: >-
+            The RFC 3339 timestamp from which the link responds with 410. An empty string means that the link never
+            expires. Set a later time to renew an expired link.
+        open:
+          type: string
+          enum: [web, app]
+          description: >-
+            `web` (the default) redirects to a `https://t.me/` URL. `app` redirects to a `tg://` URL, which opens the
+            Telegram app directly.
+        pool:
+          type: string
+          description: >-
+            The ID of the pool to which the link's sessions are restricted. An empty string removes the restriction.
+            Cannot be combined with `prefer`.
+        prefer:
+          $ref: '#/components/schemas/MemberRule'
+          description: >-
+            The members that routing considers first. If none of them is eligible, routing considers the other members
+            immediately.
+        language:
+          type: string
+          maxLength: 35
+          description: >-
+            The BCP 47 language used to route the link's sessions. An empty string means the customer's Telegram
+            language.
         utm: {$ref: '#/components/schemas/LinkUTM'}
-        rules: {type: array, maxItems: 32, items: {$ref: '#/components/schemas/LinkRule'}}
-        addresses: {type: string, enum: [whole, truncated, dropped]}
-        version: {type: integer, minimum: 0, description: The one that was seen.}
+        rules:
+          type: array
+          maxItems: 32
+          items: {$ref: '#/components/schemas/LinkRule'}
+          description: >-
+            Rules that override the link's target based on a click's query parameters. The first matching rule applies.
+        addresses:
+          type: string
+          enum: [whole, truncated, dropped]
+          description: >-
+            How much of a visitor's IP address is stored: all of it (`whole`, the default), only the /24 IPv4 or /48
+            IPv6 network (`truncated`), or nothing (`dropped`).
+        version:
+          type: integer
+          minimum: 0
+          description: >-
+            The link's `version` as last seen by the caller. If provided, an update fails with 409 `version_conflict`
+            when the link has changed.
     LinkUTM:
+      description: >-
+        Default UTM values for clicks that lack the corresponding `utm_` parameter. Each value is limited to 100 bytes.
+        An omitted field keeps its value, and an empty string clears it.
       type: object
       properties:
         source: {type: string, maxLength: 100}
@@ -3646,12 +4669,25 @@ components:
       type: object
       required: [name, value, project]
       properties:
-        name: {type: string, minLength: 1, maxLength: 100}
-        value: {type: string, maxLength: 100}
-        project: {$ref: '#/components/schemas/ID'}
-        pool: {type: string, pattern: '^([1-9][0-9]{0,17})?$', description: A pool of that project; empty or absent, none.}
-        language: {type: string, maxLength: 35, description: 'Of the customer; empty or absent: as without the rule.'}
+        name: {type: string, minLength: 1, maxLength: 100, description: The name of the query parameter to match.}
+        value: {type: string, maxLength: 100, description: The exact value that the parameter must have.}
+        project:
+          $ref: '#/components/schemas/ID'
+          description: The project whose bot the click is redirected to. The caller must manage this project.
+        pool:
+          type: string
+          pattern: '^([1-9][0-9]{0,17})?$'
+          description: The ID of a pool in that project. If empty or omitted, the rule does not set a pool.
+        language:
+          type: string
+          maxLength: 35
+          description: >-
+            The BCP 47 language used to route the session. If empty or omitted, the rule does not set a language.
     ClickProperty:
+      description: >-
+        A property by which clicks are grouped. `source`, `medium`, `campaign`, `term` and `content` are UTM parameters.
+        `referrer` is the referring host. `network` is the visitor's /24 or /48 network. `system` is the operating
+        system. `hour` and `day` are in UTC.
       type: string
       enum: [source, medium, campaign, term, content, referrer, network, language, browser, system, device, node,
         hour, day]
@@ -3659,18 +4695,32 @@ components:
       type: object
       required: [total, human, unique, unidentified]
       properties:
-        value: {type: string}
+        value:
+          type: string
+          description: The value of the `by` property. Present only in the `items` of a link's report.
         total: {type: integer, minimum: 0}
-        human: {type: integer, minimum: 0}
-        other: {type: integer, minimum: 0}
-        unique: {type: integer, minimum: 0}
-        unidentified: {type: integer, minimum: 0}
+        human: {type: integer, minimum: 0, description: The number of clicks by people.}
+        other:
+          type: integer
+          minimum: 0
+          description: The number of `HEAD` requests, prefetches and bot requests. Present only if `value` is absent.
+        unique:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of human clicks with no other click by the same visitor in the preceding `uniqueHours`.
+        unidentified:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of human clicks without a visitor fingerprint. Each such click counts as unique. A click has no
+            fingerprint if the browser sent `Sec-GPC: 1` or the link's `addresses` is `dropped`.
     FirstAndLast:
       type: object
       required: [first, last]
       properties:
-        first: {type: integer, minimum: 0}
-        last: {type: integer, minimum: 0}
+        first: {type: integer, minimum: 0, description: The first-touch count.}
+        last: {type: integer, minimum: 0, description: The last-touch count.}
     LinkReport:
       type: object
       required: [index, link, uniqueHours, whole, keptSince, clicks, funnel, attribution, by, items]
@@ -3678,32 +4728,55 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         link: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
-        whole: {type: boolean, description: False when there were more clicks than a report takes.}
+        whole: {type: boolean, description: 'False if the report was truncated at 1,000,000 human clicks.'}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
-          description: Clicks before are not counted; null when all are kept.
+          description: >-
+            The start of the click retention period. Older clicks are not counted. Null if clicks are kept indefinitely.
         clicks: {$ref: '#/components/schemas/ClickCount'}
         funnel: {$ref: '#/components/schemas/LinkFunnel'}
         attribution: {$ref: '#/components/schemas/LinkAttribution'}
         by: {oneOf: [{$ref: '#/components/schemas/ClickProperty'}, {type: 'null'}]}
-        items: {type: array, items: {$ref: '#/components/schemas/ClickCount'}}
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/ClickCount'}
+          description: >-
+            The click counts for the 1,000 most frequent values of `by`. For `hour` and `day`, the counts cover the
+            newest 10,000 values in chronological order. All other values are combined under `(rest)`.
     LinkFunnel:
       type: object
-      description: Clicks by people, and start tokens by how far they got, each counted once.
+      description: |
+        The conversion funnel of a link. Each click issues a start token, which Telegram passes to the bot. Each step
+        after `clicks` counts a subset of the tokens in the previous step.
+
+        A token counts once, in the first session in which it was used. Two tokens in one session count twice. Tokens
+        with the status `shared` or `foreignToken` are not counted, and neither are tokens after the 15th in a session.
       required: [clicks, starts, assigned, firstReplies, completed]
       properties:
-        clicks: {type: integer, minimum: 0}
-        starts: {type: integer, minimum: 0}
-        assigned: {type: integer, minimum: 0}
-        firstReplies: {type: integer, minimum: 0}
-        completed: {type: integer, minimum: 0}
+        clicks: {type: integer, minimum: 0, description: The number of human clicks.}
+        starts: {type: integer, minimum: 0, description: The number of tokens with which a customer started the bot.}
+        assigned: {type: integer, minimum: 0, description: The number of tokens whose session was assigned to an agent.}
+        firstReplies:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of tokens whose session also received an agent's reply. Automatic messages do not count.
+        completed:
+          type: integer
+          minimum: 0
+          description: The number of tokens whose session received a reply and is now completed.
     LinkAttribution:
       type: object
-      description: Sessions, and customers over all their sessions, that the link led here first and last.
+      description: First-touch and last-touch attribution.
       required: [sessions, customers]
       properties:
-        sessions: {$ref: '#/components/schemas/FirstAndLast'}
-        customers: {$ref: '#/components/schemas/FirstAndLast'}
+        sessions:
+          $ref: '#/components/schemas/FirstAndLast'
+          description: The number of sessions for which this link was the first or the last link.
+        customers:
+          $ref: '#/components/schemas/FirstAndLast'
+          description: >-
+            The number of customers for whom this link was the first or the last link across all their sessions.
     LinksReport:
       type: object
       required: [index, project, uniqueHours, whole, keptSince, clicks, funnel, attribution, items]
@@ -3711,14 +4784,19 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         project: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
-        whole: {type: boolean, description: False when there were more clicks than a report takes.}
+        whole: {type: boolean, description: 'False if the report was truncated at 1,000,000 human clicks.'}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
-          description: Clicks before are not counted; null when all are kept.
-        clicks: {$ref: '#/components/schemas/ClickCount'}
+          description: >-
+            The start of the click retention period. Older clicks are not counted. Null if clicks are kept indefinitely.
+        clicks:
+          $ref: '#/components/schemas/ClickCount'
+          description: >-
+            The counts for all links combined. A visitor who clicked several links counts as unique only once.
         funnel: {$ref: '#/components/schemas/LinkFunnel'}
         attribution: {$ref: '#/components/schemas/LinkAttribution'}
         items:
+          description: One entry per link, most clicked first.
           type: array
           items:
             type: object
@@ -3731,13 +4809,20 @@ components:
               funnel: {$ref: '#/components/schemas/LinkFunnel'}
               attribution: {$ref: '#/components/schemas/LinkAttribution'}
     AuditLine:
+      description: An entry in the audit log.
       type: object
       required: [index, at, actor, token, act, subject, project, changes, more]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         at: {$ref: '#/components/schemas/Time'}
-        actor: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
-        token: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+        actor:
+          oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]
+          description: >-
+            The agent who made the change. Null for an operator command or an automatic change, such as a Telegram
+            webhook failover.
+        token:
+          oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]
+          description: The API token used for the change, or null.
         act:
           type: string
           enum: [createdAgent, changedAgent, forcedOffline, createdProject, changedProject, changedMembers,
@@ -3745,6 +4830,7 @@ components:
             revokedToken, raisedLevel, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]
         subject:
+          description: The resource that was changed.
           type: object
           required: [kind, id, name]
           properties:
@@ -3753,6 +4839,7 @@ components:
             name: {type: string}
         project: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
         changes:
+          description: Up to 64 changed fields. Values are truncated to 400 bytes.
           type: array
           items:
             type: object
@@ -3761,28 +4848,40 @@ components:
               field: {type: string}
               before: {type: [string, 'null']}
               after: {type: [string, 'null']}
-              secret: {type: boolean, description: Its values are never shown.}
-        more: {type: integer, minimum: 0, description: How many more fields were changed.}
+              secret:
+                type: boolean
+                description: >-
+                  True for a password, token or secret. The `before` and `after` values of such a field are always null.
+        more: {type: integer, minimum: 0, description: The number of changed fields omitted from `changes`.}
     AuditLines:
       type: object
       required: [index, items, next]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/AuditLine'}}
-        next: {type: [string, 'null']}
+        next: {type: [string, 'null'], description: 'The cursor of the next page, or null on the last page.'}
     Erasure:
+      description: The progress of erasing one customer's data.
       type: object
       required: [index, id, project, by, askedAt, customer, sessions, finishedAt, finishedIndex, nodes, done]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/Named'}
-        by: {$ref: '#/components/schemas/Named'}
+        by: {$ref: '#/components/schemas/Named', description: The manager who requested the erasure.}
         askedAt: {$ref: '#/components/schemas/Time'}
-        customer: {type: string, description: What stands in the place of the customer's number.}
-        sessions: {type: integer, minimum: 0, description: Sessions that say nothing of the customer any more.}
-        finishedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}], description: Null while it is under way.}
-        finishedIndex: {oneOf: [{$ref: '#/components/schemas/Index'}, {type: 'null'}]}
+        customer:
+          type: string
+          description: >-
+            The pseudonym that replaces the Telegram user ID. It is a negative number derived only from the erasure's
+            ID.
+        sessions: {type: integer, minimum: 0, description: The number of sessions erased so far.}
+        finishedAt:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: When the data was removed from the replicated state. Null while the erasure is in progress.
+        finishedIndex:
+          oneOf: [{$ref: '#/components/schemas/Index'}, {type: 'null'}]
+          description: The log index that corresponds to `finishedAt`.
         nodes:
           type: array
           items:
@@ -3790,9 +4889,16 @@ components:
             required: [node, erasedThrough, done]
             properties:
               node: {type: string}
-              erasedThrough: {$ref: '#/components/schemas/Index'}
-              done: {type: boolean, description: 'Nothing of it is in what the node reads of its files: rows, search, journal, log. Free pages of log.db and spool.db keep bytes until they are used again.'}
-        done: {type: boolean, description: It is finished and done on every node.}
+              erasedThrough:
+                $ref: '#/components/schemas/Index'
+                description: The log index up to which the node has purged erased data from its files.
+              done:
+                type: boolean
+                description: >-
+                  Whether the node has purged the data from its database, search index, routing journal and log. A node
+                  compacts its log within `limits.erasureMinutes` (60 by default) of `finishedAt`. Free pages in
+                  `log.db` and `spool.db` can retain erased bytes until they are reused.
+        done: {type: boolean, description: Whether the erasure has finished and every node is done.}
     Erasures:
       type: object
       required: [index, items, next]
@@ -3806,13 +4912,14 @@ components:
       properties:
         index: {$ref: '#/components/schemas/Index'}
         project: {$ref: '#/components/schemas/Named'}
-        user: {$ref: '#/components/schemas/ID'}
-        isBarred: {type: boolean}
-        whole: {type: boolean, description: False when there is more than one answer holds.}
+        user: {$ref: '#/components/schemas/ID', description: The customer's Telegram user ID.}
+        isBarred: {type: boolean, description: Whether the team has blocked the customer.}
+        whole: {type: boolean, description: False if more data follows this response.}
         next:
           type: [string, 'null']
-          description: The `cursor` of the rest. That begins with the last session of this answer where more happened
-            in it.
+          description: >-
+            The cursor of the next page, or null on the last page. If the last session on this page was truncated, the
+            next page repeats that session with its remaining items.
         sessions:
           type: array
           items:
@@ -3828,6 +4935,7 @@ components:
               language: {type: string}
               tags: {type: array, items: {type: string}}
               links:
+                description: The magic links that led to the session.
                 type: array
                 items:
                   type: object
@@ -3835,35 +4943,89 @@ components:
                   properties:
                     link: {$ref: '#/components/schemas/Named'}
                     clickedAt: {$ref: '#/components/schemas/Time'}
-                    startedAt: {$ref: '#/components/schemas/Time'}
-                    click: {oneOf: [{$ref: '#/components/schemas/Click'}, {type: 'null'}]}
+                    startedAt:
+                      $ref: '#/components/schemas/Time'
+                      description: When the customer started the bot from this link.
+                    click:
+                      oneOf: [{$ref: '#/components/schemas/Click'}, {type: 'null'}]
+                      description: The click's details. Null if the click is not stored or belongs to another visitor.
               items: {type: array, items: {$ref: '#/components/schemas/HistoryItem'}}
     Lengths:
       type: object
-      description: Lengths of time in seconds; the nearest ranks, null without any.
+      description: >-
+        A distribution of durations in seconds. Percentiles use the nearest-rank method and are null if `count` is 0.
       required: [count, median, p90]
       properties:
         count: {type: integer, minimum: 0}
         median: {type: [number, 'null'], minimum: 0}
         p90: {type: [number, 'null'], minimum: 0}
     Figures:
+      description: >-
+        Statistics for a project or for one agent. An *opening* is a customer message that opens or reopens a session. A
+        measurement that starts at an opening belongs to the time range that contains the opening, even if it ends
+        later. For an agent, `inTime`, `judged`, `offline` and `assignment` cover the openings that were first assigned
+        to that agent. All durations are measured in log time.
       type: object
       required: [sessions, inTime, judged, successRate, offline, assignment, firstReply, resolution, openNow,
         meanOpen, handedOn, received, bounces]
       properties:
-        sessions: {type: integer, minimum: 0}
-        inTime: {type: integer, minimum: 0}
-        judged: {type: integer, minimum: 0}
-        successRate: {type: [number, 'null'], minimum: 0, maximum: 1, description: inTime of judged.}
-        offline: {type: integer, minimum: 0}
-        assignment: {$ref: '#/components/schemas/Lengths'}
-        firstReply: {$ref: '#/components/schemas/Lengths'}
-        resolution: {$ref: '#/components/schemas/Lengths'}
-        openNow: {type: integer, minimum: 0}
-        meanOpen: {type: [number, 'null'], minimum: 0}
-        handedOn: {type: integer, minimum: 0}
-        received: {type: integer, minimum: 0}
-        bounces: {type: integer, minimum: 0}
+        sessions:
+          type: integer
+          minimum: 0
+          description: For a project, the number of openings. For an agent, the number of assignments.
+        inTime:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of evaluated openings that were claimed, or assigned to a `receiving` agent, within 60 seconds.
+        judged:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of openings evaluated for `successRate`. This excludes openings counted in `offline` and openings
+            held outside business hours. It also excludes unassigned openings that are less than 60 seconds old or that
+            ended within 60 seconds.
+        successRate:
+          type: [number, 'null']
+          minimum: 0
+          maximum: 1
+          description: '`inTime` divided by `judged`. Null if `judged` is 0.'
+        offline:
+          type: integer
+          minimum: 0
+          description: The number of openings first assigned to an agent who was not `receiving`.
+        assignment:
+          $ref: '#/components/schemas/Lengths'
+          description: The time from an opening to its first assignment.
+        firstReply:
+          $ref: '#/components/schemas/Lengths'
+          description: >-
+            For a project, the time from an opening to the first reply by an agent. For an agent, the time from an
+            assignment to that agent's first reply. Automatic messages do not count.
+        resolution:
+          $ref: '#/components/schemas/Lengths'
+          description: >-
+            The time from an opening to completion. For an auto-completed session, the time ends at the last reply. A
+            completion does not count if an agent then reopened the session.
+        openNow: {type: integer, minimum: 0, description: The number of sessions that are currently assigned.}
+        meanOpen:
+          type: [number, 'null']
+          minimum: 0
+          description: The average number of assigned sessions over the elapsed part of the time range.
+        handedOn:
+          type: integer
+          minimum: 0
+          description: The number of sessions transferred or handed over to another agent. Takeovers do not count.
+        received:
+          type: integer
+          minimum: 0
+          description: The number of sessions received through such a transfer or handover.
+        bounces:
+          type: integer
+          minimum: 0
+          description: >-
+            The number of times a session returned to routing because its agent unassigned it, missed the first-reply
+            timer, stayed offline or left the project.
     Numbers:
       type: object
       required: [index, project, from, to, whole, unassignedNow, all, before, alert, agents]
@@ -3872,18 +5034,25 @@ components:
         project: {$ref: '#/components/schemas/Named'}
         from: {$ref: '#/components/schemas/Time'}
         to: {$ref: '#/components/schemas/Time'}
-        whole: {type: boolean, description: False when there were more sessions than are read.}
-        unassignedNow: {type: integer, minimum: 0}
-        all: {$ref: '#/components/schemas/Figures'}
+        whole:
+          type: boolean
+          description: >-
+            False if the statistics are incomplete. A report reads up to 200,000 sessions and up to 10,000 history items
+            per session.
+        unassignedNow: {type: integer, minimum: 0, description: The number of sessions that are currently in the queue.}
+        all: {$ref: '#/components/schemas/Figures', description: The statistics for the whole project.}
         before:
           type: object
-          description: The window of the same length before.
+          description: The success rate in the preceding period of equal length.
           required: [inTime, judged, successRate]
           properties:
             inTime: {type: integer, minimum: 0}
             judged: {type: integer, minimum: 0}
             successRate: {type: [number, 'null'], minimum: 0, maximum: 1}
         alert:
+          description: >-
+            Set when the success rate is 20 or more percentage points below that of the preceding period. Both periods
+            need at least 20 evaluated openings. Otherwise null.
           oneOf:
             - type: object
               required: [code, text]
@@ -3892,6 +5061,7 @@ components:
                 text: {type: string}
             - {type: 'null'}
         agents:
+          description: The current members in list order, followed by former members who had sessions in the time range.
           type: array
           items:
             type: object
@@ -3900,35 +5070,50 @@ components:
               agent: {$ref: '#/components/schemas/Named'}
               isMember: {type: boolean}
               figures: {$ref: '#/components/schemas/Figures'}
-              onlineSeconds: {type: integer, minimum: 0}
+              onlineSeconds:
+                type: integer
+                minimum: 0
+                description: The time that the agent was online during the time range.
               lastSignIn: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
-              isInactive: {type: boolean}
+              isInactive:
+                type: boolean
+                description: True for a current member whose account is active but who has not signed in for 7 days.
     Click:
+      description: One request for a magic link. Visitor details that were not stored are empty.
       type: object
       required: [at, node, kind, address, browser, system, device, referrer, language, query, utm, fingerprint]
       properties:
         at: {$ref: '#/components/schemas/Time'}
-        node: {type: string}
-        kind: {type: string, enum: [human, head, prefetch, bot]}
-        address: {type: string}
+        node: {type: string, description: The ID of the node that served the redirect.}
+        kind:
+          type: string
+          enum: [human, head, prefetch, bot]
+          description: >-
+            `human` is a click by a person. `head` is a `HEAD` request, `prefetch` is a browser prefetch or preview, and
+            `bot` is a crawler or another automated client.
+        address: {type: string, description: "The visitor's IP address, as limited by the link's `addresses` setting."}
         browser: {type: string}
-        system: {type: string}
+        system: {type: string, description: 'The operating system, derived from the `User-Agent` header.'}
         device: {type: string}
         referrer: {type: string}
-        language: {type: string}
-        query: {type: string}
+        language: {type: string, description: The `Accept-Language` header.}
+        query: {type: string, description: "The query string, with the link's default UTM values added."}
         utm:
           type: object
           required: [source, medium, campaign, term, content]
           additionalProperties: {type: string}
-        fingerprint: {type: [string, 'null']}
+        fingerprint:
+          type: [string, 'null']
+          description: >-
+            A keyed hash of the stored address, user agent and language, used to count unique visitors. Null if the
+            visitor could not be identified.
     Clicks:
       type: object
       required: [index, items, next]
       properties:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Click'}}
-        next: {type: [string, 'null']}
+        next: {type: [string, 'null'], description: 'The cursor of the next page, or null on the last page.'}
     NewLink:
       allOf: [{$ref: '#/components/schemas/LinkChange'}]
       type: object
@@ -3936,6 +5121,8 @@ components:
       properties:
         project: {$ref: '#/components/schemas/ID'}
     Link:
+      description: >-
+        A magic link, which redirects visitors to the project's bot. See `LinkChange` for the writable fields.
       type: object
       required: [id, code, url, name, project, enabled, expires, open, pool, prefer, language,
         humanClicks, otherClicks, starts, version, utm, rules, addresses]
@@ -3943,7 +5130,7 @@ components:
         etag: {$ref: '#/components/schemas/ETag'}
         id: {$ref: '#/components/schemas/ID'}
         code: {type: string}
-        url: {type: string}
+        url: {type: string, description: "The link's URL, based on the public URL of the responding node."}
         name: {type: string}
         project: {$ref: '#/components/schemas/ID'}
         enabled: {type: boolean}
@@ -3952,10 +5139,16 @@ components:
         pool: {type: [string, 'null']}
         prefer: {$ref: '#/components/schemas/MemberRule'}
         language: {type: string}
-        humanClicks: {type: integer, minimum: 0}
-        otherClicks: {type: integer, minimum: 0}
-        starts: {type: integer, minimum: 0}
-        version: {type: integer, minimum: 1}
+        humanClicks: {type: integer, minimum: 0, description: The total number of clicks by people.}
+        otherClicks:
+          type: integer
+          minimum: 0
+          description: The total number of `HEAD` requests, prefetches and bot requests.
+        starts:
+          type: integer
+          minimum: 0
+          description: The total number of clicks after which a customer started the bot.
+        version: {type: integer, minimum: 1, description: Increases with each update to the link.}
         utm: {$ref: '#/components/schemas/LinkUTM'}
         rules: {type: array, items: {$ref: '#/components/schemas/LinkRule'}}
         addresses: {type: string, enum: [whole, truncated, dropped]}
@@ -3973,57 +5166,77 @@ components:
         statePendingRows, spooledClicks, waitingRequests, consoles, connections, reachablePeers, members, membership,
         isMembershipCommitted, ready, logTime, publicURL]
       properties:
-        cluster: {type: string}
-        node: {type: integer}
-        version: {type: string}
-        role: {type: string}
-        leader: {type: integer}
-        term: {type: integer}
-        commit: {type: integer}
-        applied: {type: integer}
-        durable: {type: integer}
-        last: {type: integer}
-        base: {type: integer, description: Just before the first entry of the log.}
-        digest: {type: string}
-        stateWritten: {type: integer}
-        statePendingRows: {type: integer}
-        spooledClicks: {type: integer}
-        waitingRequests: {type: integer}
-        consoles: {type: integer}
-        connections: {type: integer}
+        cluster: {type: string, description: The name of the cluster.}
+        node: {type: integer, description: The ID of the responding node.}
+        version: {type: string, description: The node's Roundhouse release.}
+        role: {type: string, description: "The node's Raft role: `leader`, `follower`, `candidate` or `preCandidate`."}
+        leader: {type: integer, description: The ID of the leader. Absent if the node knows of no leader.}
+        term: {type: integer, description: The current Raft term.}
+        commit: {type: integer, description: The last log index known to be committed.}
+        applied: {type: integer, description: The last log index applied to the node's state.}
+        durable: {type: integer, description: The last log index persisted on the node's disk.}
+        last: {type: integer, description: The last index in the node's log.}
+        base: {type: integer, description: The index just before the first entry in the node's log.}
+        digest:
+          type: string
+          description: A checksum of the state changes up to `applied`. Nodes at the same index have the same digest.
+        stateWritten: {type: integer, description: The last log index written to `state.db`.}
+        statePendingRows: {type: integer, description: The number of rows waiting to be written to `state.db`.}
+        spooledClicks:
+          type: integer
+          description: The number of clicks that this node has stored locally and not yet replicated.
+        waitingRequests: {type: integer, description: The number of requests waiting for a result from the cluster.}
+        consoles: {type: integer, description: The number of open console WebSockets.}
+        connections: {type: integer, description: The number of open connections on the public listener.}
         reachablePeers: {type: array, items: {type: integer}}
         members:
+          description: The replication progress of each node. Empty unless the responding node is the leader.
           type: array
           items:
             type: object
             required: [id, match, lag]
-            properties: {id: {type: integer}, match: {type: integer}, lag: {type: integer}}
+            properties:
+              id: {type: integer}
+              match: {type: integer, description: The last log index known to be persisted on that node.}
+              lag: {type: integer, description: The number of log entries by which that node is behind the leader.}
         membership:
+          description: The nodes in the latest cluster membership that this node knows.
           type: array
           items:
             type: object
             required: [node, isVoter, isReachable]
             properties:
               node: {type: integer}
-              peer: {type: string}
+              peer: {type: string, description: The address at which other nodes reach that node.}
               isVoter: {type: boolean}
               isReachable: {type: boolean}
-              newestLevel: {type: integer}
-        isMembershipCommitted: {type: boolean}
-        disk: {type: string, enum: [ok, low, full]}
+              newestLevel: {type: integer, description: 'The highest feature level that the member supports, if known.'}
+        isMembershipCommitted: {type: boolean, description: Whether the membership in `membership` is committed.}
+        disk:
+          type: string
+          enum: [ok, low, full]
+          description: The free disk space on the node. A node with a `full` disk rejects writes.
         diskFreeBytes: {type: integer}
-        storageNotes: {type: array, items: {type: string}}
+        storageNotes:
+          type: array
+          items: {type: string}
+          description: Human-readable warnings about disk space or corrupt rows.
         ready: {type: boolean}
-        reason: {type: string}
-        logTime: {$ref: '#/components/schemas/Time'}
+        reason: {type: string, description: Why the node is not ready. Absent if `ready` is true.}
+        logTime:
+          $ref: '#/components/schemas/Time'
+          description: The cluster's replicated clock, which drives timestamps and timers.
         publicURL: {type: string}
-        level: {type: integer}
-        newestLevel: {type: integer}
-        erasedThrough: {type: integer, description: Nothing that was erased up to this log index is in the node's files.}
-        lastErasure: {type: integer, description: The log index up to which customers were erased.}
-        electionTimeoutMilliseconds: {type: integer, description: The election timeout in force at this node.}
+        level: {type: integer, description: The cluster's current feature level.}
+        newestLevel: {type: integer, description: The highest feature level that this node supports.}
+        erasedThrough:
+          type: integer
+          description: The log index up to which the node has purged erased data from its files.
+        lastErasure: {type: integer, description: 'The log index at which the most recent erasure finished, or 0.'}
+        electionTimeoutMilliseconds: {type: integer, description: The node's current election timeout.}
         clocks:
-          description: How far each known wall clock is ahead of the cluster's time; negative if it is behind.
+          description: >-
+            The offset of each known wall clock from cluster time. A positive offset means that the clock is ahead.
           type: array
           items:
             type: object
@@ -4031,8 +5244,13 @@ components:
             properties:
               node: {type: integer}
               skewMilliseconds: {type: integer}
-        logTimeSkewMilliseconds: {type: integer, description: How far log time is ahead of the majority's clocks. Absent if too few clocks are known.}
-        clockNotes: {type: array, items: {type: string}, description: Each skew above 5 seconds with its remedy.}
+        logTimeSkewMilliseconds:
+          type: integer
+          description: How far log time is ahead of the majority's clocks. Absent if too few clocks are known.
+        clockNotes:
+          type: array
+          items: {type: string}
+          description: A human-readable warning and remedy for each clock skew above 5 seconds.
 
     ExportedSession:
       type: object
@@ -4040,13 +5258,21 @@ components:
       properties:
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/ID'}
-        user: {type: string}
+        user: {type: string, description: The customer's Telegram user ID.}
         state: {type: string, enum: [unassigned, assigned, completed]}
         version: {type: integer, minimum: 0}
         owner: {type: [string, 'null']}
-        whole: {type: boolean, description: False when more happened in it than an answer holds; its history has the rest.}
-        messages: {type: array, items: {type: integer}, description: 'Telegram''s message numbers as they arrived.'}
+        whole:
+          type: boolean
+          description: >-
+            False if the session was too large for one page and was truncated. Use the history operation to read the
+            rest.
+        messages:
+          type: array
+          items: {type: integer}
+          description: The Telegram message IDs of the customer's messages, in order of arrival.
         events:
+          description: A condensed form of the session's history items, oldest first. Agents are given by ID.
           type: array
           items:
             type: object
@@ -4055,7 +5281,7 @@ components:
               index: {type: integer}
               kind: {type: string}
               from: {type: string, enum: [customer, agent, system]}
-              message: {type: integer}
+              message: {type: integer, description: The Telegram message ID of a customer's message.}
               agent: {type: string}
               to: {type: string}
               text: {type: string}
@@ -4068,16 +5294,35 @@ components:
             required: [index, event, cause, way, chosen, override, cursorBefore, cursorAfter, candidates, roster, rosterVersion]
             properties:
               index: {type: integer}
-              event: {type: integer, description: The place of its event in the list above.}
+              event: {type: integer, description: The zero-based position of the corresponding item in `events`.}
               cause: {type: string}
-              way: {type: string}
+              way:
+                type: string
+                description: |
+                  How the decision ended:
+
+                  - `mode`: The routing mode chose an eligible agent.
+                  - `offline`: `assignOffline` chose an agent who was not `receiving`.
+                  - `lastOwner`: The session returned to its previous agent.
+                  - `named`: The session was assigned manually.
+                  - `behindQueue`: The session was queued behind earlier sessions.
+                  - `held`: The session was held outside business hours.
+                  - `none`: No agent was chosen.
               chosen: {type: [string, 'null']}
               override: {type: boolean}
-              cursorBefore: {type: [string, 'null']}
-              cursorAfter: {type: [string, 'null']}
-              candidates: {type: array, items: {type: string}}
-              roster: {type: array, items: {type: string}}
-              rosterVersion: {type: integer}
+              cursorBefore:
+                type: [string, 'null']
+                description: >-
+                  The round-robin position before the decision, given as the ID of the agent who was chosen last.
+              cursorAfter: {type: [string, 'null'], description: The round-robin position after the decision.}
+              candidates:
+                type: array
+                items: {type: string}
+                description: The IDs of the eligible members, in list order.
+              roster: {type: array, items: {type: string}, description: 'The IDs of all members, in list order.'}
+              rosterVersion:
+                type: integer
+                description: The version of the project's settings and member list that the decision used.
     ExportedSessions:
       type: object
       required: [index, items, next]
