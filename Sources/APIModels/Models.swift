@@ -1,7 +1,7 @@
 import Foundation
 
-/// The bodies of the API, as docs/API.md describes them. Identifiers are strings of digits, because
-/// JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
+/// The bodies of the API, as docs/openapi.yaml describes them. Identifiers are strings of digits,
+/// because JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
 package enum API {
     /// A person or thing by id and name.
     package struct Named: Codable, Hashable {

@@ -3,7 +3,7 @@ import Foundation
 @testable import Raft
 
 /// A protocol story: a text file of commands to a small cluster, each block followed by what came
-/// of it. docs/TESTING.md describes the language.
+/// of it. docs/internals/testing.md describes the language.
 struct Story {
     /// A comment, commands, and what is told of them.
     struct Block {

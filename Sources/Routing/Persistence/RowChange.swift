@@ -1,4 +1,4 @@
-/// One row of state.db written or deleted. Rows are pure values: Storage knows no meaning, and
+/// One row of state.db written or deleted. Rows are pure values: Storage stores them as bytes, and
 /// `RoutingState` is rebuilt from rows alone.
 public struct RowChange: Hashable, Sendable {
     /// Which table; `RowTable` names them.
