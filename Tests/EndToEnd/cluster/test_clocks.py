@@ -173,7 +173,9 @@ def test_log_time_that_is_ahead_is_set_back(new_clocked_desk):
     desk.write(earlier, "Written while log time was ahead")
     for clock in clocks.values():
         clock.set_clock(0)
-    wait_until("skew is seen", lambda: metric(cluster[1], "roundhouse_log_time_skew_ms") > DAY)
+    wait_until("every node has read the corrected clocks", lambda: all(
+        metric(node, "roundhouse_log_time_skew_ms") > DAY
+        and metric(node, "roundhouse_cluster_clock_skew_max_ms") < DAY for node in cluster.nodes))
     assert click(desk, cluster[1], code) == 410
     refused = roundhouse(cluster[1], "clock", "sync")
     assert refused.returncode == 75 and "roundhouse level raise" in refused.stderr
