@@ -40,7 +40,7 @@ package struct Problem: Error, Encodable {
 
     /// The scheme that a 401 asks for. Browsers show no login dialog for either.
     private var challenge: String {
-        code == Problem.notProved.code
+        code == "not_proved"
             ? "Roundhouse realm=\"operations\"" : "Bearer realm=\"roundhouse\""
     }
 
@@ -177,13 +177,4 @@ extension JSON {
             return "The body cannot be decoded."
         }
     }
-}
-
-extension Problem {
-    package static let notProved = Problem(
-        401, "not_proved", "Operator authentication failed",
-        detail: "The request is not signed with the cluster key, or its challenge has expired or "
-            + "was already used.",
-        hint: "Run the `roundhouse` command with a configuration whose clusterKeyFile contains "
-            + "this cluster's key.")
 }

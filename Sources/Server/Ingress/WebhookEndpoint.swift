@@ -162,74 +162,11 @@ extension APIServer {
         }
     }
 
-    /// An update as the router takes it.
-    private func content(
-        of update: Update, in project: ProjectID
-    ) -> InboundUpdate.Content {
-        switch update.content {
-        case .message(let message) where message.from.id > 0:
-            .message(inbound(message, in: project))
-        case .editedMessage(let message) where message.from.id > 0:
-            .edit(inbound(message, in: project))
-        case .callbackQuery(let query) where query.from.id > 0:
-            .callback(user: TelegramID(query.from.id), data: query.data)
-        case .myChatMember(let user, let isBlocked) where user.id > 0:
-            .blocked(TelegramID(user.id), isBlocked)
-        case .other(let kind): .unsupported(kind: kind)
-        // Telegram numbers people from 1; below 0 are the pseudonyms of who was erased.
-        case .message, .editedMessage, .callbackQuery, .myChatMember:
-            .unsupported(kind: "nobody")
-        }
-    }
-
-    private func inbound(_ message: Message, in project: ProjectID) -> InboundMessage {
-        let start = start(of: message)
-        var text = message.text
-        // A token is for routing, not for reading, unless it is for another project's bot.
-        if case .click(let link, _, _, _, _, let clicked) = start,
-            node.level < .second
-                || clicked.map({ $0 == project }) ?? state.link(link)?.leads(to: project) ?? false
-        {
-            text = "/start"
-        }
-        var inbound = InboundMessage(
-            user: TelegramID(message.from.id), name: message.from.name,
-            username: message.from.username, language: message.from.languageCode,
-            messageID: message.messageID, kind: message.knownKind, text: text,
-            fileID: message.fileID, start: start)
-        if node.level >= .second {
-            inbound.extras = MessageExtras(
-                entities: message.entities.compactMap(TextEntity.init), of: text,
-                attachment: Attachment(message.file), album: message.mediaGroup,
-                replyTo: message.replyTo ?? 0, enclosure: Enclosure(message))
-        }
-        return inbound
-    }
-
-    /// What `/start` carried: a token of ours is verified here, once, at the node that took it.
-    private func start(of message: Message) -> Start? {
-        guard let payload = message.startPayload else { return nil }
-        if payload.isEmpty { return .plain }
-        guard let token = StartToken(payload.utf8, key: tokenKey, projects: mayLeadTo) else {
-            return .text(payload)
-        }
-        return .click(
-            link: token.link, key: token.key, clickedAt: token.at, language: token.language,
-            pool: token.pool, project: token.project)
-    }
-
     private static func unavailable(_ why: String) -> HTTPResponse {
         var response = HTTPResponse(
             status: 503, contentType: "text/plain; charset=utf-8", body: Array((why + "\n").utf8))
         response.headers.append("Retry-After", "1")
         return response
-    }
-}
-
-extension Message {
-    /// The kind, of which the name of a field that nobody knows is cut.
-    fileprivate var knownKind: Text {
-        isSupported || kind.utf8.count <= 64 ? kind : "unknown"
     }
 }
 

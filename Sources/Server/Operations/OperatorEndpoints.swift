@@ -162,6 +162,12 @@ extension APIServer {
 }
 
 extension Problem {
+    fileprivate static let notProved = Problem(
+        401, "not_proved", "Operator authentication failed",
+        detail: "The request is not signed with the cluster key, or its challenge has expired or "
+            + "was already used.",
+        hint: "Run the `roundhouse` command with a configuration whose clusterKeyFile contains "
+            + "this cluster's key.")
     fileprivate static let clicksWaiting = Problem(
         409, "clicks_waiting", "Clicks not yet replicated",
         detail: "This node has clicks that are not in the replicated log yet. Removing the node "

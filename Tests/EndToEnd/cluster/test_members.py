@@ -139,7 +139,7 @@ def test_a_rolling_restart_loses_no_request(new_cluster):
         traffic.stream.targets = [n.url for n in cluster.nodes if n.number != node.number]
         node.stop()
         if was_leader:
-            assert '"leaving"' in node.log.read_text()
+            assert '"shutting down"' in node.log.read_text()
         traffic.flows()
         node.start()
         node.wait_ready()
