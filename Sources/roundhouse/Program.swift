@@ -4,7 +4,7 @@ import Glibc
 import NodeRuntime
 import Server
 
-/// The command line. Exit codes are those of sysexits.h; docs/COMMANDS.md tells them.
+/// The command line. Exit codes are those of sysexits.h; docs/reference/cli.md lists them.
 enum Program {
     static let usage = """
         roundhouse \(Roundhouse.version): routes Telegram conversations to support agents

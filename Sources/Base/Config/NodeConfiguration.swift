@@ -3,8 +3,8 @@ import Raft
 import Transport
 import Wire
 
-/// The settings of one node: a JSON file, checked whole before anything starts. cluster/README.md
-/// describes every setting; an unknown key or a bad value is a `ConfigurationError` with its path.
+/// The settings of one node: a JSON file, checked whole before anything starts. An unknown key or a
+/// bad value is a `ConfigurationError` with its path. See docs/reference/node-configuration.md.
 public struct NodeConfiguration: Sendable {
     /// The cluster's name, 1 to 64 characters of `[A-Za-z0-9_-]`; the same on every node.
     public var cluster = Text("roundhouse")

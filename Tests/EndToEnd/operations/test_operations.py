@@ -181,17 +181,6 @@ def test_the_example_configuration_is_good(tmp_path):
     assert checked.returncode == 0, checked.stderr
 
 
-def test_the_page_describes_every_setting_of_the_example():
-    page = (ROOT / "cluster" / "README.md").read_text()
-    example = json.loads(EXAMPLE.read_text())
-    for name, value in example.items():
-        nested = isinstance(value, dict) and name != "limits"
-        for setting in [f"{name}.{key}" for key in value] if nested else [name]:
-            assert f"`{setting}`" in page, setting
-    for limit in example["limits"]:
-        assert f"| `{limit}` |" in page, limit
-
-
 def set_at(path, value):
     """A change that sets what a path such as public.listen or members[0].peer names."""
     def change(configuration):

@@ -1,0 +1,384 @@
+"""The operator's manual: its tables agree with the program, and its procedures work as written."""
+
+import copy
+import json
+import os
+import re
+import shutil
+import ssl
+import subprocess
+import textwrap
+import urllib.request
+
+import pytest
+from driver.configuration import NO_TELEGRAM
+from driver.processes import ROOT, Node, binary
+from driver.seeding import administrator
+from driver.waiting import free_ports, wait_until
+
+DOCS = ROOT / "docs"
+EXAMPLE = json.loads((ROOT / "cluster" / "node1.example.json").read_text())
+SETTINGS = "reference/node-configuration.md"
+CLI = "reference/cli.md"
+
+
+def section(page, heading=None):
+    """The text of a page, or of one of its second-level sections."""
+    text = (DOCS / page).read_text()
+    return text.split(f"\n## {heading}\n")[1].split("\n## ")[0] if heading else text
+
+
+def spans(text):
+    return re.findall(r"`([^`]+)`", text)
+
+
+def rows(text):
+    """The cells of each table row that begins with a code span or a number."""
+    return [line[2:-2].split(" | ") for line in re.findall(r"^\| [`\d].*", text, re.MULTILINE)]
+
+
+def source(*patterns):
+    paths = [path for pattern in patterns for path in (ROOT / "Sources").glob(pattern)]
+    assert paths, patterns
+    return "\n".join(path.read_text() for path in paths if "telegram-standin" not in path.parts)
+
+
+def complaint(*words):
+    """The error message of a command that must fail before it does anything."""
+    done = subprocess.run(
+        [binary("roundhouse"), *words], capture_output=True, text=True, timeout=60, check=False)
+    assert done.returncode in (os.EX_USAGE, os.EX_CONFIG), done
+    return done.stderr.strip()
+
+
+def operator_pages():
+    reference = ["node-configuration", "cli", "metrics", "limits"]
+    paths = [*DOCS.glob("operating/*.md"), *(DOCS / f"reference/{name}.md" for name in reference)]
+    return "\n".join(path.read_text() for path in paths)
+
+
+# Node configuration
+
+
+def refusal_of(tmp_path, path, value):
+    """The error of `config check` for the example configuration with one setting changed."""
+    configuration = target = copy.deepcopy(EXAMPLE)
+    for key in path[:-1]:
+        target = target[key]
+    target[path[-1]] = value
+    file = tmp_path / "node.json"
+    file.write_text(json.dumps(configuration))
+    return complaint("config", "check", file)
+
+
+def accepted_settings(tmp_path, path=(), example=EXAMPLE):
+    """Every setting, taken from the lists that the program prints for an unknown key."""
+    listing = re.search(r"(\w+, )*\w+$", refusal_of(tmp_path, (*path, "unknown"), 1))[0]
+    for key in listing.split(", "):
+        if isinstance(example.get(key), dict):
+            yield from accepted_settings(tmp_path, (*path, key), example[key])
+        else:
+            yield ".".join((*path, key))
+
+
+def limit_rows():
+    return {spans(row[0])[0]: row for row in rows(section(SETTINGS, "Limits"))}
+
+
+def test_the_documented_settings_are_the_accepted_ones(tmp_path):
+    documented = {name for row in rows(section(SETTINGS, "Settings")) for name in spans(row[0])}
+    documented |= {f"limits.{name}" for name in limit_rows()}
+    assert documented == set(accepted_settings(tmp_path))
+    assert set(re.findall(r"`(limits\.\w+)`", operator_pages())) <= documented
+
+
+def test_the_required_settings_are_marked(tmp_path):
+    for names, default, _ in rows(section(SETTINGS, "Settings")):
+        if default == "required":
+            [name] = spans(names)
+            assert f"$.{name}: is missing" in refusal_of(tmp_path, name.split("."), None)
+
+
+def test_the_ranges_of_limits(tmp_path):
+    for name, (_, _, documented, _) in limit_rows().items():
+        refusal = refusal_of(tmp_path, ("limits", name), -1)
+        assert documented == "–".join(re.search(r"from (\d+) to (\d+)", refusal).groups()), name
+
+
+def test_the_defaults():
+    code = source("Base/Config/NodeConfiguration.swift")
+    found = re.findall(
+        r"public var (\w+) = ([\d_]+)(?: << (\d+))?\n", code.split("struct NodeLimits")[1])
+    defaults = {name: str(int(number) << int(shift or 0)) for name, number, shift in found}
+    documented = {name: row[1] for name, row in limit_rows().items()}
+    assert documented == {**defaults, "connectionsPerAddress": "derived"}
+    for names, default, _ in rows(section(SETTINGS, "Settings")):
+        if default.startswith('`"'):
+            field, value = spans(names)[0].split(".")[-1], re.escape(default.strip('`"'))
+            assert re.search(rf'var {field} = (Text\("|"|LogLevel\.){value}\b', code), names
+
+
+# Metrics and log messages
+
+
+def documented_metrics():
+    """The type of each metric, by the rule at the top of the page."""
+    return {
+        name: "histogram" if meaning.startswith("Histogram")
+        else "counter" if name.endswith("_total") else "gauge"
+        for names, meaning in rows(section("reference/metrics.md")) for name in spans(names)}
+
+
+def test_the_documented_metrics_are_those_in_the_source():
+    in_source = set(re.findall(r"\broundhouse_[a-z_]+", source("**/*.swift")))
+    assert set(documented_metrics()) == in_source
+    assert set(re.findall(r"\broundhouse_[a-z_]+", operator_pages())) == in_source
+
+
+def test_the_documented_metrics_are_those_of_a_node(new_cluster):
+    node = new_cluster(nodes=1, tls=True)[1]
+    with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=10) as response:
+        exposed = dict(re.findall(r"^# TYPE (\w+) (\w+)$", response.read().decode(), re.MULTILINE))
+    assert documented_metrics() == exposed
+
+
+def test_the_quoted_log_messages_exist():
+    code = source("**/*.swift")
+    for message, _ in rows(section("operating/monitoring.md", "Logs")):
+        assert f'"{spans(message)[0]}' in code
+
+
+# Command line
+
+
+def synopses():
+    """Each command in the tables, with its arguments."""
+    found = [text for row in rows(section(CLI)) for text in spans(row[0])]
+    return [text for text in found if not text.startswith("--")]
+
+
+def command_words(synopsis):
+    """The command and subcommands of a synopsis: its lowercase words that are not options."""
+    return re.findall(r"(?<![\w-])[a-z][a-z-]*", synopsis)
+
+
+def options(text):
+    return set(re.findall(r"--([a-z][a-z-]*)", text))
+
+
+def test_the_documented_commands_are_those_of_the_program():
+    documented = {}
+    for synopsis in synopses():
+        command, *subcommands = command_words(synopsis)
+        documented.setdefault(command, set()).update(subcommands)
+
+    dispatch = source("roundhouse/Program.swift").split("switch command {")[1].split("default:")[0]
+    actual = {command: set() for command in re.findall(r'case "([a-z-]+)"', dispatch)}
+    usage = subprocess.check_output([binary("roundhouse"), "help"], text=True, timeout=60)
+    for line in re.findall(r"^roundhouse ([a-z].*?)(?:  |$)", usage, re.MULTILINE):
+        command, *subcommands = command_words(line)
+        if command in actual and command != "version":
+            actual[command].update(subcommands)
+    usages = source("AdminCLI/AdminCommand.swift").split("let usages")[1].split("\n    ]")[0]
+    for command, text in re.findall(r'^ {8}"(\w+)":(.*?",)$', usages, re.MULTILINE | re.DOTALL):
+        actual[command] = set(command_words(text)) - {command}
+    assert documented == actual
+    assert set(actual) <= set(command_words(usage))
+
+
+def test_the_documented_options_are_those_of_the_program():
+    code = source("roundhouse/Program*.swift", "AdminCLI/Admin*.swift")
+    lists = re.findall(r"(?:options|flags): (?:Set<String> = )?\[(\s*\".*?)\]", code, re.DOTALL)
+    assert options(section(CLI)) == set(re.findall(r'"([a-z-]+)"', "".join(lists)))
+    variables = r"ROUNDHOUSE_[A-Z_]+"
+    assert set(re.findall(variables, section(CLI))) == set(re.findall(variables, code))
+
+
+def test_each_command_accepts_its_documented_options():
+    for synopsis in synopses():
+        if given := [word for name in options(synopsis) for word in (f"--{name}", "value")]:
+            # Options are parsed in order, so the error names the first one that is unknown.
+            assert "--last" in complaint(command_words(synopsis)[0], *given, "--last"), synopsis
+
+
+def test_the_documented_exit_codes_are_those_in_the_source():
+    code = source("roundhouse/**/*.swift", "AdminCLI/**/*.swift", "NodeRuntime/**/*.swift",
+                  "Base/Release.swift")
+    named = {getattr(os, name) for name in re.findall(r"\bEX_[A-Z]+", code)}
+    literal = {int(n) for n in re.findall(r"(?:code:|Code: Int32 =|return) (\d\d)\b", code)}
+    assert {int(row[0]) for row in rows(section(CLI, "Exit codes"))} == {0} | named | literal
+
+
+# Procedures
+
+
+def blocks(page, heading, language):
+    found = re.findall(
+        rf"^( *)```{language}\n(.*?)^\1```", section(page, heading), re.MULTILINE | re.DOTALL)
+    return [textwrap.dedent(body) for _, body in found]
+
+
+class Machines:
+    """The machines of the manual's examples, as directories and loopback ports.
+
+    A shell block is run if its first line names a machine. This class stands in for systemd and
+    for the steps that copy files to a machine."""
+
+    SETUP = ("operating/deployment.md", "Set up three nodes")
+
+    def __init__(self, directory, certificates):
+        self.directory, self.certificates = directory, certificates
+        self.addresses, self.nodes = {}, {}
+
+    def localize(self, text, number):
+        def address(match):
+            key = (number, "public") if match[0].endswith(":8443") else match[0]
+            if key not in self.addresses:
+                self.addresses[key] = f"127.0.0.1:{free_ports(1)[0]}"
+            return self.addresses[key]
+
+        text = re.sub(r"(\d+(\.\d+){3}|[\w.]+\.example\.com):\d+", address, text)
+        return re.sub(r"/(etc|var/lib)/roundhouse", rf"{self.directory}/{number}/\1", text)
+
+    def install(self, number, join=None):
+        [text] = blocks(*self.SETUP, "json")
+        configuration = json.loads(text.replace("node1", f"node{number}"))
+        configuration["node"] = number
+        for listener in (configuration["operations"], configuration["peer"]):
+            listener["listen"] = listener["listen"].replace("10.0.0.1", f"10.0.0.{number}")
+        if join:
+            del configuration["members"], configuration["bootstrap"]
+            configuration.update(json.loads(f"{{{join}}}"))
+        configuration = json.loads(self.localize(json.dumps(configuration), number))
+        configuration["telegram"] = {"apiURL": NO_TELEGRAM}
+        configuration["limits"] = {"diskReserveMiB": 16, "passwordCost": 10}
+
+        etc = self.directory / f"{number}/etc"
+        etc.mkdir(parents=True)
+        self.home(number).mkdir(parents=True)
+        secrets = ["cluster.key", "admin.password", "ca.pem", f"node{number}.pem",
+                   f"node{number}.key"]
+        files = {name: self.directory / "secrets" / name for name in secrets}
+        files |= {f"public.{end}": self.certificates / f"good.{end}" for end in ("pem", "key")}
+        for name, origin in files.items():
+            shutil.copyfile(origin, etc / name)
+            (etc / name).chmod(0o600)
+        (etc / "node.json").write_text(json.dumps(configuration))
+        self.nodes[number] = Node(etc / "node.json", bound=True)
+
+    def home(self, number):
+        return self.directory / f"{number}/var/lib"
+
+    def run(self, block):
+        """Runs a block on the machines that it names; returns the last command's output."""
+        header = re.match(r"# (workstation|every node|node (\d))(?:; exits with (\d+))?\n", block)
+        numbers = list(self.nodes) if header[1] == "every node" else [int(header[2] or 0)]
+        for number in numbers:
+            for line in block[header.end():].replace("\\\n", " ").splitlines():
+                output = self.run_line(line, number, int(header[3] or 0))
+        return output
+
+    def run_line(self, line, number, code):
+        if service := re.fullmatch(r"sudo systemctl (enable --now|start|stop) roundhouse", line):
+            node = self.nodes[number]
+            return node.stop() if service[1] == "stop" else node.start()
+        command = self.localize(line.removeprefix("sudo -u roundhouse "), number)
+        assert command.startswith(("roundhouse ", "cluster/certs ", "openssl ")), command
+        path = f"{os.path.dirname(binary('roundhouse'))}:{os.environ['PATH']}"
+
+        def attempt():
+            done = subprocess.run(
+                ["sh", "-c", command.replace("~/", f"{self.directory}/")], cwd=ROOT, text=True,
+                env={**os.environ, "PATH": path}, capture_output=True, timeout=120, check=False)
+            # These codes can be the result of an election, and an operator would try again.
+            is_temporary = done.returncode in (os.EX_TEMPFAIL, os.EX_UNAVAILABLE)
+            if is_temporary and done.returncode != code:
+                raise OSError(done.stdout + done.stderr)
+            return done
+
+        done = wait_until(line, attempt)
+        assert done.returncode == code, (line, done.stdout, done.stderr)
+        return done.stdout
+
+    def set_up(self):
+        secrets, _, start, status = blocks(*self.SETUP, "sh")
+        self.run(secrets)
+        for number in (1, 2, 3):
+            self.install(number)
+        self.run(start)
+        for node in self.nodes.values():
+            node.wait_ready()
+        assert "leader" in self.run(status)
+
+    def add_node_4(self):
+        procedure = ("operating/membership.md", "Add a node")
+        certificate, start, add = blocks(*procedure, "sh")
+        self.run(certificate)
+        self.install(4, *blocks(*procedure, "json"))
+        self.run(start)
+        self.nodes[1].wait_ready()
+        assert self.run(add).endswith("node 4 is a voter\n")
+        self.nodes[4].wait_ready()
+
+    def voters(self):
+        return [each["node"] for each in self.nodes[1].status()["membership"] if each["isVoter"]]
+
+    def sign_in(self, number, password=None):
+        """Signs in as the first administrator, by default with the password of the setup."""
+        password = password or (self.directory / "secrets/admin.password").read_text().strip()
+        tls = ssl.create_default_context(cafile=self.certificates / "ca.pem")
+        administrator(self.nodes[number].url, password, tls)
+
+
+@pytest.fixture
+def machines(tmp_path, certificates):
+    made = Machines(tmp_path, certificates)
+    try:
+        made.set_up()
+        yield made
+    finally:
+        for node in made.nodes.values():
+            node.kill()
+
+
+def test_replacing_a_dead_node(machines):
+    listing, remove = blocks("operating/membership.md", "Replace a dead node", "sh")
+    machines.nodes[3].kill()
+    wait_until(
+        "node 3 is listed as unreachable",
+        lambda: re.search(r"^3 +yes +no ", machines.run(listing), re.MULTILINE))
+    machines.run(remove)
+    machines.add_node_4()
+    assert machines.voters() == [1, 2, 4]
+    machines.sign_in(4)
+
+
+def test_backing_up_and_restoring(machines):
+    page = "operating/backup-and-recovery.md"
+    applied = machines.nodes[2].status()["applied"]
+    wait_until("state.db is written", lambda: machines.nodes[2].status()["stateWritten"] >= applied)
+    machines.run(*blocks(page, "Make a backup", "sh"))
+    for node in machines.nodes.values():
+        node.kill()
+        shutil.rmtree(node.data)
+    for name in ("backup.db", "backup.db.sha256"):
+        shutil.move(machines.home(2) / name, machines.home(1))
+    for block in blocks(page, "Restore a backup", "sh"):
+        machines.run(block)
+    machines.add_node_4()
+    assert machines.voters() == [1, 4]
+    # An empty cluster would have created the same administrator, so check the origin of the data.
+    assert machines.nodes[1].status()["base"] >= applied
+    machines.sign_in(4)
+
+
+def test_recovering_from_a_lost_quorum_and_resetting_a_password(machines):
+    page = "operating/backup-and-recovery.md"
+    for number in (2, 3):
+        machines.nodes[number].kill()
+    for block in blocks(page, "Recover from a lost quorum", "sh"):
+        machines.run(block)
+    machines.add_node_4()
+    assert machines.voters() == [1, 4]
+    output = machines.run(*blocks(page, "Reset a password", "sh"))
+    machines.sign_in(4, output.split()[-1])
