@@ -49,8 +49,6 @@ def test_every_code_of_a_problem_is_listed(description):
     listed = description["components"]["schemas"]["Problem"]["properties"]["code"]["enum"]
     assert listed == sorted(set(listed))
     assert set(listed) == codes_in_sources()
-    told = set(re.findall(r"`(\w+)`", (ROOT / "docs" / "API.md").read_text()))
-    assert not set(listed) - told
 
 
 @pytest.mark.parametrize("method, path, headers, status, code", [

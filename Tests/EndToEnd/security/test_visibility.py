@@ -1,4 +1,9 @@
-"""Answers depend only on what the caller may see. docs/VISIBILITY.md lists the exceptions."""
+"""Responses depend only on what the caller may see; docs/reference/api.md lists the exceptions.
+
+Two clusters are built from one seed, and one of them gets hidden data. The responses to every
+operation except signing in and out must then be equal, for an agent, a manager and their API
+tokens. VISIBILITY_SEEDS=20 tries more seeds.
+"""
 
 import concurrent.futures
 import contextlib
