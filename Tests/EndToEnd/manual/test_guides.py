@@ -1,0 +1,125 @@
+"""Runs the commands of each page in docs/guides, starting from the end of the tutorial."""
+
+import hashlib
+import hmac
+import json
+import time
+
+import pytest
+from driver.api import request
+from driver.waiting import pause, wait_until
+from manual_pages import DOCS, code_blocks
+from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
+
+DANIEL = 5550002
+
+
+@pytest.fixture
+def reader(tmp_path):
+    with new_reader(tmp_path) as reader:
+        reader.follow_tutorial()
+        yield reader
+
+
+def test_every_guide_with_code_blocks_has_a_test():
+    for guide in (DOCS / "guides").glob("*.md"):
+        if code_blocks(guide):
+            assert f"test_{guide.stem.replace('-', '_')}" in globals()
+
+
+def test_managers(reader):
+    with reader.page("guides/managers.md") as page:
+        page.run_through("hours:=")
+        project = reader.project()
+        assert (project["mode"], project["balance"]) == ("onlineFirst", "leastLoaded")
+        assert project["firstReplySeconds"] == 120
+        assert [period["day"] for period in project["hours"]["week"]] == ["mon", "tue"]
+        page.run_through("hours:=")
+        assert reader.project()["hours"] is None
+
+        # This project is seconds old, so the time range starts now instead of a day ago.
+        start = reader.admin.get("/api/v1/cluster")["logTime"]
+        reader.replacements["--from 24h"] = f"--from {start}"
+        reader.customer_writes(DANIEL, "Daniel", "Hello")
+        wait_until("the journal covers the time range", lambda: reader.admin.attempt(
+            "POST", f"/api/v1/projects/{project['id']}/what-if",
+            {"from": start, "changes": {"seats": 1}}).status == 200, every=0.25)
+        assert "ACTUAL  WHAT-IF" in page.run_through("whatif")
+        assert "seats" not in reader.project()
+
+        token = BOT_TOKEN + "2"
+        reader.telegram.post(f"/standin/bots/{BOT}/revoke", {"token": token})
+        (reader.directory / "bot.token").write_text(token)
+        pause(1)  # Telegram accepts one setWebhook per second, and the tutorial has just sent one.
+        page.run_through("project webhook")
+        checks = reader.admin.get(f"/api/v1/projects/{project['id']}/checkup")["checks"]
+        assert [check["verdict"] for check in checks[:2]] == ["ok", "ok"]
+
+        page.run_through("isActive:=false")
+        ben = reader.admin.get("/api/v1/agents")["items"][-1]
+        assert (ben["isActive"], ben["openLimit"], ben["newPerMinute"]) == (False, 10, 3)
+
+
+def test_magic_links(reader):
+    Page(reader, "guides/integrations.md").run_through("api() {")
+    with reader.page("guides/magic-links.md") as page:
+        page.run_through("--code pricing")
+        [pool] = reader.admin.get(f"/api/v1/projects/{reader.project()['id']}/pools")["items"]
+        assert [member["name"] for member in pool["members"]] == ["Ana"]
+
+        reader.telegram.post(f"/standin/customers/{DANIEL}/click", {"url": f"{reader.url}/spring"})
+        page.poll("link report")
+        session = reader.admin.sessions("all")[0]
+        assert (session["source"]["name"], session["spokenLanguage"]) == ("Spring sale", "de")
+
+        page.run_through("enabled:=false")
+        spring, pricing = reader.admin.get("/api/v1/links")["items"]
+        assert (spring["addresses"], spring["utm"]["source"]) == ("truncated", "newsletter")
+        assert (spring["prefer"]["tags"], pricing["pool"]) == (["sales"], pool["id"])
+        assert reader.project()["clickRetentionDays"] == 90
+
+
+def post_event(reader, body, secret, age=0):
+    """Posts a signed event to the guide's receiver and returns the status."""
+    timestamp = int(time.time()) - age
+    signature = hmac.new(secret.encode(), b"%d.%s" % (timestamp, body), hashlib.sha256).hexdigest()
+    headers = {"Roundhouse-Signature": f"t={timestamp},v1={signature}"}
+    return request(reader.receiver_url, "POST", "/events", headers, body).status
+
+
+def test_integrations(reader):
+    with reader.page("guides/integrations.md") as page:
+        page.run_through("/history")
+        page.blocks.insert(0, page.blocks[0])  # The guide says that the reply is safe to repeat.
+        assert page.run_through("Idempotency-Key") == page.run_through("Idempotency-Key")
+        reader.wait_for_chat(
+            MARTA, ["/start", "Hello", "How can I help?", "Your order has shipped."])
+
+        page.run_through("hook create")
+        page.save_program("receiver.py")
+        page.run_through("python3 receiver.py")
+        wait_until("the receiver listens", lambda: request(reader.receiver_url, "GET", "/"))
+        reader.customer_writes(MARTA, "Marta", "One more question")
+        page.poll("events.log")
+        page.poll("hook list")
+
+    log = reader.directory / "events.log"
+    event = log.read_bytes()
+    secret = json.loads((reader.directory / "hook.json").read_text())["secret"]
+    assert post_event(reader, event, "another secret") == 401
+    assert post_event(reader, event, secret, age=600) == 401
+    assert post_event(reader, event, secret) == 204
+    assert log.read_bytes() == event, "the receiver handled a duplicate"
+
+
+def test_troubleshooting(reader):
+    with reader.page("guides/troubleshooting.md") as page:
+        assert "problem" not in page.run_through("checkup")
+        reader.ana.put("/api/v1/me/presence", {"away": True})
+        session = reader.customer_writes(DANIEL, "Daniel", "Is anyone there?")
+        for command in ("decision why", "decision list"):
+            reader.replacements[f"{command} 42"] = f"{command} {session['id']}"
+        page.run_through("decision why")
+        reader.ana.put("/api/v1/me/presence", {"away": False})
+        page.run_through("decision list")
+        page.poll("project webhook")
