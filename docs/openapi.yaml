@@ -4896,8 +4896,8 @@ components:
                 type: boolean
                 description: >-
                   Whether the node has purged the data from its database, search index, routing journal and log. A node
-                  compacts its log within `limits.erasureMinutes` (60 by default) of `finishedAt`. Free pages in
-                  `log.db` and `spool.db` can retain erased bytes until they are reused.
+                  compacts its log within `limits.erasureMinutes` (60 by default) of `finishedAt`. Free pages are
+                  overwritten. See operating/privacy.md for what can remain.
         done: {type: boolean, description: Whether the erasure has finished and every node is done.}
     Erasures:
       type: object
