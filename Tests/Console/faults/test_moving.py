@@ -5,7 +5,7 @@ import re
 import pytest
 from mock_node import MockNode
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, send, style
 
 pytestmark = pytest.mark.mock
 
@@ -40,6 +40,7 @@ def desk(office, node, other):
 
 def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, other):
     desk.get_by_role("textbox", name="Answer").fill("half a sentence, “ä 猫”")
+    style(desk.get_by_role("textbox", name="Answer"), "猫", "Control+b")
     hash_before = desk.evaluate("location.hash")
     node.cut()
     expect(desk.locator(".banner")).to_contain_text("goes on at another node")
@@ -48,6 +49,7 @@ def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, o
     assert desk.evaluate("location.hash") == hash_before
     assert "move" not in desk.url
     expect(desk.get_by_role("textbox", name="Answer")).to_have_value("half a sentence, “ä 猫”")
+    expect(desk.get_by_role("group", name="Preview").locator("strong")).to_have_text("猫")
     expect(desk.locator(".notice", has_text="You go on at localhost")).to_be_visible()
     send(desk, "And the rest")
     expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")

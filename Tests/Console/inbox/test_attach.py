@@ -3,7 +3,7 @@
 import pytest
 from mock_actions import PNG
 from playwright.sync_api import expect
-from steps import open_session, shows
+from steps import open_session, shows, style
 
 pytestmark = pytest.mark.mock
 
@@ -50,7 +50,8 @@ def test_a_picture_goes_with_the_text_as_its_caption(office, node):
     expect(row).to_contain_text("cat.png")
     expect(row.locator("canvas")).to_be_visible()
     expect(page.locator("#composer-hint")).to_have_text("The text is the caption")
-    answer(page).fill("See **this**")
+    answer(page).fill("See this")
+    style(answer(page), "this", "Control+b")
     answer(page).press("Enter")
     expect(strip(page)).to_be_hidden()
     bubble = page.locator(".message.ours")

@@ -5,6 +5,7 @@ import { dialog } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { LISTS, listed, session, state } from '../state/store.js';
 import { choice, choose } from '../lib/theme.js';
+import { SHORTCUTS } from './conversation/toolbar.js';
 
 /** The text that was written in last, and when; a pause of this long ends the writing. */
 let written = null;
@@ -34,7 +35,7 @@ export function pressed(event, { list, talk, togglePanel }) {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     // A dialog that has closed keeps the focus until the browser paints.
     const isTyping = event.target.closest('dialog:not([open])') ? null
-        : event.target.closest('input, textarea, select, dialog, [popover]');
+        : event.target.closest('input, textarea, select, dialog, [popover], .formats, .preview');
     if (event.key === 'Escape' && isTyping?.matches('textarea, input')) {
         event.target.blur();
         return;
@@ -87,7 +88,8 @@ export function showKeys() {
         type: 'checkbox', checked: choice('shortcuts') === 'yes',
         onchange: (event) => choose('shortcuts', event.target.checked ? 'yes' : 'no'),
     });
-    dialog('Keyboard', h('dl.keys', KEYS.map(([name, what]) => h('div',
-        h('dt', h('kbd', name)), h('dd', what)))),
-    h('label.check', box, 'Single keys work'));
+    const list = (keys) => h('dl.keys', keys.map(([name, what]) => h('div',
+        h('dt', h('kbd', name)), h('dd', what))));
+    dialog('Keyboard', list(KEYS), h('p.title', 'Formatting'), list(SHORTCUTS),
+        h('label.check', box, 'Single keys work'));
 }

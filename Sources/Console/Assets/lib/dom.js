@@ -41,6 +41,11 @@ export function set(node, attributes) {
     return node;
 }
 
+/** Sets an element's text if it differs: in Chromium, replacing a node ends the undo step. */
+export function setText(node, text) {
+    if (node.textContent !== text) node.textContent = text;
+}
+
 const kept = new WeakMap();
 
 /**
@@ -124,6 +129,16 @@ const PATHS = {
     panel: 'M2 3h12v10H2zM10 3v10',
     clip: 'M13 7.5 7.8 12.7a3 3 0 0 1-4.3-4.3L8.9 3a2 2 0 0 1 2.9 2.9l-5.3 5.3a1 1 0 0 1-1.4-1.4'
         + 'L9.7 5.2',
+    bold: 'M4.5 2.8h4a2.5 2.5 0 0 1 0 5h-4zM4.5 7.8h4.8a2.7 2.7 0 0 1 0 5.4H4.5z',
+    italic: 'M7 2.8h5.5M3.5 13.2H9M9.8 2.8 6.2 13.2',
+    underline: 'M4.5 2.5v5a3.5 3.5 0 0 0 7 0v-5M3.5 13.8h9',
+    strikethrough: 'M2.5 8h11M11.3 4.3C10.8 3.2 9.6 2.6 8 2.6 6 2.6 4.8 3.6 4.8 5.2'
+        + 'M4.5 11.4c.5 1.3 1.8 2 3.5 2 2.1 0 3.4-1 3.4-2.7',
+    spoiler: 'M1.5 8S4 3.8 8 3.8 14.5 8 14.5 8 12 12.2 8 12.2 1.5 8 1.5 8ZM3 13.5l10-11',
+    code: 'M5.5 4.5 2 8l3.5 3.5M10.5 4.5 14 8l-3.5 3.5',
+    pre: 'M2 2.5h12v11H2zM6.5 6l-2 2 2 2M9.5 6l2 2-2 2',
+    blockquote: 'M3 3v10M6.5 4.5h7M6.5 8h7M6.5 11.5H11',
+    clear: 'M3 3h9M7.8 3 5.5 13M10 9.5l4 4M14 9.5l-4 4',
 };
 
 /** A 16-pixel line icon; decoration, so hidden from assistive technology. */

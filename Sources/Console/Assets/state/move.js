@@ -102,13 +102,13 @@ function talksToTake() {
     const talks = {};
     let room = ROOM;
     for (const one of found) {
-        const { id, draft, replyTo, pending } = one;
+        const { id, draft, draftEntities, replyTo, pending } = one;
         const about = aboutOf(one);
         const kept = carried(pending)
             .map(({ key, text, entities, replyTo: to, confirm, at, after }) => (
                 { key, text, entities, replyTo: to, confirm, at, after }));
-        room -= JSON.stringify([draft, about, replyTo, kept]).length;
-        if (room >= 0) talks[id] = { draft, about, replyTo, pending: kept };
+        room -= JSON.stringify([draft, draftEntities, about, replyTo, kept]).length;
+        if (room >= 0) talks[id] = { draft, draftEntities, about, replyTo, pending: kept };
     }
     return talks;
 }
@@ -166,12 +166,12 @@ export function pack() {
 
 /** Drafts, and what was sent without an answer: the page looks whether it arrived. */
 export function unpack({ talks }) {
-    for (const [id, { draft, about, files, replyTo, pending }] of Object.entries(talks)) {
+    for (const [id, packed] of Object.entries(talks)) {
+        const { draft, draftEntities, about, files, replyTo, pending } = packed;
         const one = talk(id);
-        Object.assign(one, {
-            draft: draft || one.draft, about: about ?? '', files: files ?? [],
-            replyTo: replyTo ?? null,
-        });
+        // The console of an older node packs no entities.
+        if (draft) Object.assign(one, { draft, draftEntities: draftEntities ?? [] });
+        Object.assign(one, { about: about ?? '', files: files ?? [], replyTo: replyTo ?? null });
         one.pending = pending.map((each) => ({ ...each, state: 'unknown' }));
         if (one.pending.length) settle(one);
     }

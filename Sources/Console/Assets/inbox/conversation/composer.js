@@ -4,8 +4,10 @@ import { answer, isSureOf, takeOff } from '../actions.js';
 import { post, Problem } from '../../lib/api.js';
 import { CAPTION, openAttachments } from './attach.js';
 import { chooseCanned } from './canned.js';
-import { h, icon, set } from '../../lib/dom.js';
-import { read } from './format.js';
+import { pastedFiles } from './clipboard.js';
+import { h, icon, set, setText } from '../../lib/dom.js';
+import { openEditor } from './editor.js';
+import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
 import { alertOf } from '../../lib/notice.js';
 import { replyBar } from './quotes.js';
 import {
@@ -22,9 +24,9 @@ const TYPING = 4_500;
 /** Builds the composer; gives { node, draw, opened, focus }. */
 export function openComposer({ onSent }) {
     const text = h('textarea', {
-        rows: 2, 'aria-label': 'Answer', dir: 'auto', onkeydown: keyed, oninput: typed,
-        onpaste: pasted,
+        rows: 2, 'aria-label': 'Answer', dir: 'auto', onkeydown: keyed, onpaste: pasted,
     });
+    const editor = openEditor(text, typed);
     const attachments = openAttachments({ onChanged: () => drawHint() });
     const hint = h('span.hint', { id: 'composer-hint' });
     const button = h('button.primary.send', { type: 'submit' });
@@ -33,15 +35,15 @@ export function openComposer({ onSent }) {
         onclick: () => {
             const to = id;
             chooseCanned(to, (words) => {
-                redraft(to, talk(to).draft, words);
+                redraft(to, draftOf(to), { text: words, entities: [] });
                 text.focus();
             });
         },
     }, icon('list'), h('span', 'Canned'));
     const answered = replyBar();
     const form = h('form', { onsubmit: submitted },
-        h('div.box', answered.node, attachments.node, text,
-            h('div.under', hint, attachments.button, canned, button)));
+        h('div.box', answered.node, attachments.node, editor.preview, text,
+            h('div.under', editor.toolbar, hint, attachments.button, canned, button)));
     const bar = h('div.closed', { role: 'note' });
     const node = h('div.composer', form, bar);
     text.setAttribute('aria-describedby', 'composer-hint');
@@ -54,17 +56,23 @@ export function openComposer({ onSent }) {
 
     function submitted(event) {
         event.preventDefault();
-        const words = text.value.trim();
+        const words = trimmed(editor.value());
         if (!isWritable()) return;
-        if (!attachments.isEmpty()) sendFiles(text.value.trim());
-        else if (words) send(words);
+        if (words.entities.length > ENTITY_LIMIT) {
+            alertOf(new Problem(0, {
+                title: 'Too much formatting',
+                detail: `A message can have ${ENTITY_LIMIT} formatted ranges; this one has `
+                    + `${words.entities.length}.`,
+                hint: 'Clear some formatting, or send the text in parts.',
+            }));
+        } else if (!attachments.isEmpty()) sendFiles(words);
+        else if (words.text) send(words);
     }
 
     /** Sends the files, with the words as a caption; words that did not go come back. */
     async function sendFiles(words) {
         if (sending.has(id)) return;
-        const { text: plain, entities } = read(words);
-        if (Array.from(plain).length > CAPTION) {
+        if (Array.from(words.text).length > CAPTION) {
             alertOf(new Problem(0, {
                 title: 'The text is too long for a caption',
                 detail: `With a file it may have ${CAPTION} characters.`,
@@ -74,32 +82,30 @@ export function openComposer({ onSent }) {
         }
         const to = id;
         sending.add(to);
-        text.value = '';
-        keep();
-        let { problem, isCaptionSent } = await attachments.send(to, { text: plain, entities });
+        redraft(to, EMPTY);
+        let { problem, isCaptionSent } = await attachments.send(to, words);
         if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
-            ({ problem, isCaptionSent } = await attachments.send(
-                to, { text: plain, entities }, true));
+            ({ problem, isCaptionSent } = await attachments.send(to, words, true));
         }
         sending.delete(to);
         changed();
         drawHint();
         onSent();
         if (problem) {
-            if (!isCaptionSent) redraft(to, words, talk(to).draft);
+            if (!isCaptionSent) redraft(to, words, draftOf(to));
             alertOf(problem, 'The file was not sent');
         } else follow(to);
     }
 
     /** Makes texts the draft of a session, which need not be the one that is shown by now. */
     function redraft(to, ...texts) {
-        talk(to).draft = texts.filter(Boolean).join('\n');
-        if (to === id) text.value = talk(to).draft;
+        keep(to, joined(...texts));
+        if (to === id) editor.load(draftOf(to));
         drawHint();
     }
 
     function pasted(event) {
-        const files = [...event.clipboardData?.files ?? []];
+        const files = pastedFiles(event.clipboardData);
         if (!files.length) return;
         event.preventDefault();
         attachments.add(files);
@@ -109,18 +115,16 @@ export function openComposer({ onSent }) {
         const to = id;
         const { replyTo } = talk(to);
         talk(to).replyTo = null;
-        text.value = '';
-        keep();
-        const { text: plain, entities: found } = read(words);
-        const entities = found.length ? found : undefined;
-        const sent = answer(to, plain, { entities, replyTo: replyTo?.ordinal });
+        redraft(to, EMPTY);
+        const entities = words.entities.length ? words.entities : undefined;
+        const sent = answer(to, words.text, { entities, replyTo: replyTo?.ordinal });
         onSent();
         const problem = await sent;
         if (problem?.code === 'confirm_text') {
             // Thought better of: the words are a draft again, before what was written since.
             takeOff(to, problem);
             talk(to).replyTo ??= replyTo;
-            redraft(to, words, talk(to).draft);
+            redraft(to, words, draftOf(to));
             return;
         }
         if (problem && !problem.isUncertain) alertOf(problem, 'The answer was not sent');
@@ -136,7 +140,7 @@ export function openComposer({ onSent }) {
     }
 
     function keyed(event) {
-        if (event.key !== 'Enter' || event.isComposing || event.shiftKey) return;
+        if (event.key !== 'Enter' || event.shiftKey) return;
         const isSending = choice('enterSends') === 'yes' || event.ctrlKey || event.metaKey;
         if (!isSending) return;
         event.preventDefault();
@@ -144,7 +148,7 @@ export function openComposer({ onSent }) {
     }
 
     function typed() {
-        keep();
+        keep(id, editor.value());
         drawHint();
         const each = session(id);
         if (!text.value || !each || !isMine(each) || !isWritable()) return;
@@ -154,22 +158,18 @@ export function openComposer({ onSent }) {
         post(`/sessions/${id}/typing`).catch(() => {});
     }
 
-    function keep() {
-        talk(id).draft = text.value;
-    }
-
     function drawHint() {
-        const { text: plain, entities } = read(text.value);
-        const length = Array.from(plain).length;
+        const length = Array.from(trimmed(editor.value()).text).length;
         const parts = Math.ceil(length / MESSAGE);
         if (!attachments.isEmpty()) {
-            hint.textContent = length > CAPTION
-                ? `${length} characters: a caption may have ${CAPTION}` : 'The text is the caption';
+            setText(hint, length > CAPTION
+                ? `${length} characters: a caption may have ${CAPTION}`
+                : 'The text is the caption');
             return;
         }
-        hint.textContent = parts > 1 ? `${length} characters: goes out as ${parts} messages`
-            : entities.length ? `Formatted: ${looks(entities)}` : choice('enterSends') === 'yes'
-                ? 'Enter sends, Shift+Enter starts a line' : 'Ctrl+Enter sends';
+        setText(hint, parts > 1 ? `${length} characters: goes out as ${parts} messages`
+            : choice('enterSends') === 'yes'
+                ? 'Shift+Enter for a new line' : 'Ctrl+Enter sends');
     }
 
     function draw(each, one) {
@@ -208,16 +208,16 @@ export function openComposer({ onSent }) {
             stamp = null;
             attachments.opened(id);
             if (!id) return;
-            text.value = talk(id).draft;
+            editor.load(draftOf(id));
             drawHint();
         },
     };
 }
 
-/** "bold, link" for what a draft's marks do. */
-function looks(entities) {
-    const names = entities.map(({ type }) => (type === 'text_link' ? 'link' : type));
-    return [...new Set(names)].join(', ');
+const draftOf = (id) => ({ text: talk(id).draft, entities: talk(id).draftEntities });
+
+function keep(id, { text, entities }) {
+    Object.assign(talk(id), { draft: text, draftEntities: entities });
 }
 
 /** Whether and how this agent may write here. */

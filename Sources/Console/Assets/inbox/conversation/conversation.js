@@ -19,10 +19,11 @@ export function openConversation({ togglePanel }) {
     const older = h('button.quiet.older', {
         type: 'button', onclick: () => keepPlace(() => further(state.route.id)),
     }, 'Earlier messages');
-    const log = h('ol.log', { role: 'log', 'aria-label': 'Conversation', 'aria-live': 'polite' });
+    const log = h('ol.log');
     const note = h('div.note');
     const scroll = h('div.scroll', { tabindex: '0', 'aria-label': 'Messages', role: 'region' },
-        older, log, note);
+        older, h('div', { role: 'log', 'aria-label': 'Conversation', 'aria-live': 'polite' }, log),
+        note);
     const toEnd = h('button.toend', { type: 'button', hidden: true, onclick: jump },
         icon('lower'), 'Newest');
     const composer = openComposer({ onSent: jump });
