@@ -8,6 +8,21 @@ def send(page, text):
     page.get_by_role("textbox", name="Answer").press("Enter")
 
 
+def select(field, words):
+    """Selects the first occurrence of some words in a text field."""
+    field.evaluate("""(field, words) => {
+        const at = field.value.indexOf(words);
+        field.focus();
+        field.setSelectionRange(at, at + words.length);
+    }""", words)
+
+
+def style(field, words, shortcut):
+    """Formats some words of a text field with a keyboard shortcut."""
+    select(field, words)
+    field.press(shortcut)
+
+
 def open_session(page, name):
     page.locator(".session", has_text=name).click()
     expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()

@@ -4,6 +4,7 @@ import { get, post, whenSignedOut } from './lib/api.js';
 import { openAdmin } from './admin/admin.js';
 import { openDesk } from './inbox/desk.js';
 import { face, h, icon, set } from './lib/dom.js';
+import { guardComposition } from './lib/ime.js';
 import { begin, end, whenArrived } from './state/load.js';
 import { arrived, goOn, pack, standBy, unpack } from './state/move.js';
 import { inform, tell } from './lib/notice.js';
@@ -21,6 +22,7 @@ let view = null;
 let unsent = null;
 
 applyTheme();
+guardComposition();
 whenSignedOut(() => leave('Your sign-in has ended. Sign in again to go on.'));
 addEventListener('signedout', () => leave('You were signed out.'));
 addEventListener('hashchange', route);

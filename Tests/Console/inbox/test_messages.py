@@ -2,7 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from steps import send, shows
+from steps import send, shows, style
 
 pytestmark = pytest.mark.mock
 
@@ -53,32 +53,17 @@ def test_what_a_customer_formats_is_shown_so_and_leads_nowhere_but_the_web(offic
     expect(bubble.locator("a")).to_have_attribute("rel", "noopener noreferrer")
 
 
-def test_an_agent_formats_with_a_small_markup(office, node):
-    page = shows(office, node, "Hello")
-    send(page, "**Dear** _Marta_, see [here](https://a.example/x_y) and my_file_name \\*")
-    bubble = page.locator(".message.ours .text")
-    expect(bubble).to_have_text("Dear Marta, see here and my_file_name *")
-    expect(bubble.locator("strong")).to_have_text("Dear")
-    expect(bubble.locator("em")).to_have_text("Marta")
-    expect(bubble.locator("a")).to_have_attribute("href", "https://a.example/x_y")
-    [items] = node.do(lambda desk: list(desk.history.values()))
-    [sent] = [item for item in items if item.get("outbox")]
-    assert sent["entities"] == [
-        {"type": "bold", "offset": 0, "length": 4}, {"type": "italic", "offset": 5, "length": 5},
-        {"type": "text_link", "url": "https://a.example/x_y", "offset": 16, "length": 4}]
-    expect(page.locator(".message.pending")).to_have_count(0)
-
-
 def test_a_message_is_changed_and_deleted_and_the_desk_keeps_its_words(office, node):
     page = shows(office, node, "Hello")
-    send(page, "The **old** words")
+    send(page, "The old words")
     bubble = page.locator(".message.ours")
     expect(bubble.locator(".delivery")).to_have_text("Sent")
     bubble.hover()
     bubble.get_by_role("button", name="Change").click()
     dialog = page.get_by_role("dialog", name="Change the message")
-    expect(dialog.get_by_label("Text")).to_have_value("The **old** words")
-    dialog.get_by_label("Text").fill("The _new_ words")
+    expect(dialog.get_by_label("Text")).to_have_value("The old words")
+    dialog.get_by_label("Text").fill("The new words")
+    style(dialog.get_by_label("Text"), "new", "Control+i")
     dialog.get_by_role("button", name="Change", exact=True).click()
     expect(bubble.locator(".text")).to_have_text("The new words")
     expect(bubble.locator(".text em")).to_have_text("new")

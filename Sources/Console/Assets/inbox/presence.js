@@ -11,6 +11,7 @@ import { presenceMeaning, presenceName } from '../lib/words.js';
 /** The switch in the bar, with what the cluster believes beside it. */
 export function presenceSwitch() {
     const button = h('button.switch', {
+        'aria-label': 'Available',
         type: 'button', role: 'switch', 'aria-checked': 'true', 'aria-describedby': 'belief',
         onclick: async () => {
             button.disabled = true;

@@ -4,7 +4,9 @@
 import { put, remove } from '../../lib/api.js';
 import { ask, field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { formatted, read, written } from './format.js';
+import { openEditor } from './editor.js';
+import { trimmed } from './entities.js';
+import { formatted } from './format.js';
 import { alertOf } from '../../lib/notice.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state } from '../../state/store.js';
@@ -72,14 +74,16 @@ function ownTools(item, session, revision) {
 const address = (item, session) => `/sessions/${session}/messages/${item.ordinal}`;
 
 function changeDialog(item, now, session) {
-    const words = h('textarea', { rows: 6, value: written(now.text, now.entities) });
+    const words = h('textarea', { rows: 6, dir: 'auto' });
     let isConfirmed = false;
-    words.addEventListener('input', () => { isConfirmed = false; });
+    const editor = openEditor(words, () => { isConfirmed = false; });
+    editor.load(now);
     formDialog('Change the message', [field('Text', words,
-        'The customer sees the new text. The desk keeps the old one.')], {
+        'The customer sees the new text. The desk keeps the old one.'),
+    editor.toolbar, editor.preview], {
         verb: 'Change',
         submit: async ({ button }) => {
-            const { text, entities } = read(words.value.trim());
+            const { text, entities } = trimmed(editor.value());
             try {
                 await put(address(item, session), {
                     text, entities: entities.length ? entities : undefined,
