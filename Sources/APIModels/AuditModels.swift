@@ -1,3 +1,4 @@
+import Base
 import Routing
 import Wire
 
@@ -29,9 +30,9 @@ extension API {
         /// How many more fields were changed.
         var more: Int
 
-        package init(_ index: Int64, _ line: AuditLine, in state: RoutingState) {
+        package init(_ index: Int64, _ line: AuditLine, in state: RoutingState, zone: Zone) {
             self.index = "\(index)"
-            at = line.at.text
+            at = line.at.text(in: zone)
             actor = line.actor.map(state.named)
             token = line.token.map(state.named)
             act = line.act.word

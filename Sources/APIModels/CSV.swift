@@ -1,5 +1,15 @@
 /// Tables for spreadsheets (RFC 4180).
 package enum CSV {
+    /// How a CSV file begins.
+    package enum Form: Sendable {
+        case plain
+        /// Excel reads a file as UTF-8 only if it begins with a byte order mark.
+        case withByteOrderMark
+
+        /// The bytes before the header row.
+        package var prefix: [UInt8] { self == .withByteOrderMark ? [0xEF, 0xBB, 0xBF] : [] }
+    }
+
     /// A table of these rows.
     package static func bytes(_ rows: [[String]]) -> [UInt8] {
         let lines = rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }

@@ -13,6 +13,19 @@ package enum WallClock {
 
 /// Times as RFC 3339 writes them.
 package enum RFC3339 {
+    /// The years 0000 to 9999, in milliseconds since 1970.
+    private static let printable: Range<Int64> = -62_167_219_200_000..<253_402_300_800_000
+
+    /// `2026-11-21T15:45:00.123+05:45` for milliseconds since 1970 and an offset from UTC.
+    static func text(milliseconds: Int64, offsetMinutes: Int64) -> String {
+        let local = milliseconds + offsetMinutes * 60_000
+        guard offsetMinutes != 0, printable.contains(local) else {
+            return text(milliseconds: milliseconds)
+        }
+        let offset = pad(abs(offsetMinutes) / 60, 2) + ":" + pad(abs(offsetMinutes) % 60, 2)
+        return "\(text(milliseconds: local).dropLast())\(offsetMinutes < 0 ? "-" : "+")\(offset)"
+    }
+
     /// `2026-11-21T10:00:00.123Z` for milliseconds since 1970.
     package static func text(milliseconds: Int64) -> String {
         var days = milliseconds / 86_400_000
@@ -28,44 +41,68 @@ package enum RFC3339 {
             + pad(seconds % 60, 2) + "." + pad(rest % 1000, 3) + "Z"
     }
 
-    /// Milliseconds since 1970 of a text such as `2026-11-21T10:00:00Z`; nil if it is none.
-    /// Only UTC (`Z`) is taken, with or without a fraction.
+    /// Milliseconds since 1970 of a time such as `2026-11-21T10:00:00Z` or
+    /// `2026-11-21t15:45:00.123456+05:45`; nil if the text is not such a time.
     package static func milliseconds(_ text: String) -> Int64? {
         let bytes = Array(text.utf8)
-        guard bytes.count >= 20, bytes.last == UInt8(ascii: "Z"), bytes[4] == UInt8(ascii: "-"),
-            bytes[7] == UInt8(ascii: "-"), bytes[10] == UInt8(ascii: "T"),
-            bytes[13] == UInt8(ascii: ":"), bytes[16] == UInt8(ascii: ":")
+        guard bytes.count >= 20, let day = day(String(decoding: bytes[..<10], as: UTF8.self)),
+            "Tt".utf8.contains(bytes[10]), let minutes = minutes(bytes[11..<16]),
+            bytes[16] == UInt8(ascii: ":"), let second = number(bytes[17..<19]), second <= 60
         else { return nil }
-        func number(_ from: Int, _ count: Int) -> Int64? {
-            var value: Int64 = 0
-            for byte in bytes[from..<from + count] {
-                guard byte >= 48, byte <= 57 else { return nil }
-                value = value * 10 + Int64(byte - 48)
-            }
-            return value
-        }
-        guard let year = number(0, 4), let month = number(5, 2), let day = number(8, 2),
-            let hour = number(11, 2), let minute = number(14, 2), let second = number(17, 2),
-            (1...12).contains(month), (1...31).contains(day), hour < 24, minute < 60, second < 61
-        else { return nil }
+        var rest = bytes[19...]
         var fraction: Int64 = 0
-        if bytes.count > 20 {
-            guard bytes[19] == UInt8(ascii: "."), bytes.count <= 24,
-                let digits = number(20, bytes.count - 21), bytes.count > 21
-            else { return nil }
-            fraction = digits
-            for _ in 0..<(24 - bytes.count) { fraction *= 10 }
+        if rest.first == UInt8(ascii: ".") {
+            let digits = rest.dropFirst().prefix(while: isDigit)
+            guard let leading = number(digits.prefix(3)) else { return nil }
+            fraction = leading * [100, 10, 1][min(digits.count, 3) - 1]
+            rest = rest[digits.endIndex...]
         }
-        let result =
-            (days(year: year, month: month, day: day) * 86_400 + hour * 3600 + minute * 60
-                + second) * 1000 + fraction
-        // A day that the month does not have comes back as another one.
-        let dayNumber = (result - (result % 86_400_000 + 86_400_000) % 86_400_000) / 86_400_000
-        return civil(days: dayNumber).day == day ? result : nil
+        guard let offset = offsetMinutes(rest) else { return nil }
+        let seconds = (day * 1440 + minutes - offset) * 60 + second
+        let result = seconds * 1000 + fraction
+        return printable.contains(result) ? result : nil
     }
 
+    /// Days since 1970 of a date such as `2026-11-21`; nil if the text is not such a date.
+    package static func day(_ text: String) -> Int64? {
+        let bytes = Array(text.utf8)
+        guard bytes.count == 10, bytes[4] == UInt8(ascii: "-"), bytes[7] == UInt8(ascii: "-"),
+            let year = number(bytes[..<4]), let month = number(bytes[5..<7]),
+            let day = number(bytes[8...])
+        else { return nil }
+        let result = days(year: year, month: month, day: day)
+        // A date that does not exist comes back as another one.
+        return civil(days: result) == (year, month, day) ? result : nil
+    }
+
+    private static func offsetMinutes(_ bytes: ArraySlice<UInt8>) -> Int64? {
+        guard let sign = bytes.first else { return nil }
+        if "Zz".utf8.contains(sign) { return bytes.count == 1 ? 0 : nil }
+        // An unescaped + in a query arrives as a space.
+        guard "+ -".utf8.contains(sign), let minutes = minutes(bytes.dropFirst()) else {
+            return nil
+        }
+        return sign == UInt8(ascii: "-") ? -minutes : minutes
+    }
+
+    /// The minutes of `05:45`.
+    private static func minutes(_ bytes: ArraySlice<UInt8>) -> Int64? {
+        guard bytes.count == 5, bytes[bytes.startIndex + 2] == UInt8(ascii: ":"),
+            let hour = number(bytes.prefix(2)), let minute = number(bytes.suffix(2)), hour < 24,
+            minute < 60
+        else { return nil }
+        return hour * 60 + minute
+    }
+
+    private static func number(_ digits: ArraySlice<UInt8>) -> Int64? {
+        guard !digits.isEmpty, digits.allSatisfy(isDigit) else { return nil }
+        return digits.reduce(0) { $0 * 10 + Int64($1 - 48) }
+    }
+
+    private static func isDigit(_ byte: UInt8) -> Bool { byte >= 48 && byte <= 57 }
+
     /// The proleptic Gregorian date of a day number since 1970-01-01.
-    static func civil(days: Int64) -> (year: Int64, month: Int64, day: Int64) {
+    package static func civil(days: Int64) -> (year: Int64, month: Int64, day: Int64) {
         let shifted = days + 719_468
         let era = (shifted >= 0 ? shifted : shifted - 146_096) / 146_097
         let dayOfEra = shifted - era * 146_097

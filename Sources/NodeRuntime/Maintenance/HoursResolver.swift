@@ -1,5 +1,4 @@
 import Base
-import Foundation
 import Routing
 import Transport
 import Wire
@@ -10,7 +9,7 @@ package final class HoursResolver {
     /// How often the leader looks whether some run out.
     static let interval: Duration = .seconds(30)
     /// How far ahead they are resolved, in days.
-    static let daysAhead = 28
+    static let daysAhead: Int64 = 28
     /// They are resolved again when less than this is left.
     static let leftMilliseconds: Int64 = 14 * 86_400_000
 
@@ -51,51 +50,20 @@ package final class HoursResolver {
 
     /// The hours in UTC from a day before a moment on; nil: no such zone.
     static func times(of hours: Hours, from start: LogTime) -> OpenTimes? {
-        guard let zone = TimeZone(identifier: hours.zone.string) else { return nil }
-        var calendar = Calendar(identifier: .gregorian)
-        calendar.timeZone = zone
-        let now = Date(timeIntervalSince1970: Double(start.milliseconds) / 1000)
-        let today = calendar.startOfDay(for: now)
-        var spans: [OpenTimes.Span] = []
-        for ahead in -1..<daysAhead {
-            guard let day = calendar.date(byAdding: .day, value: ahead, to: today) else { continue }
-            // Foundation counts from Sunday, 1; we from Monday, 1.
-            let weekday = (calendar.component(.weekday, from: day) + 5) % 7 + 1
-            for span in hours.week where Int(span.day) == weekday {
-                guard let from = moment(span.from, of: day, calendar),
-                    let to = moment(span.to, of: day, calendar), from < to
-                else { continue }
-                spans.append(OpenTimes.Span(from: from, to: to))
-            }
+        guard let calendar = OpeningCalendar(hours) else { return nil }
+        let today = calendar.zone.day(of: start.milliseconds)
+        let endDay = today + daysAhead
+        let spans = calendar.spans(on: (today - 1)..<endDay)
+        guard spans.count <= OpenTimes.limit else {
+            return OpenTimes(
+                spans: Array(spans.prefix(OpenTimes.limit)), end: spans[OpenTimes.limit].from)
         }
-        guard let end = calendar.date(byAdding: .day, value: daysAhead, to: today) else {
-            return nil
-        }
-        return OpenTimes(spans: merged(spans), end: logTime(end))
-    }
-
-    /// A minute of a local day; one that the clocks leave out, put forward, is a moment soon after.
-    private static func moment(_ minute: UInt32, of day: Date, _ calendar: Calendar) -> LogTime? {
-        var parts = calendar.dateComponents([.year, .month, .day], from: day)
-        parts.hour = Int(minute / 60)
-        parts.minute = Int(minute % 60)
-        return calendar.date(from: parts).map(logTime)
-    }
-
-    private static func logTime(_ date: Date) -> LogTime {
-        LogTime(milliseconds: Int64((date.timeIntervalSince1970 * 1000).rounded()))
-    }
-
-    /// In order, with what touches or overlaps made one.
-    private static func merged(_ spans: [OpenTimes.Span]) -> [OpenTimes.Span] {
-        var merged: [OpenTimes.Span] = []
-        for span in spans.sorted(by: { $0.from < $1.from }) {
-            if let last = merged.last, span.from <= last.to {
-                merged[merged.count - 1].to = max(last.to, span.to)
-            } else {
-                merged.append(span)
-            }
-        }
-        return merged
+        // After the last span, `end` counts as the next opening. That must be true unless the hours
+        // are resolved again before the last span is over.
+        let lastWeek = calendar.start(of: endDay - 7)
+        let isLongClosed = !hours.week.isEmpty && !spans.contains { lastWeek < $0.to }
+        return OpenTimes(
+            spans: spans,
+            end: isLongClosed ? calendar.firstOpening(from: endDay) : calendar.start(of: endDay))
     }
 }

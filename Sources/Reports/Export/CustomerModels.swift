@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Routing
 import Wire
 
@@ -103,12 +104,12 @@ extension API.CustomerData {
 
 extension API.CustomerData.OneSession {
     /// A session with the items that were read of it first.
-    init(_ piece: CustomerScan.Piece, _ items: [API.Item], in state: RoutingState) {
+    init(_ piece: CustomerScan.Piece, _ items: [API.Item], in state: RoutingState, zone: Zone) {
         let session = piece.session
         id = "\(session.id)"
         self.state = session.state.word
-        openedAt = session.openedAt.text
-        completedAt = session.completedAt?.text
+        openedAt = session.openedAt.text(in: zone)
+        completedAt = session.completedAt?.text(in: zone)
         name = session.name.string
         username = session.username.string
         language = session.language.string
@@ -117,8 +118,9 @@ extension API.CustomerData.OneSession {
             API.CustomerData.Led(
                 link: API.Named(
                     id: "\(touch.link)", name: state.linkName(of: touch) ?? "link \(touch.link)"),
-                clickedAt: touch.clickedAt.text, startedAt: touch.startedAt.text,
-                click: piece.clicks[touch.key].map(API.ClickView.init))
+                clickedAt: touch.clickedAt.text(in: zone),
+                startedAt: touch.startedAt.text(in: zone),
+                click: piece.clicks[touch.key].map { API.ClickView($0, zone: zone) })
         }
         self.items = items
     }

@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Routing
 import Storage
 
@@ -41,6 +42,7 @@ package final class CustomerScan: @unchecked Sendable {
     /// Where the next answer begins; nil: everything is read.
     private(set) var next: Place?
     private let start: Place
+    private let zone: Zone
     private var size: AnswerSize
     private var lastSession: Int64?
     /// Those of the customer that are not read to their end.
@@ -52,12 +54,13 @@ package final class CustomerScan: @unchecked Sendable {
     /// Reads from a place on; nil: from the beginning.
     package init(
         _ user: TelegramID, of project: ProjectID, from start: Place? = nil,
-        size: AnswerSize = AnswerSize()
+        zone: Zone = .utc, size: AnswerSize = AnswerSize()
     ) {
         self.user = user
         self.project = project
         self.start = start ?? Place(session: SessionID(1), ordinal: 0)
         self.size = size
+        self.zone = zone
         lastSession = self.start.session.rawValue - 1
     }
 
@@ -80,12 +83,13 @@ package final class CustomerScan: @unchecked Sendable {
             var view = state.view(read.item, ordinal: read.ordinal)
             // Whom the router could have chosen is the desk's and not the customer's.
             view.decision = nil
+            view.at = read.item.at.text(in: zone)
             return view
         }
         if sessions.last?.id == "\(piece.session.id)" {
             sessions[sessions.count - 1].items += items
         } else {
-            sessions.append(API.CustomerData.OneSession(piece, items, in: state))
+            sessions.append(API.CustomerData.OneSession(piece, items, in: state, zone: zone))
         }
     }
 

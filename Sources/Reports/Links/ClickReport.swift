@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import HTTP
 import Routing
 import Wire
@@ -58,22 +59,29 @@ package struct ClickReport: Sendable {
     /// From when on, and until before when, by the clocks of the nodes that answered.
     let span: Range<Int64>
     let property: Property?
+    /// The time zone of hours and days.
+    let zone: Zone
     /// All clicks of the links in the span.
     private(set) var all = Count()
     /// Clicks by value, in the order of `names`.
     private var counts: [Count] = []
     private(set) var names: [String] = []
     private var places: [String: Int] = [:]
+    /// The time of one click in each hour or day. Names do not sort when clocks are put back.
+    private var moments: [String: Int64] = [:]
     private var visits: [Visit] = []
     private var userAgents: [Text: UserAgent] = [:]
     /// Whether the bound of clicks was met.
     private(set) var isWhole = true
 
     /// A report on nothing yet.
-    package init(_ links: Set<LinkID>, in span: Range<Int64>, by property: Property?) {
+    package init(
+        _ links: Set<LinkID>, in span: Range<Int64>, by property: Property?, zone: Zone = .utc
+    ) {
         self.links = links
         self.span = span
         self.property = property
+        self.zone = zone
     }
 
     /// Takes a click; those of other links and times are passed over.
@@ -84,6 +92,9 @@ package struct ClickReport: Sendable {
             return
         }
         let place = property.map { self.place(of: value(of: click, $0)) }
+        if let place, isOverTime, counts[place].total == 0 {
+            moments[names[place]] = click.at.milliseconds
+        }
         all.total += 1
         if let place { counts[place].total += 1 }
         guard click.flag == .human else { return }
@@ -117,11 +128,13 @@ package struct ClickReport: Sendable {
         return told(zip(names, counts).map { (name: $0, count: $1) })
     }
 
+    private var isOverTime: Bool { property == .hour || property == .day }
+
     private func told(_ found: [(name: String, count: Count)]) -> [(name: String, count: Count)] {
-        let isOverTime = property == .hour || property == .day
         let sorted = found.sorted { a, b in
             isOverTime
-                ? a.name < b.name : (b.count.total, a.name) < (a.count.total, b.name)
+                ? moments[a.name, default: 0] < moments[b.name, default: 0]
+                : (b.count.total, a.name) < (a.count.total, b.name)
         }
         // Every link of a project has its own line.
         guard property != .link else { return sorted }
@@ -174,10 +187,15 @@ package struct ClickReport: Sendable {
         case .system: userAgent(of: click).system
         case .device: click.flag == .human ? userAgent(of: click).device : "machine"
         case .node: "\(click.node)"
-        case .hour: String(click.at.text.prefix(13)) + ":00Z"
-        case .day: String(click.at.text.prefix(10))
+        case .hour: ClickReport.hour(of: click.at.text(in: zone))
+        case .day: String(click.at.text(in: zone).prefix(10))
         case .link: "\(click.link)"
         }
+    }
+
+    /// `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
+    private static func hour(of time: String) -> String {
+        "\(time.prefix(13)):00\(time.dropFirst(23))"
     }
 
     private mutating func userAgent(of click: Click) -> UserAgent {

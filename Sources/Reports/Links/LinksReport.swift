@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Routing
 import Wire
 
@@ -31,12 +32,12 @@ extension API {
 
         package init(
             index: String, _ project: ProjectID, _ links: [Link], _ scan: ReportScan,
-            uniqueHours: Int, keptSince: LogTime?
+            uniqueHours: Int, keptSince: LogTime?, zone: Zone
         ) {
             self.index = index
             self.project = "\(project)"
             self.uniqueHours = uniqueHours
-            self.keptSince = keptSince?.text
+            self.keptSince = keptSince?.text(in: zone)
             whole = scan.report.isWhole
             var clicksOf: [String: ClickReport.Count] = [:]
             for (name, count) in scan.counts { clicksOf[name] = count }

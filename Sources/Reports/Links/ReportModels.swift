@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Routing
 import Wire
 
@@ -71,7 +72,7 @@ extension API {
             keptSince: LogTime?
         ) {
             self.index = index
-            self.keptSince = keptSince?.text
+            self.keptSince = keptSince?.text(in: scan.report.zone)
             self.uniqueHours = uniqueHours
             let report = scan.report
             link = "\(id)"
@@ -111,9 +112,9 @@ extension API {
         /// Hexadecimal; null when the visitor or the first feature level left none.
         @Null var fingerprint: String?
 
-        package init(_ click: Click) {
+        package init(_ click: Click, zone: Zone = .utc) {
             let agent = UserAgent(click.userAgent)
-            at = click.at.text
+            at = click.at.text(in: zone)
             node = "\(click.node)"
             kind =
                 switch click.flag {

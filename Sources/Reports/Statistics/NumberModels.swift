@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import Routing
 import Wire
 
@@ -92,13 +93,13 @@ extension API {
 
 extension API.Numbers {
     /// What a scan found, with what is now.
-    package init(index: String, _ scan: NumbersScan, in state: RoutingState) {
+    package init(index: String, _ scan: NumbersScan, in state: RoutingState, zone: Zone = .utc) {
         let numbers = scan.numbers
         let project = state.project(numbers.project)!
         self.index = index
         self.project = API.Named(id: "\(project.id)", name: project.settings.name.string)
-        from = numbers.span.lowerBound.text
-        to = numbers.span.upperBound.text
+        from = numbers.span.lowerBound.text(in: zone)
+        to = numbers.span.upperBound.text(in: zone)
         whole = scan.isWhole
         unassignedNow = state.waitingCount(in: project.id)
         let past =
@@ -119,7 +120,7 @@ extension API.Numbers {
                 figures: Figures(
                     scan.sortedByAgent[id] ?? .init(), openNow: openNow, past: past),
                 onlineSeconds: (scan.online[id] ?? 0) / 1000,
-                lastSignIn: account?.lastSignIn?.text,
+                lastSignIn: account?.lastSignIn?.text(in: zone),
                 isInactive: members.contains(id) && account?.isActive == true && isStale)
         }
         all = Figures(scan.sortedAll, openNow: open, past: past)

@@ -145,13 +145,13 @@ extension API.WhatIfView.Figures {
 
 extension API.WhatIfView {
     package init(
-        _ result: WhatIfRun.Result, _ span: Range<LogTime>, index: String,
+        _ result: WhatIfRun.Result, _ span: Range<LogTime>, index: String, zone: Zone,
         named: (AgentID) -> API.Named
     ) {
         let report = result.report
         self.index = index
-        from = span.lowerBound.text
-        to = span.upperBound.text
+        from = span.lowerBound.text(in: zone)
+        to = span.upperBound.text(in: zone)
         asItWas = Figures(report.asItWas, named: named)
         asAsked = Figures(report.asAsked, named: named)
         changed = report.changed
@@ -164,7 +164,7 @@ extension API.WhatIfView {
         unknown = report.unknown
         record = .init(compared: result.compared, different: result.unlikeRecord)
         journal = .init(
-            since: result.coverage.since?.text, index: "\(result.coverage.index)",
+            since: result.coverage.since?.text(in: zone), index: "\(result.coverage.index)",
             entries: result.entries)
     }
 }

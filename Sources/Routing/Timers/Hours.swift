@@ -16,7 +16,7 @@ public struct Hours: Hashable, Sendable {
         public var day: UInt8
         /// From this minute on.
         public var from: UInt32
-        /// Up to, not including, this minute; 1440 is the end of the day.
+        /// Up to, not including, this minute; 1440 is the end of the day. See `endsNextDay`.
         public var to: UInt32
         /// A span of these parts.
         public init(day: UInt8, from: UInt32, to: UInt32) {
@@ -24,13 +24,58 @@ public struct Hours: Hashable, Sendable {
             self.from = from
             self.to = to
         }
+
+        /// Whether `to` is a minute of the next day (level 3).
+        public var endsNextDay: Bool { to < from || to == 0 }
+        /// The names of the days in the API and the audit log, from Monday.
+        public static let dayNames = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
+        /// A minute of the day in the form `09:30`.
+        public static func clock(_ minute: UInt32) -> String {
+            func two(_ number: UInt32) -> String { number < 10 ? "0\(number)" : "\(number)" }
+            return "\(two(minute / 60)):\(two(minute % 60))"
+        }
     }
+    /// A local day on which the project is closed. Only the node that resolves it parses the date.
+    public struct Holiday: Hashable, Sendable {
+        /// The date as entered, such as `2026-12-25`.
+        public var date: Text
+        /// Whether the month and day count in every year.
+        public var isYearly: Bool
+        /// A holiday of these parts.
+        public init(date: Text, isYearly: Bool) {
+            self.date = date
+            self.isYearly = isYearly
+        }
+    }
+    /// A period in which the project is closed. Only the node that resolves it parses the times.
+    public struct Closure: Hashable, Sendable {
+        /// The start as entered, such as `2026-12-24T12:00`.
+        public var from: Text
+        /// The end as entered, exclusive.
+        public var to: Text
+        /// A closure of these parts.
+        public init(from: Text, to: Text) {
+            self.from = from
+            self.to = to
+        }
+    }
+    /// The most holidays of a project.
+    public static let maxHolidays = 366
+    /// The most closures of a project.
+    public static let maxClosures = 100
+    /// The longest text of a date or time.
+    public static let maxTimeBytes = 40
+
     /// The zone's name in the time zone database.
     public var zone: Text
     /// The open spans of a week.
     public var week: [Span]
     /// What happens outside.
     public var outside: Outside
+    /// Days that override the week (level 3).
+    public var holidays: [Holiday] = []
+    /// Periods that override the week (level 3).
+    public var closures: [Closure] = []
     /// Hours of these parts.
     public init(zone: Text, week: [Span], outside: Outside = .route) {
         self.zone = zone
@@ -95,7 +140,7 @@ public struct OpenTimes: Hashable, Sendable {
     }
 
     /// The most spans that are kept: two weeks of many short ones.
-    static let limit = 512
+    public static let limit = 512
     /// How long a closed project waits at most for the resolution of new hours.
     static let resolvingMilliseconds: Int64 = 60_000
 }
@@ -168,11 +213,45 @@ extension Hours {
     var refusal: Text? {
         if zone.isEmpty || zone.utf8.count > FieldLimits.tag { return "zone" }
         if week.count > FieldLimits.weekSpans { return "week" }
-        for span in week
-        where !(1...7).contains(span.day) || span.from >= span.to || span.to > 1440 {
-            return "week"
+        for span in week {
+            let isEmpty = span.from == span.to && !span.endsNextDay
+            if !(1...7).contains(span.day) || span.from >= 1440 || span.to > 1440 || isEmpty {
+                return "week"
+            }
+        }
+        func isLong(_ text: Text) -> Bool { text.utf8.count > Hours.maxTimeBytes }
+        if holidays.count > Hours.maxHolidays || holidays.contains(where: { isLong($0.date) }) {
+            return "holidays"
+        }
+        if closures.count > Hours.maxClosures
+            || closures.contains(where: { isLong($0.from) || isLong($0.to) })
+        {
+            return "closures"
         }
         return nil
+    }
+
+    /// The lowest feature level that supports these hours.
+    var level: FeatureLevel { hasDates || week.contains(where: \.endsNextDay) ? .third : .second }
+
+    private var hasDates: Bool { !holidays.isEmpty || !closures.isEmpty }
+
+    /// The audit log's fields. Each date is a field of its own, because long values are truncated.
+    func auditFacts(at level: FeatureLevel) -> [(field: Text, value: Text)] {
+        let spans = week.map { span in
+            level >= .third
+                ? "\(Span.dayNames[Int(span.day) - 1]) \(Span.clock(span.from))-"
+                    + Span.clock(span.to)
+                : "\(span.day) \(span.from)-\(span.to)"
+        }
+        let words = [zone.string, "\(outside)"] + spans
+        let dates =
+            holidays.map { Text("holiday \($0.date)\($0.isYearly ? " yearly" : "")") }
+            + closures.map { Text("closure \($0.from) to \($0.to)") }
+        var facts: [(field: Text, value: Text)] = [("hours", Text(words.joined(separator: ", ")))]
+        var seen: Set<Text> = []
+        for date in dates where seen.insert(date).inserted { facts.append((date, "closed")) }
+        return facts
     }
 }
 
@@ -180,10 +259,43 @@ extension Hours: Coded {
     func encode(into writer: inout ByteWriter) {
         writer.text(zone)
         writer.put(week)
-        writer.put(outside)
+        writer.u8(outside.rawValue, isLonger: hasDates)
+        guard hasDates else { return }
+        writer.put(holidays)
+        writer.put(closures)
     }
     init(from reader: inout ByteReader) throws(WireError) {
-        self.init(zone: try reader.text(), week: try reader.take(), outside: try reader.takeCase())
+        self.init(zone: try reader.text(), week: try reader.take())
+        let start = reader.offset
+        let (number, isLonger) = try reader.u8OrLonger()
+        guard let outside = Outside(rawValue: number) else {
+            throw reader.unknown(number, at: start)
+        }
+        self.outside = outside
+        guard isLonger else { return }
+        holidays = try reader.take()
+        closures = try reader.take()
+        guard hasDates else { throw WireError(.badValue("hours"), offset: start) }
+    }
+}
+
+extension Hours.Holiday: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.text(date)
+        writer.bool(isYearly)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(date: try reader.text(), isYearly: try reader.bool())
+    }
+}
+
+extension Hours.Closure: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.text(from)
+        writer.text(to)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(from: try reader.text(), to: try reader.text())
     }
 }
 

@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import HTTP
 import HTTPService
 import NodeRuntime
@@ -23,9 +24,9 @@ extension APIServer {
 
     private func listAudit(_ call: APICall) throws(Problem) {
         guard managesAnything(call.caller) else { throw .forbidden }
-        let isCSV = try call.wantsCSV
+        let (csv, zone) = (try call.csv, try call.zone)
         let limit =
-            isCSV ? .max - 1 : try call.number("limit", default: 100, in: 1...AuditLimits.page)
+            csv != nil ? .max - 1 : try call.number("limit", default: 100, in: 1...AuditLimits.page)
         let before = try call.idCursor
         let actor = try number("actor", of: call).map(AgentID.init(_:))
         let project = try number("project", of: call).map(ProjectID.init(_:))
@@ -46,8 +47,8 @@ extension APIServer {
         let page = API.Page<String>(
             index: "\(appliedIndex)", items: [], next: next.map { "\($0)" })
         try call.reserve(bytes: found.count * MemoryLayout<Int64>.size)
-        stream(
-            found.prefix(limit), as: isCSV ? .csv(needsHeader: true) : .json(JSONList(page)), call)
+        let format: AuditFormat = csv.map { .csv(start: $0) } ?? .json(JSONList(page))
+        stream(found.prefix(limit), as: format, in: zone, call)
     }
 
     private func number(_ name: Text, of call: APICall) throws(Problem) -> Int64? {
@@ -59,11 +60,13 @@ extension APIServer {
     }
 
     /// Sends lines a part at a time. The query thread reads and encodes them; the loop adds names.
-    private func stream(_ wanted: ArraySlice<Int64>, as format: AuditFormat, _ call: APICall) {
+    private func stream(
+        _ wanted: ArraySlice<Int64>, as format: AuditFormat, in zone: Zone, _ call: APICall
+    ) {
         read(call) { reader throws(StorageError) in
             try reader.auditLines(wanted)
         } completion: { [self] lines, rest in
-            let views = lines.map { API.AuditView($0.index, $0.line, in: state) }
+            let views = lines.map { API.AuditView($0.index, $0.line, in: state, zone: zone) }
             call.offLoop { () -> ([UInt8], AuditFormat) in
                 var format = format
                 let part = format.encode(views, isLast: rest.isEmpty)
@@ -71,7 +74,7 @@ extension APIServer {
             } completion: { part, format in
                 call.respond(
                     part: part, contentType: format.contentType,
-                    then: rest.isEmpty ? nil : { self.stream(rest, as: format, call) })
+                    then: rest.isEmpty ? nil : { self.stream(rest, as: format, in: zone, call) })
             }
         }
     }
@@ -79,7 +82,8 @@ extension APIServer {
 
 /// The encoder of an audit response, with its position between two parts.
 private enum AuditFormat: Sendable {
-    case csv(needsHeader: Bool)
+    /// `start` is nil once the header row is written.
+    case csv(start: CSV.Form?)
     case json(JSONList)
 
     var contentType: String {
@@ -91,9 +95,10 @@ private enum AuditFormat: Sendable {
 
     mutating func encode(_ lines: [API.AuditView], isLast: Bool) -> [UInt8] {
         switch self {
-        case .csv(let needsHeader):
-            self = .csv(needsHeader: false)
-            return CSV.bytes((needsHeader ? [API.AuditView.columns] : []) + lines.flatMap(\.rows))
+        case .csv(let start):
+            self = .csv(start: nil)
+            let header = start.map { $0.prefix + CSV.bytes([API.AuditView.columns]) } ?? []
+            return header + CSV.bytes(lines.flatMap(\.rows))
         case .json(var list):
             for line in lines { list.append(line) }
             let part = list.takePart(isLast: isLast)

@@ -1,4 +1,5 @@
 import APIModels
+import Base
 import HTTPService
 import Reports
 import Routing
@@ -23,8 +24,9 @@ extension APIServer {
         let link = try managedLink(call).id
         let limit = try call.number("limit", default: 100, in: 1...APIServer.maxPageClicks)
         let start = try call.parameter("cursor").map(clickCursor)
+        let zone = try call.zone
         try call.hold(quotas.scans)
-        fill(ClickPage(position: start), on: link, limit: limit, call)
+        fill(ClickPage(position: start), on: link, limit: limit, zone: zone, call)
     }
 
     private func clickCursor(_ text: String) throws(Problem) -> (major: Int64, minor: Int64) {
@@ -35,7 +37,7 @@ extension APIServer {
         return (major, minor)
     }
 
-    private func fill(_ page: ClickPage, on link: LinkID, limit: Int, _ call: APICall) {
+    private func fill(_ page: ClickPage, on link: LinkID, limit: Int, zone: Zone, _ call: APICall) {
         read(call) { reader throws(StorageError) in
             var page = page
             let rows = try reader.scan(.click, after: page.position, limit: ReportScan.Limits.rows)
@@ -51,11 +53,11 @@ extension APIServer {
         } completion: { [self] page in
             if page.clicks.count < limit, page.position != nil {
                 guard call.exchange.isOpen else { return }
-                return fill(page, on: link, limit: limit, call)
+                return fill(page, on: link, limit: limit, zone: zone, call)
             }
             call.respond(
                 items: page.clicks, next: page.position.map { "\($0.major).\($0.minor)" },
-                view: API.ClickView.init)
+                view: { API.ClickView($0, zone: zone) })
         }
     }
 }

@@ -21,7 +21,7 @@ extension APIServer {
     private func countNumbers(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
         let now = logTime
-        let isCSV = try call.wantsCSV
+        let (csv, zone) = (try call.csv, try call.zone)
         let to = try call.moment("to") ?? now.milliseconds
         let from = try call.moment("from") ?? to - APIServer.numbersHours * 3_600_000
         guard from < to else {
@@ -34,17 +34,19 @@ extension APIServer {
             Numbers(of: project.id, in: span, at: now), members: project.members.map(\.agent),
             onlineSince: onlineSince)
         try call.hold(quotas.reports)
-        readOn(call, scan, isCSV: isCSV)
+        readOn(call, scan, csv: csv, zone: zone)
     }
 
-    private func readOn(_ call: APICall, _ scan: NumbersScan, isCSV: Bool) {
+    private func readOn(_ call: APICall, _ scan: NumbersScan, csv: CSV.Form?, zone: Zone) {
         read(call) { reader throws(StorageError) in
             try scan.step(reader)
         } completion: { [self] goesOn in
-            if goesOn { return readOn(call, scan, isCSV: isCSV) }
-            let numbers = API.Numbers(index: "\(appliedIndex)", scan, in: state)
-            if isCSV {
-                return respondLarge(call, contentType: "text/csv; charset=utf-8") { numbers.csv }
+            if goesOn { return readOn(call, scan, csv: csv, zone: zone) }
+            let numbers = API.Numbers(index: "\(appliedIndex)", scan, in: state, zone: zone)
+            if let csv {
+                return respondLarge(call, contentType: "text/csv; charset=utf-8") {
+                    csv.prefix + numbers.csv
+                }
             }
             respondLarge(call) { JSON.encode(numbers) }
         }

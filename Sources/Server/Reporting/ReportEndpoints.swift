@@ -34,7 +34,8 @@ extension APIServer {
         let link = try managedLink(call)
         var question = try LinkQuestion(call)
         question.keptSince = state.clicksKeptSince(on: link.id, at: logTime)
-        let scan = ReportScan(ClickReport([link.id], in: question.span, by: question.property))
+        let scan = ReportScan(
+            ClickReport([link.id], in: question.span, by: question.property, zone: question.zone))
         try call.hold(quotas.reports)
         readOn(call, scan, question) { [question] index in
             API.LinkReport(
@@ -55,7 +56,8 @@ extension APIServer {
         readOn(call, scan, question) { [question] index in
             API.LinksReport(
                 index: index, project.id, links, scan,
-                uniqueHours: question.uniqueHours, keptSince: question.keptSince)
+                uniqueHours: question.uniqueHours, keptSince: question.keptSince,
+                zone: question.zone)
         }
     }
 
@@ -72,34 +74,12 @@ extension APIServer {
         } completion: { [self] goesOn in
             if goesOn { return readOn(call, scan, question, report) }
             let index = "\(appliedIndex)"
-            guard let part = question.table else {
+            guard let table = question.table else {
                 return respondLarge(call) { JSON.encode(report(index)) }
             }
             respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                CSV.bytes(report(index).rows(part))
+                table.form.prefix + CSV.bytes(report(index).rows(table.part))
             }
-        }
-    }
-}
-
-extension APICall {
-    /// A moment in the query, in milliseconds since 1970; nil: there is none.
-    func moment(_ name: Text) throws(Problem) -> Int64? {
-        guard let text = parameter(name) else { return nil }
-        guard let at = RFC3339.milliseconds(text) else {
-            throw .invalid("The parameter \(name) must be a time such as 2026-12-31T00:00:00Z.")
-        }
-        return at
-    }
-
-    /// Whether a table is asked for instead of JSON.
-    var wantsCSV: Bool {
-        get throws(Problem) {
-            let format = parameter("format") ?? "json"
-            guard format == "json" || format == "csv" else {
-                throw .invalid("The parameter format must be json or csv.")
-            }
-            return format == "csv"
         }
     }
 }
@@ -110,7 +90,8 @@ struct LinkQuestion {
     let property: ClickReport.Property?
     let uniqueHours: Int
     /// The part that is asked for as a table; nil: all of it, as JSON.
-    let table: ReportPart?
+    let table: (part: ReportPart, form: CSV.Form)?
+    let zone: Zone
     /// From when on clicks are kept; nil: all are.
     var keptSince: LogTime?
 
@@ -144,6 +125,7 @@ struct LinkQuestion {
             }
             return part
         }
-        table = try call.wantsCSV ? part ?? .breakdown : nil
+        table = try call.csv.map { (part: part ?? .breakdown, form: $0) }
+        zone = try call.zone
     }
 }

@@ -18,6 +18,7 @@ extension APIServer {
 
     private func askWhatIf(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
+        let zone = try call.zone
         try call.hold(quotas.whatIfs)
         let now = logTime
         call.decodeOffLoop(API.WhatIfBody.self) { body throws(Problem) in
@@ -27,11 +28,11 @@ extension APIServer {
                 project: project.id,
                 sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]), span: span,
                 changes: changes, isEnding: { [end = workers.end] in end.isGiven })
-            flushAndPlay(run, call)
+            flushAndPlay(run, zone, call)
         }
     }
 
-    private func flushAndPlay(_ run: WhatIfRun, _ call: APICall) {
+    private func flushAndPlay(_ run: WhatIfRun, _ zone: Zone, _ call: APICall) {
         // The histories that are compared must be those of everything applied so far.
         let ticket = LoopBound(call, loop: loop)
         stores.state.flush(through: appliedIndex) { [loop, weak self] isWritten in
@@ -39,12 +40,12 @@ extension APIServer {
             loop.post {
                 let call = ticket.take()
                 guard isWritten, let server else { return call.respond(Problem.overloaded) }
-                server.play(run, call)
+                server.play(run, zone, call)
             }
         }
     }
 
-    private func play(_ run: WhatIfRun, _ call: APICall) {
+    private func play(_ run: WhatIfRun, _ zone: Zone, _ call: APICall) {
         let (journal, reader) = (stores.journal, stores.reader)
         // One is played at a time, and some wait.
         let started = workers.whatIf.submit(on: loop) {
@@ -61,16 +62,16 @@ extension APIServer {
             case .success(let found):
                 call.respond(
                     API.WhatIfView(
-                        found, run.span, index: "\(appliedIndex)", named: state.named))
-            case .failure(let failure): respond(failure, call)
+                        found, run.span, index: "\(appliedIndex)", zone: zone, named: state.named))
+            case .failure(let failure): respond(failure, zone, call)
             }
         }
         if !started { call.respond(Problem.overloaded) }
     }
 
-    private func respond(_ failure: WhatIfRun.Failure, _ call: APICall) {
+    private func respond(_ failure: WhatIfRun.Failure, _ zone: Zone, _ call: APICall) {
         switch failure {
-        case .begins(let since): call.respond(Problem.journalBegins(since))
+        case .begins(let since): call.respond(Problem.journalBegins(since?.text(in: zone)))
         case .beforeProject: call.respond(Problem.beforeProject)
         case .tooLong(let entries): call.respond(Problem.stretchTooLong(entries))
         case .dropped: call.respond(Problem.journalBegins(nil))
@@ -84,10 +85,10 @@ extension APIServer {
 }
 
 extension Problem {
-    static func journalBegins(_ since: LogTime?) -> Problem {
+    static func journalBegins(_ since: String?) -> Problem {
         Problem(
             409, "journal_begins_later", "Time range not in the journal",
-            detail: since.map { "This node's routing journal begins at \($0.text)." }
+            detail: since.map { "This node's routing journal begins at \($0)." }
                 ?? "This node's routing journal does not cover the requested time range.",
             hint: "Choose a later start time, or use another node, whose journal may begin earlier."
         )

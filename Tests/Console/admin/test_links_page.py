@@ -132,11 +132,12 @@ def test_a_report_shows_funnel_and_breakdown_and_leads_to_csv(link, node):
     expect(breakdown).to_contain_text("a source")
     link.get_by_label("Broken down by").select_option("IP range")
     expect(breakdown).to_contain_text("a network")
-    link.get_by_label("Time").select_option("Last 7 days")
+    link.get_by_label("Time", exact=True).select_option("Last 7 days")
     link.get_by_label("Unique again after (hours)").fill("48")
     link.get_by_label("Unique again after (hours)").press("Enter")
     expect(link.get_by_role("link", name="Funnel")).to_have_attribute(
-        "href", re.compile(r"/report\?by=network&uniqueHours=48&from=.*&format=csv&what=funnel$"))
+        "href", re.compile(
+            r"/report\?by=network&uniqueHours=48&zone=.*&from=.*&bom=1&format=csv&what=funnel$"))
     assert node.desk.asked[-1]["uniqueHours"] == "48"
 
 
@@ -161,7 +162,8 @@ def test_links_are_compared(link, office):
         has_text=f"Poster {office.run}")
     expect(row).to_be_visible()
     expect(link.get_by_role("link", name="Breakdown")).to_have_attribute(
-        "href", re.compile(r"/links/report\?uniqueHours=24&format=csv&what=breakdown$"))
+        "href",
+        re.compile(r"/links/report\?uniqueHours=24&zone=.*&bom=1&format=csv&what=breakdown$"))
     row.get_by_role("link").click()
     expect(link.get_by_role("heading", name=f"Poster {office.run}", level=1)).to_be_visible()
 

@@ -116,6 +116,32 @@ import Wire
         #expect(try found.spans == [Self.span("2026-01-04T00:00:00Z", "2026-02-02T00:00:00Z")])
     }
 
+    @Test func `a night span follows the clocks when they change`() throws {
+        for (start, from, to) in [
+            ("2026-03-28T12:00:00Z", "2026-03-28T20:00:00Z", "2026-03-29T02:00:00Z"),
+            ("2026-10-24T12:00:00Z", "2026-10-24T19:00:00Z", "2026-10-25T03:00:00Z"),
+        ] {
+            let found = try Self.times(
+                "Europe/Vienna", [.init(day: 6, from: 1260, to: 240)], from: start)
+            #expect(try found.spans.first == Self.span(from, to))
+        }
+    }
+
+    @Test func `more spans than the log takes shorten the window`() throws {
+        let week = (UInt32(0)..<100).map { Hours.Span(day: 1, from: $0 * 10, to: $0 * 10 + 5) }
+        var hours = Hours(zone: "UTC", week: week)
+        hours.closures = (10..<17).map {
+            .init(from: Text("2026-01-05T\($0):01"), to: Text("2026-01-05T\($0):02"))
+        }
+        hours.closures += (10..<17).map {
+            .init(from: Text("2026-01-12T\($0):01"), to: Text("2026-01-12T\($0):02"))
+        }
+        let start = try Self.at("2026-01-06T12:00:00Z")
+        let found = try #require(HoursResolver.times(of: hours, from: start))
+        #expect(found.spans.count == OpenTimes.limit)
+        #expect(try found.end == Self.at("2026-02-02T16:20:00Z"))
+    }
+
     @Test func `a zone that does not exist has no hours`() throws {
         let hours = Hours(zone: "Mars/Olympus", week: [.init(day: 1, from: 0, to: 60)])
         #expect(try HoursResolver.times(of: hours, from: Self.at("2026-01-05T12:00:00Z")) == nil)

@@ -1,3 +1,4 @@
+import Base
 import Routing
 import Testing
 import Wire
@@ -27,6 +28,22 @@ import Wire
         for click in clicks { report.take(click) }
         let items = report.finish(windowMilliseconds: window * Self.hour)
         return (report.all, Dictionary(uniqueKeysWithValues: items.map { ($0.name, $0.count) }))
+    }
+
+    @Test func `Hours and days follow a zone whose clocks are put back`() throws {
+        let zone = try #require(Zone(named: "Europe/Vienna"))
+        let start = try #require(RFC3339.milliseconds("2026-10-24T22:00:00Z")) / Self.hour
+        func counted(_ hours: [Int64], by property: ClickReport.Property) -> [String] {
+            var report = ClickReport([LinkID(5)], in: .min ..< .max, by: property, zone: zone)
+            for hour in hours { report.take(click(at: start + hour, by: 7)) }
+            return report.finish(windowMilliseconds: 1).map { "\($0.name) \($0.count.total)" }
+        }
+        #expect(
+            counted([3, 2, 4], by: .hour) == [
+                "2026-10-25T02:00+02:00 1", "2026-10-25T02:00+01:00 1", "2026-10-25T03:00+01:00 1",
+            ])
+        #expect(
+            counted(Array(-1...25), by: .day) == ["2026-10-24 1", "2026-10-25 25", "2026-10-26 1"])
     }
 
     @Test func `A visitor counts again after a window without a click`() {

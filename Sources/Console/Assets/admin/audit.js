@@ -4,9 +4,10 @@ import { pageHead, table } from './page.js';
 import { get, itemsIn } from '../lib/api.js';
 import { changeList } from '../lib/conflict.js';
 import { field, select } from '../lib/dialog.js';
-import { full, h } from '../lib/dom.js';
+import { h } from '../lib/dom.js';
 import { trouble } from '../lib/notice.js';
 import { state } from '../state/store.js';
+import { csvAddress, zone, zoneField, zoned } from './zone.js';
 
 const ACTS = {
     createdAgent: 'Created the account', changedAgent: 'Changed the account',
@@ -34,7 +35,8 @@ export async function openAudit(page) {
     const draw = async (cursor) => {
         const mine = ++turn;
         const query = new URLSearchParams(project.value ? { project: project.value } : {});
-        const download = `/api/v1/audit?${new URLSearchParams([...query, ['format', 'csv']])}`;
+        query.set('zone', zone());
+        const download = csvAddress('/audit', query);
         if (cursor) query.set('cursor', cursor);
         try {
             const { data } = await get(`/audit?${query}`);
@@ -49,7 +51,7 @@ export async function openAudit(page) {
     page.replaceChildren(
         pageHead('Audit log', 'Every change of the configuration, newest first. Kept for 400 days, '
             + 'up to a limit per account.'),
-        h('div.choices', field('Project', project)), body);
+        h('div.choices', field('Project', project), zoneField(draw)), body);
     await draw();
 }
 
@@ -66,7 +68,7 @@ function parts(lines, next, draw, download) {
 function row({ at, actor, token, act, subject, changes, more }) {
     const who = actor?.name ?? 'The cluster';
     return [
-        full(at), token ? `${who}, by the token ${token.name}` : who,
+        zoned(at), token ? `${who}, by the token ${token.name}` : who,
         `${ACTS[act] ?? act} ${subject.name}`,
         changeList({ changes, more }),
     ];

@@ -3,9 +3,10 @@
 import { pageHead, table } from './page.js';
 import { get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
-import { full, h } from '../lib/dom.js';
+import { h } from '../lib/dom.js';
 import { trouble } from '../lib/notice.js';
 import { state } from '../state/store.js';
+import { csvAddress, zone, zoneField, zoned } from './zone.js';
 
 const HOUR = 3_600_000;
 const SPANS = [['24', 'Last 24 hours'], ['168', 'Last 7 days'], ['720', 'Last 30 days']];
@@ -29,22 +30,24 @@ export async function openNumbers(page) {
         const mine = ++turn;
         const to = Date.now();
         const from = to - Number(span.value) * HOUR;
-        const path = `/projects/${project.value}/numbers`
-            + `?from=${new Date(from).toISOString()}&to=${new Date(to).toISOString()}`;
+        const path = `/projects/${project.value}/numbers`;
+        const query = new URLSearchParams({
+            from: new Date(from).toISOString(), to: new Date(to).toISOString(), zone: zone(),
+        });
         try {
-            const { data } = await get(path);
-            if (mine === turn) body.replaceChildren(...parts(data, path));
+            const { data } = await get(`${path}?${query}`);
+            if (mine === turn) body.replaceChildren(...parts(data, csvAddress(path, query)));
         } catch (problem) {
             if (mine === turn) body.replaceChildren(trouble(problem, draw));
         }
     };
     for (const choice of [project, span]) choice.addEventListener('change', draw);
     page.replaceChildren(head,
-        h('div.choices', field('Project', project), field('Time', span)), body);
+        h('div.choices', field('Project', project), field('Time', span), zoneField(draw)), body);
     await draw();
 }
 
-function parts(data, path) {
+function parts(data, download) {
     const { all } = data;
     return [
         data.alert && h('p.alarm', { role: 'alert' }, data.alert.text),
@@ -61,13 +64,12 @@ function parts(data, path) {
             data.agents.map(row),
             ['No agents', 'Add members to the project.']),
         h('p.quiet', 'Times are the median and, behind it, what nine in ten stayed below. ',
-            h('a', { href: `/api/v1${path}&format=csv`, download: 'numbers.csv' },
-                'Download as CSV')),
+            h('a', { href: download, download: 'numbers.csv' }, 'Download as CSV')),
     ].filter(Boolean);
 }
 
 function row({ agent, isMember, figures, onlineSeconds, lastSignIn, isInactive }) {
-    const signedIn = lastSignIn ? full(lastSignIn) : 'Never';
+    const signedIn = lastSignIn ? zoned(lastSignIn) : 'Never';
     return [
         isMember ? agent.name : `${agent.name} (not in the list)`, String(figures.sessions),
         rate(figures), lengths(figures.firstReply), lengths(figures.resolution),

@@ -8,6 +8,7 @@ import { explain } from '../lib/notice.js';
 import { BALANCES, MODES, OFFLINE, SCOPES, offlineValue } from './projects/projectform.js';
 import { state } from '../state/store.js';
 import { whatIfReport } from './whatifreport.js';
+import { fromLocal, toLocal, zone, zoneField } from './zone.js';
 
 const HOUR = 3_600_000;
 /** A node plays one at a time and lets four wait. */
@@ -53,7 +54,8 @@ function form(project) {
             const stop = passing(report);
             try {
                 const changes = { ...rules.changes(), ...members.changes() };
-                const { data } = await call('POST', `/projects/${project.id}/what-if`,
+                const query = new URLSearchParams({ zone: zone() });
+                const { data } = await call('POST', `/projects/${project.id}/what-if?${query}`,
                     { ...span.value(), changes }, { timeout: LONGEST });
                 report.replaceChildren(...whatIfReport(data));
             } catch (problem) {
@@ -85,15 +87,15 @@ function passing(report) {
 function spanFields() {
     const now = Date.now();
     const from = h('input', {
-        type: 'datetime-local', required: true, value: local(now - 24 * HOUR),
+        type: 'datetime-local', required: true, value: toLocal(now - 24 * HOUR),
     });
     const to = h('input', { type: 'datetime-local', value: '' });
     return {
         fields: [field('From', from, 'As far back as the node’s journal goes, some days.'),
-            field('To', to, 'Empty: now.')],
+            field('To', to, 'Empty: now.'), zoneField()],
         value: () => ({
-            from: new Date(from.value).toISOString(),
-            ...(to.value ? { to: new Date(to.value).toISOString() } : {}),
+            from: fromLocal(from.value),
+            ...(to.value ? { to: fromLocal(to.value) } : {}),
         }),
     };
 }
@@ -185,10 +187,4 @@ function memberRow({ agent, permissions, inScope, tags }, edited) {
         ...(rate.value === '' ? {} : { newPerMinute: Number(rate.value) }),
     });
     return node;
-}
-
-/** A moment as the local date-and-time field wants it. */
-function local(at) {
-    const date = new Date(at);
-    return new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }

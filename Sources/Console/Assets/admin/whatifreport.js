@@ -1,14 +1,15 @@
 // The report of a what-if: figures side by side, who was given what, and which sessions differ.
 
 import { table } from './page.js';
-import { full, h } from '../lib/dom.js';
+import { h } from '../lib/dom.js';
+import { zone, zoned } from './zone.js';
 
 /** The report as elements. */
 export function whatIfReport(data) {
     const { asItWas, asAsked } = data;
     return [
         h('section.card', { 'aria-label': 'Report' },
-            h('h2', `${full(data.from)} to ${full(data.to)}`),
+            h('h2', `${zoned(data.from)} to ${zoned(data.to)} (${zone()})`),
             h('p', { role: 'status' }, verdict(data)), notes(data)),
         table('Figures', ['', 'As it was', 'As asked', 'Difference'],
             FIGURES.map(([name, key, shown, isLessBetter]) => [

@@ -12,10 +12,11 @@ import { address, copy } from './address.js';
 export async function openLink(page, id) {
     const link = (await get(`/links/${id}`)).data;
     const reload = () => again(() => openLink(page, id));
+    const clicks = clickList(link);
     page.replaceChildren(
         pageHead(link.name, address(link),
             h('a.button', { href: '#/admin/links' }, 'All links')),
-        await linkForm(link, reload), symbol(link), reportCard(link), clickList(link));
+        await linkForm(link, reload), symbol(link), reportCard(link, clicks.redraw), clicks.node);
     return null;
 }
 

@@ -3,9 +3,10 @@
 import { pageHead, table } from '../page.js';
 import { get } from '../../lib/api.js';
 import { field, select } from '../../lib/dialog.js';
-import { full, h } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
 import { trouble } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
+import { csvAddress, zone, zoneField, zoned } from '../zone.js';
 
 const HOUR = 3_600_000;
 const SPANS = [['', 'All that is kept'], ['24', 'Last 24 hours'], ['168', 'Last 7 days'],
@@ -21,8 +22,8 @@ const STEPS = [['clicks', 'Clicked'], ['starts', 'Started the bot'],
 const PARTS = [['breakdown', 'Breakdown'], ['totals', 'Totals'], ['funnel', 'Funnel'],
     ['attribution', 'First and last link']];
 
-/** The card with a link's report. */
-export function reportCard(link) {
+/** The card with a link's report. `zoneChanged` is called when another time zone is chosen. */
+export function reportCard(link, zoneChanged) {
     const property = select(PROPERTIES, 'source');
     return h('section.card.report', h('h2', 'Report'), report(
         [field('Broken down by', property)],
@@ -32,7 +33,7 @@ export function reportCard(link) {
                 data.items.map((each) => [each.value || 'None', ...counts(each)]),
                 ['No clicks', 'Nothing to break down in this time.']),
             downloads(csv),
-        ]));
+        ], zoneChanged));
 }
 
 /** The page with all links of a project. */
@@ -68,7 +69,7 @@ function line({ link, name, clicks, funnel, attribution }) {
 }
 
 /** Choices, and below them what the node counts for them: read anew whenever one changes. */
-function report(choices, asked, parts) {
+function report(choices, asked, parts, zoneChanged) {
     const span = select(SPANS, '');
     const unique = h('input', { type: 'number', min: 1, max: 8784, required: true, value: 24 });
     const body = h('div.report');
@@ -77,12 +78,12 @@ function report(choices, asked, parts) {
         if (!unique.reportValidity()) return;
         const mine = ++turn;
         const [path, more] = asked();
-        const query = new URLSearchParams({ ...more, uniqueHours: unique.value });
+        const query = new URLSearchParams({ ...more, uniqueHours: unique.value, zone: zone() });
         if (span.value) query.set('from', new Date(Date.now() - span.value * HOUR).toISOString());
         body.setAttribute('aria-busy', 'true');
         try {
             const { data } = await get(`${path}?${query}`);
-            const csv = (what) => `/api/v1${path}?${query}&format=csv&what=${what}`;
+            const csv = (what) => `${csvAddress(path, query)}&what=${what}`;
             if (mine === turn) body.replaceChildren(...parts(data, csv));
         } catch (problem) {
             if (mine === turn) body.replaceChildren(trouble(problem, draw));
@@ -90,7 +91,7 @@ function report(choices, asked, parts) {
         body.removeAttribute('aria-busy');
     };
     const node = h('div.report', { onchange: draw }, h('div.choices', choices,
-        field('Time', span),
+        field('Time', span), zoneField(zoneChanged),
         field('Unique again after (hours)', unique, 'Without a click.')), body);
     draw();
     return node;
@@ -102,7 +103,7 @@ function both(data) {
     return [
         !data.whole && h('p.alarm', { role: 'alert' }, 'There were more clicks than are counted '
             + 'at once. Choose a shorter time.'),
-        data.keptSince && h('p.quiet', `Clicks are kept since ${full(data.keptSince)}.`),
+        data.keptSince && h('p.quiet', `Clicks are kept since ${zoned(data.keptSince)}.`),
         h('dl.tiles', [
             ['Clicks', clicks.total], ['By people', clicks.human],
             ['Unique people', clicks.unique], ['Bots and previews', clicks.other],

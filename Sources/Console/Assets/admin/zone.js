@@ -1,0 +1,72 @@
+// The time zone of reports: the viewer's own, unless they choose another.
+
+import { field, select } from '../lib/dialog.js';
+import { choice, choose } from '../lib/theme.js';
+
+const DAY = 86_400_000;
+const OWN = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+const formats = new Map();
+
+/** The names of the time zones that the browser lists. */
+export const zoneNames = () => Intl.supportedValuesOf?.('timeZone') ?? [];
+
+/** The IANA name of the zone in which reports show times. */
+export function zone() {
+    return [choice('zone'), OWN].find((name) => name && format(name)) ?? 'UTC';
+}
+
+/** The control that shows and changes the zone. The browser remembers a change. */
+export function zoneField(changed) {
+    const names = [...new Set([zone(), 'UTC', ...zoneNames(), ...(format(OWN) ? [OWN] : [])])];
+    const control = select(names.sort().map((name) => [name, name]), zone());
+    control.addEventListener('change', () => {
+        choose('zone', control.value === OWN ? '' : control.value);
+        changed?.();
+    });
+    return field('Time zone', control);
+}
+
+/** The date and time of a moment in the zone. */
+export const zoned = (at) => format(zone()).full.format(new Date(at));
+
+/** A moment as the value of a datetime-local input in the zone. */
+export const toLocal = (at) => new Date(at + offset(at)).toISOString().slice(0, 16);
+
+/** The value of a datetime-local input in the zone, as RFC 3339. A repeated time is the first. */
+export function fromLocal(value) {
+    const local = Date.parse(`${value}Z`);
+    const offsets = [offset(local - DAY), offset(local + DAY)];
+    const found = offsets.find((each) => offset(local - each) === each) ?? offsets[0];
+    return new Date(local - found).toISOString();
+}
+
+/** The address of a report as CSV. The byte order mark makes Excel read it as UTF-8. */
+export function csvAddress(path, query) {
+    return `/api/v1${path}?${new URLSearchParams([...query, ['bom', '1'], ['format', 'csv']])}`;
+}
+
+function offset(at) {
+    const parts = format(zone()).numeric.formatToParts(at);
+    const { year, month, day, hour, minute, second } = Object.fromEntries(
+        parts.map(({ type, value }) => [type, Number(value)]));
+    return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(at / 1000) * 1000;
+}
+
+/** The formatters of a zone, or null if the browser does not know it. */
+function format(timeZone) {
+    if (!formats.has(timeZone)) {
+        const make = (options) => new Intl.DateTimeFormat('en-GB', { timeZone, ...options });
+        try {
+            formats.set(timeZone, {
+                full: make({ dateStyle: 'medium', timeStyle: 'medium' }),
+                numeric: make({
+                    year: 'numeric', month: 'numeric', day: 'numeric', hour: 'numeric',
+                    minute: 'numeric', second: 'numeric', hourCycle: 'h23',
+                }),
+            });
+        } catch {
+            formats.set(timeZone, null);
+        }
+    }
+    return formats.get(timeZone);
+}

@@ -1,0 +1,43 @@
+import APIModels
+import Base
+import Wire
+
+/// The query parameters that all reports share.
+extension APICall {
+    /// A moment in the query, in milliseconds since 1970; nil: there is none.
+    func moment(_ name: Text) throws(Problem) -> Int64? {
+        guard let text = parameter(name) else { return nil }
+        guard let at = RFC3339.milliseconds(text) else {
+            throw .invalid(
+                "The parameter \(name) must be a time such as 2026-12-31T00:00:00Z or "
+                    + "2026-12-31T00:00:00+01:00.")
+        }
+        return at
+    }
+
+    /// The time zone in which the response groups and prints times.
+    var zone: Zone {
+        get throws(Problem) {
+            guard let name = parameter("zone") else { return .utc }
+            // The unescaped + of a name such as Etc/GMT+5 arrives as a space.
+            guard let zone = Zone(named: String(name.map { $0 == " " ? "+" : $0 })) else {
+                throw .invalid(
+                    "The parameter zone must be an IANA time zone such as Europe/Vienna.")
+            }
+            return zone
+        }
+    }
+
+    /// The requested form of CSV, or nil if the response is JSON.
+    var csv: CSV.Form? {
+        get throws(Problem) {
+            let format = parameter("format") ?? "json"
+            guard format == "json" || format == "csv" else {
+                throw .invalid("The parameter format must be json or csv.")
+            }
+            let bom = try number("bom", default: 0, in: 0...1)
+            guard format == "csv" else { return nil }
+            return bom == 1 ? .withByteOrderMark : .plain
+        }
+    }
+}
