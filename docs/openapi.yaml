@@ -5,6 +5,7 @@ info:
   summary: Routes Telegram conversations to support agents.
   description: |
     Every node serves the same API. IDs are strings of digits. Times are RFC 3339 timestamps in UTC with milliseconds.
+    Reports use the offsets of their `zone` parameter instead. Times in requests may have any offset and fraction.
     Later releases may add fields to responses, so clients must ignore unknown fields.
 
     A *manager* is a project member with the `manage` permission. Administrators have the `view` and `manage`
@@ -1084,6 +1085,7 @@ paths:
         exports per node at a time.
       parameters:
         - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -1669,6 +1671,7 @@ paths:
         snapshot restarts the journal. A node runs one simulation at a time and queues four more, with at most two per
         account.
       parameters:
+        - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       requestBody:
@@ -2489,6 +2492,8 @@ paths:
           description: >-
             `csv` returns all entries from the cursor onward, with one row per changed field, and ignores `limit`.
           schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -2531,6 +2536,8 @@ paths:
           in: query
           description: '`csv` returns one row for the project and one row per agent.'
           schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -2580,6 +2587,8 @@ paths:
             The part of the report to return when `format` is `csv`. `breakdown` returns `items`, and `totals` returns
             `clicks`.
           schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -2625,6 +2634,8 @@ paths:
             The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
             cover all links combined.
           schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -2660,6 +2671,7 @@ paths:
           in: query
           description: The `next` value from the previous page.
           schema: {type: string, pattern: '^-?[0-9]{1,19}[.][0-9]{1,19}$'}
+        - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
       responses:
@@ -2807,6 +2819,17 @@ components:
       in: query
       description: The `next` value from the previous page.
       schema: {$ref: '#/components/schemas/ID'}
+    Zone:
+      name: zone
+      in: query
+      description: >-
+        The IANA time zone, such as `Asia/Kathmandu`, in which the response prints times and groups by hour or day.
+      schema: {type: string, default: UTC}
+    BOM:
+      name: bom
+      in: query
+      description: '`1` starts a CSV response with a byte order mark, so that Excel reads it as UTF-8.'
+      schema: {type: integer, minimum: 0, maximum: 1, default: 0}
     Ordinal:
       name: ordinal
       in: path
@@ -3999,7 +4022,8 @@ components:
             always open.
         week:
           description: >-
-            The weekly periods in which the project is open, in local time. In each period, `from` must be before `to`.
+            The weekly periods in which the project is open, in local time. A period ends on the next day if `to` is
+            `00:00` or earlier than `from`, which needs feature level 3. Otherwise `from` and `to` must differ.
           maxItems: 100
           type: array
           items:
@@ -4015,6 +4039,31 @@ components:
           description: >-
             What happens outside business hours. `route` (the default) assigns sessions as usual. `hold` keeps sessions
             in the queue until the project opens, but still allows claims and transfers.
+        holidays:
+          description: >-
+            Local days on which the project is closed from midnight to midnight. A request without this field keeps the
+            current holidays. Responses omit an empty list. Needs feature level 3.
+          maxItems: 366
+          type: array
+          items:
+            type: object
+            required: [date]
+            properties:
+              date: {type: string, pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$'}
+              yearly: {type: boolean, default: false, description: Whether the month and day count in every year.}
+        closures:
+          description: >-
+            Periods in which the project is closed. Each time is a local time, such as `2026-12-24T12:00`, or an RFC
+            3339 timestamp, in the years 1970 to 2100. A request without this field keeps the current closures.
+            Responses omit an empty list. Needs feature level 3.
+          maxItems: 100
+          type: array
+          items:
+            type: object
+            required: [from, to]
+            properties:
+              from: {type: string, maxLength: 40}
+              to: {type: string, maxLength: 40, description: The end of the closure (exclusive).}
     Tags:
       type: array
       items: {type: string}
@@ -4687,7 +4736,8 @@ components:
       description: >-
         A property by which clicks are grouped. `source`, `medium`, `campaign`, `term` and `content` are UTM parameters.
         `referrer` is the referring host. `network` is the visitor's /24 or /48 network. `system` is the operating
-        system. `hour` and `day` are in UTC.
+        system. `hour` and `day` are in the report's `zone`. An hour includes its offset, as in
+        `2026-10-25T02:00+01:00`, so an hour that occurs twice has two rows.
       type: string
       enum: [source, medium, campaign, term, content, referrer, network, language, browser, system, device, node,
         hour, day]

@@ -162,7 +162,7 @@ package enum API {
     /// Something that happened in a session.
     package struct Item: Encodable {
         var ordinal: String
-        var at: String
+        package var at: String
         package var kind: String
         package var from: String
         package var agent: Named?

@@ -79,7 +79,9 @@ extension API {
                 return { $0.assignOffline = policy }
             case .hours:
                 let hours = try body.decode(HoursBody.self, forKey: key)
-                return { settings throws(Problem) in settings.hours = try hours.hours() }
+                return { settings throws(Problem) in
+                    settings.hours = try hours.hours(replacing: settings.hours)
+                }
             }
         }
     }

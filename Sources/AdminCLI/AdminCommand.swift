@@ -23,7 +23,7 @@ public struct AdminCommand {
         "customer": "customer show PROJECT USER | erase PROJECT USER | erasures PROJECT",
         "decision": "decision list SESSION | why SESSION",
         "checkup": "checkup PROJECT",
-        "whatif": "whatif PROJECT --from TIME [--to TIME] [FIELD...]",
+        "whatif": "whatif PROJECT --from TIME [--to TIME] [--zone ZONE] [FIELD...]",
         "export": "export [--to FILE]",
         "import": "import FILE [--dry-run]",
         "password": "password reset LOGIN [--new-password-file FILE]",
@@ -31,7 +31,7 @@ public struct AdminCommand {
     /// The options beside those of `AdminSettings`.
     public static let options: Set<String> = [
         "list", "project", "limit", "from", "to", "bot-token-file", "secret-file",
-        "new-password-file", "remark", "code", "hand-over", "kind", "caption",
+        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone",
     ]
     /// The flags.
     public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm"]

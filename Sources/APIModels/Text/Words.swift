@@ -75,6 +75,8 @@ extension DeliveryState {
 extension LogTime {
     /// RFC 3339 in UTC.
     package var text: String { RFC3339.text(milliseconds: milliseconds) }
+    /// RFC 3339 with the offset of a time zone.
+    package func text(in zone: Zone) -> String { zone.text(milliseconds) }
 }
 
 extension Reasons {

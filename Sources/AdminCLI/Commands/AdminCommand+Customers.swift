@@ -23,9 +23,9 @@ extension AdminCommand {
 
     /// Everything that is kept of a customer, answer after answer.
     private func customerData(at path: String) throws -> JSONValue {
-        var answers = [try client.get(path)]
+        var answers = [try client.get(path + query())]
         while let cursor = answers.last?["next"]?.string {
-            answers.append(try client.get("\(path)?cursor=\(cursor)"))
+            answers.append(try client.get(path + query(["cursor=\(cursor)"])))
         }
         return AdminCommand.joined(answers)
     }

@@ -187,8 +187,8 @@ extension AdminCommand {
                 "\(name)=\(try AdminCommand.moment(text, before: now))"
             }
         }
-        let query = span.isEmpty ? "" : "?" + span.joined(separator: "&")
-        let report = try client.get("/api/v1/projects/\(projectID(project))/links/report\(query)")
+        let path = "/api/v1/projects/\(try projectID(project))/links/report"
+        let report = try client.get(path + query(span))
         if output.isJSON { return output.show(report) }
         output.list(
             report["items"]?.elements ?? [],

@@ -21,10 +21,19 @@ extension AdminCommand {
             body.append(.init("to", .text(Text(try AdminCommand.moment(to, before: now)))))
         }
         let found = try client.send(
-            .post, "/api/v1/projects/\(id)/what-if", .object(body),
+            .post, "/api/v1/projects/\(id)/what-if\(query())", .object(body),
             within: AdminClient.Limits.whatIf)
         if output.isJSON { return output.show(found) }
         for line in AdminCommand.lines(of: found) { output.print(line) }
+    }
+
+    /// The query of a report: these parameters, and the time zone of `--zone`.
+    func query(_ parameters: [String] = []) -> String {
+        let zone = arguments.options["zone"].map {
+            "zone=" + String(decoding: URLEncoding.encode(Array($0.utf8)), as: UTF8.self)
+        }
+        let all = parameters + [zone].compactMap { $0 }
+        return all.isEmpty ? "" : "?" + all.joined(separator: "&")
     }
 
     /// A moment: RFC 3339, or a span before now such as `90m`, `24h` and `7d`.

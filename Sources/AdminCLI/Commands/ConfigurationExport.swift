@@ -67,6 +67,7 @@ struct ConfigurationExport {
         let bot = project["botUsername"]?.string ?? ""
         var members = ["botUsername", "name"].map { project.member($0, none: "") }
         members += ProjectSettings.fields.map { project.member($0.name, none: $0.requestNull) }
+            .map(withEmptyDates)
         let list = project["members"]?.elements ?? []
         members.append(.init("members", .array(list.map(exportedMember))))
         var pools: [JSONValue] = []
@@ -88,6 +89,14 @@ struct ConfigurationExport {
         members.append(.init("moderation", .object([moderation.member("rules")])))
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
+    }
+
+    /// Responses omit empty holidays and closures, but an import removes them only if it has them.
+    private func withEmptyDates(_ setting: JSONValue.Member) -> JSONValue.Member {
+        guard setting.name == "hours", setting.value["zone"]?.string != "" else { return setting }
+        let missing = ["holidays", "closures"].filter { setting.value[$0] == nil }
+        let lists = missing.map { setting.value.member($0, none: []) }
+        return .init(setting.name, .object((setting.value.members ?? []) + lists))
     }
 
     /// Hooks without their secrets and without how they fare.

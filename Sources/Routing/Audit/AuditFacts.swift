@@ -95,10 +95,8 @@ extension RoutingState {
                 case nil: facts.add(name, "default")
                 }
             case .hours:
-                settings.hours.map { hours in
-                    let week = hours.week.map { "\($0.day) \($0.from)-\($0.to)" }
-                    let words = [hours.zone.string, "\(hours.outside)"] + week
-                    facts.add(name, Text(words.joined(", ")))
+                for fact in settings.hours?.auditFacts(at: level) ?? [] {
+                    facts.add(fact.field, fact.value)
                 }
             }
         }

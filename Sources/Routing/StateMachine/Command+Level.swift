@@ -8,7 +8,11 @@ extension Command {
         // Raising is how a cluster gets there; at the first level already.
         case .raiseLevel(let to): max(to, .second)
         case .resetTime: .third
-        case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar, .resolveHours,
+        case .resolveHours(_, let hours, _): hours.level
+        case .createProject(_, let settings) where settings.hours?.level == .third,
+            .updateProject(_, _, let settings) where settings.hours?.level == .third:
+            .third
+        case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
         case .signIn(_, _, _, _, let network): network == nil ? .first : .third

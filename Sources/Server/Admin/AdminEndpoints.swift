@@ -94,6 +94,7 @@ extension APIServer {
             guard let project = state.project(ProjectID(id)) else {
                 return call.respond(Problem.notFound)
             }
+            services.hours.resolve(project)
             call.respond(projectView(project), status: 201)
         }
     }

@@ -36,7 +36,7 @@ extension APIServer {
         let project = try managedProject(call).id
         let user = try call.id(1, as: TelegramID.self)
         guard state.latestSession(project: project, user: user) != nil else { throw .notFound }
-        let scan = CustomerScan(user, of: project, from: try exportPlace(call))
+        let scan = CustomerScan(user, of: project, from: try exportPlace(call), zone: try call.zone)
         try call.hold(quotas.reports)
         readOn(call, scan)
     }

@@ -193,7 +193,11 @@ extension APIServer {
         view.decision = decision
         if session.state == .unassigned {
             view.blockers = state.blockers(id, at: logTime).map { state.view($0, chosen: nil) }
-            view.releases = releases.found.map(state.view)
+            // Waiting does not help in a project that never opens.
+            let hours = state.project(session.project)?.settings.hours
+            let neverOpens = hours?.outside == .hold && hours?.week.isEmpty == true
+            view.releases = releases.found
+                .filter { if case .time = $0 { !neverOpens } else { true } }.map(state.view)
             view.triedAll = releases.areAll
         }
         call.respond(view, version: view.version)

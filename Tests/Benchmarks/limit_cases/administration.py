@@ -1,6 +1,7 @@
 """Cases for the configuration: projects, members, pools, hooks, agents, tokens and links."""
 
 import functools
+from datetime import date, timedelta
 
 from driver.waiting import pause, wait_until
 
@@ -32,6 +33,12 @@ def list_projects(world: World, op: Operation) -> None:
 def write_project(world: World, op: Operation) -> None:
     ids = [world.projects[1]] if op.name == "updateProject" else []
     op.worst("100 spans of opening hours", *ids, body=world.project_body())
+    dates = {"holidays": [{"date": f"{date(2028, 1, 1) + timedelta(n)}", "yearly": True}
+                          for n in range(366)],
+             "closures": [{"from": f"{2000 + n}-01-01T00:00", "to": f"{2000 + n}-12-31T00:00"}
+                          for n in range(100)]}
+    op.worst("366 holidays and 100 closures", *ids,
+             body={**world.project_body(), "hours": {**hours(100), **dates}})
     op.over("101 spans", *ids, body={**world.project_body(), "hours": hours(101)})
     op.over("a time zone of 250 KB", *ids,
             body={**world.project_body(), "hours": {"zone": "a/" * 125_000, "week": []}})

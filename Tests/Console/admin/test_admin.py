@@ -146,11 +146,12 @@ def test_the_numbers_page_measures_the_project_and_each_agent(page):
     expect(row).to_contain_text("Inactive: Never")
     expect(page.locator(".tiles")).to_contain_text("Waiting now3")
     expect(page.locator(".alarm")).to_have_count(0)
-    page.get_by_label("Time").select_option("Last 7 days")
+    page.get_by_label("Time", exact=True).select_option("Last 7 days")
     expect(page.locator(".alarm")).to_contain_text("50% of new sessions")
     expect(row).to_contain_text("50 % (20 of 40)")
     link = page.get_by_role("link", name="Download as CSV")
-    expect(link).to_have_attribute("href", re.compile(r"/numbers\?from=.*&to=.*&format=csv$"))
+    expect(link).to_have_attribute(
+        "href", re.compile(r"/numbers\?from=.*&to=.*&bom=1&format=csv$"))
 
 
 @pytest.mark.mock

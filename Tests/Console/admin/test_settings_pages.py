@@ -158,7 +158,7 @@ def test_a_what_if_sends_what_is_other_and_shows_both_sides(page, office, node):
 @pytest.mark.mock
 def test_what_a_what_if_cannot_do_is_said(page, office):
     page.get_by_role("link", name="What if").click()
-    page.route("**/what-if", lambda route: route.fulfill(status=409, json={
+    page.route("**/what-if?*", lambda route: route.fulfill(status=409, json={
         "type": "about:blank", "status": 409, "code": "journal_begins_later",
         "title": "The journal begins later",
         "detail": "It begins on Monday.", "hint": "Ask about a later time."}))

@@ -35,6 +35,8 @@ def test_managers(reader):
         assert project["firstReplySeconds"] == 120
         assert [period["day"] for period in project["hours"]["week"]] == ["mon", "tue"]
         page.run_through("hours:=")
+        assert reader.project()["hours"]["holidays"] == [{"date": "2026-12-25", "yearly": True}]
+        page.run_through("hours:=")
         assert reader.project()["hours"] is None
 
         # This project is seconds old, so the time range starts now instead of a day ago.
