@@ -1,6 +1,6 @@
 // swift-tools-version: 6.2
-// Roundhouse has no package dependencies: the modules below, Foundation, Dispatch and Glibc from the
-// toolchain, OpenSSL and SQLite from the system. docs/ARCHITECTURE.md says what each module is for.
+// Roundhouse has no package dependencies. It uses Foundation, Dispatch and Glibc from the
+// toolchain, and OpenSSL and SQLite from the system. docs/ARCHITECTURE.md describes the modules.
 import PackageDescription
 
 /// Settings of every Swift target: warnings stop the build.
