@@ -57,6 +57,32 @@ extension API {
     }
 }
 
+extension API {
+    /// The first sender of a message that a customer forwards or replies to.
+    struct Origin: Encodable {
+        var type: String
+        var name: String
+        var username: String?
+        var signature: String?
+        var sentAt: String?
+
+        init(_ origin: Routing.Origin) {
+            type = origin.type.string
+            name = origin.name.string
+            username = origin.username.isEmpty ? nil : origin.username.string
+            signature = origin.signature.isEmpty ? nil : origin.signature.string
+            sentAt = origin.sentAt?.text
+        }
+    }
+
+    /// A message in another chat or topic that a customer replies to.
+    struct ExternalReply: Encodable {
+        var origin: Origin
+        /// Its media in words; absent for a text.
+        var summary: String?
+    }
+}
+
 extension API.Entity {
     init(_ entity: TextEntity) {
         type = entity.kind.word.string

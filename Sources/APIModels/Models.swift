@@ -90,6 +90,10 @@ package enum API {
         var kind: String
         var at: String
         var from: String
+        /// True if the text is a summary.
+        var summary: Bool?
+        /// True if the customer forwarded the message.
+        var forwarded: Bool?
     }
     /// A session as lists show it.
     package struct Session: Encodable {
@@ -182,6 +186,16 @@ package enum API {
         /// The place, or the person, that it consists of.
         var location: Location?
         var contact: Contact?
+        /// True if the text is a summary of the content, not something the customer typed.
+        var summary: Bool?
+        /// When the customer wrote a message that Telegram delivered late.
+        var writtenAt: String?
+        /// The topic of the private chat.
+        var topic: String?
+        var forwardedFrom: Origin?
+        var externalReply: ExternalReply?
+        /// The quoted part of the message that it replies to.
+        var quote: String?
         /// True when it is of a kind that can't be shown.
         var unsupported: Bool?
         /// The file in it; see `GET /api/v1/sessions/{id}/messages/{ordinal}/file`.

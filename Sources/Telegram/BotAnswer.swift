@@ -127,6 +127,12 @@ public struct BotFailure: Hashable, Sendable {
             || description.contains("message to delete not found")
     }
 
+    /// Whether the topic was deleted or closed, or the bot no longer has topics.
+    public var isTopicGone: Bool {
+        description.contains("thread not found") || description.contains("TOPIC_")
+            || description.contains("not a forum") || description.contains("FORUM_MISSING")
+    }
+
     /// Whether a file is larger than bots may download.
     public var isTooLargeFile: Bool { description.contains("file is too big") }
 

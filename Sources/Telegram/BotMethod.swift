@@ -6,7 +6,8 @@ public enum BotMethod: Hashable, Sendable {
     case getMe
     /// A text to a chat; at most `MessageText.limit` code points.
     case sendMessage(
-        chat: Int64, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil)
+        chat: Int64, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil,
+        topic: Int64 = 0)
     /// Replaces the text of a message of ours.
     case editMessageText(
         chat: Int64, message: Int64, text: Text, entities: [MessageEntity] = [])
@@ -16,7 +17,7 @@ public enum BotMethod: Hashable, Sendable {
     /// Deletes a message.
     case deleteMessage(chat: Int64, message: Int64)
     /// Shows for five seconds what the bot is doing, as `typing`.
-    case sendChatAction(chat: Int64, action: Text)
+    case sendChatAction(chat: Int64, action: Text, topic: Int64 = 0)
     /// Ends the wait of a pressed button; the text is shown, at most 200 characters.
     case answerCallbackQuery(id: Text, text: Text? = nil, showsAlert: Bool = false)
     /// Prepares the download of a file of at most 20 MB.
@@ -73,8 +74,9 @@ public enum BotMethod: Hashable, Sendable {
         json.beginObject()
         switch self {
         case .getMe, .getWebhookInfo: break
-        case .sendMessage(let chat, let text, let entities, let replyTo):
+        case .sendMessage(let chat, let text, let entities, let replyTo, let topic):
             json.field("chat_id", chat)
+            if topic != 0 { json.field("message_thread_id", topic) }
             json.field("text", text)
             Self.write(entities, into: &json)
             if let replyTo {
@@ -97,8 +99,9 @@ public enum BotMethod: Hashable, Sendable {
         case .deleteMessage(let chat, let message):
             json.field("chat_id", chat)
             json.field("message_id", message)
-        case .sendChatAction(let chat, let action):
+        case .sendChatAction(let chat, let action, let topic):
             json.field("chat_id", chat)
+            if topic != 0 { json.field("message_thread_id", topic) }
             json.field("action", action)
         case .answerCallbackQuery(let id, let text, let showsAlert):
             json.field("callback_query_id", id)

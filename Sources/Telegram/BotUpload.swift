@@ -22,11 +22,13 @@ public struct BotUpload: Hashable, Sendable {
     public var caption: Text
     /// How the caption is to look.
     public var entities: [MessageEntity]
+    /// The topic of the private chat; 0 outside topics.
+    public var topic: Int64
 
     /// A call of these parts.
     public init(
         chat: Int64, kind: Kind, fileName: Text, mimeType: Text, caption: Text = "",
-        entities: [MessageEntity] = []
+        entities: [MessageEntity] = [], topic: Int64 = 0
     ) {
         self.chat = chat
         self.kind = kind
@@ -34,6 +36,7 @@ public struct BotUpload: Hashable, Sendable {
         self.mimeType = mimeType
         self.caption = caption
         self.entities = entities
+        self.topic = topic
     }
 
     /// The method's name, the last component of the path.
@@ -61,6 +64,7 @@ public struct BotUpload: Hashable, Sendable {
     public func body(_ file: [UInt8], boundary: Text) -> [UInt8] {
         var form = Form(boundary: boundary, capacity: file.count + caption.utf8.count + 2048)
         form.field("chat_id", Array("\(chat)".utf8))
+        if topic != 0 { form.field("message_thread_id", Array("\(topic)".utf8)) }
         if !caption.utf8.isEmpty { form.field("caption", caption.utf8) }
         if !entities.isEmpty {
             var json = JSONWriter()

@@ -134,13 +134,13 @@ public struct Message: Hashable, Sendable {
     public var messageID: Int64
     /// Seconds since 1970, by Telegram's clock; 0 when not told.
     public var date: Int64
-    /// Who wrote.
+    /// The customer: the sender, or the chat's person if the bot is the sender.
     public var from: User
     /// Where.
     public var chat: Chat
     /// `text`, `photo` and so on: the name of the field that holds the content.
     public var kind: Text
-    /// The text or the caption; may be empty.
+    /// The text, the caption, or the summary of other content; may be empty.
     public var text: Text
     /// By which the attachment is asked for; of a photo its largest size. May be empty.
     public var fileID: Text
@@ -156,6 +156,14 @@ public struct Message: Hashable, Sendable {
     public var location: LocationFacts?
     /// The person that a `contact` tells of.
     public var contact: ContactFacts?
+    /// When it was last edited, in seconds since 1970.
+    public var editDate: Int64?
+    /// The topic of the private chat; 0 outside topics.
+    public var topic: Int64 = 0
+    /// Whether Telegram names the bot as the sender, as it does for a refund.
+    public var isFromBot = false
+    /// What it forwards, quotes or replies to in another chat.
+    public var references: MessageReferences?
 
     /// A message of these parts.
     public init(
@@ -177,7 +185,14 @@ public struct Message: Hashable, Sendable {
     public var isSupported: Bool { Self.isSupported(kind: kind) }
 
     /// Whether a kind of content is one that the desk can show.
-    public static func isSupported(kind: Text) -> Bool { supportedKinds.contains(kind) }
+    public static func isSupported(kind: Text) -> Bool {
+        supportedKinds.contains(kind) || isSummarized(kind: kind)
+    }
+
+    /// Whether the text of a message of this kind is a summary, not something the customer typed.
+    public static func isSummarized(kind: Text) -> Bool {
+        kind == "sticker" || MessageSummary.describes(kind)
+    }
 
     /// What `/start` carried: nil when this is no `/start`, empty when it carried nothing.
     public var startPayload: Text? {
@@ -198,7 +213,7 @@ public struct Message: Hashable, Sendable {
     /// The kinds of content that the desk can show.
     static let supportedKinds: [Text] = [
         "text", "photo", "document", "voice", "audio", "video", "video_note", "animation",
-        "sticker", "location", "venue", "contact",
+        "sticker", "location", "venue", "contact", "rich_message",
     ]
 }
 

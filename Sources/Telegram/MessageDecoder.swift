@@ -26,21 +26,30 @@ struct MessageDecoder {
     private var unknownField: Text?
     /// What Telegram tells of the chat, in place of content.
     private var event: Text?
+    private var editDate: Int64?
+    private var topic: Int64 = 0
+    /// Stands at the value of `kind`, if that is a rich message or has a summary.
+    private var structured: JSONScanner?
+    /// Stand at the values of `MessageReferences.fields`.
+    private var referenceValues: [(field: Text, value: JSONScanner)] = []
 
     /// The next value as a message, or as the kind to file it under when it is none for the desk.
     static func decode(_ json: inout JSONScanner, kind: Text) throws(WireError) -> Decoded {
         guard try json.beginObjectOrSkip() else { return .other(kind) }
         var decoder = MessageDecoder()
         while try json.nextKey() { try decoder.field(&json) }
-        if decoder.from == nil, var chatValue = decoder.chatValue {
-            // Without a sender, a private chat names the person.
-            decoder.from = try Chat.decode(&chatValue).person
-            if chatValue.hasTruncated { json.hasTruncated = true }
-        }
-        return decoder.finish(kind)
+        return try decoder.finish(kind, isTruncated: &json.hasTruncated)
     }
 
-    private func finish(_ updateKind: Text) -> Decoded {
+    private mutating func finish(
+        _ updateKind: Text, isTruncated: inout Bool
+    ) throws(WireError) -> Decoded {
+        let isFromBot = from != nil && chat.id > 0 && from?.id != chat.id
+        if from == nil || isFromBot, var chatValue {
+            // The customer is the person of the private chat, whoever the sender is.
+            from = try Chat.decode(&chatValue).person
+            if chatValue.hasTruncated { isTruncated = true }
+        }
         guard chat.isPrivate else {
             return .other(chat.id == 0 ? updateKind : chat.kind(of: updateKind))
         }
@@ -55,7 +64,18 @@ struct MessageDecoder {
             mediaGroup: mediaGroup)
         message.entities = isText ? entities : captionEntities
         message.file = file.facts
+        (message.editDate, message.topic, message.isFromBot) = (editDate, topic, isFromBot)
+        for var reference in referenceValues {
+            var references = message.references ?? MessageReferences()
+            references.read(reference.field, try reference.value.value())
+            message.references = references
+        }
         if isText { return .message(message) }
+        if kind == "sticker", !file.emoji.isEmpty { message.text = Text("Sticker: \(file.emoji)") }
+        if rank == Self.structuredRank, var structured {
+            let isCut = message.describe(try structured.value())
+            if isCut || structured.hasTruncated { isTruncated = true }
+        }
         if kind == "location" { message.location = location }
         if kind == "venue" { message.location = venue ?? location }
         if kind == "contact" { message.contact = contact }
@@ -63,6 +83,7 @@ struct MessageDecoder {
     }
 
     private static let textKind: Text = "text"
+    private static let structuredRank = 3
 
     private mutating func field(_ json: inout JSONScanner) throws(WireError) {
         if json.keyIs("message_id") {
@@ -77,7 +98,7 @@ struct MessageDecoder {
         } else if json.keyIs("text") {
             guard let value = try json.lenientText(maxBytes: UpdateLimits.text) else { return }
             text = value
-            found(Self.textKind, rank: 3)
+            found(Self.textKind, rank: 4)
         } else if json.keyIs("caption") {
             caption = try json.lenientText(maxBytes: UpdateLimits.text) ?? ""
         } else if json.keyIs("entities") {
@@ -113,8 +134,27 @@ struct MessageDecoder {
             contact = try ContactFacts.decode(&json)
             return found("contact", rank: 2)
         }
-        if !Self.companions.contains(where: { json.keyIs($0) }) {
-            if Self.events.contains(where: { json.keyIs($0) }) {
+        if json.keyIs("message_thread_id") {
+            topic = max(0, try json.lenientInt64() ?? 0)
+            return
+        }
+        if json.keyIs("edit_date") {
+            editDate = try json.lenientInt64()
+            return
+        }
+        // Trees are read last, each from a copy of the scanner, so that a large one cannot use up
+        // the item limit before the sender is known.
+        if MessageReferences.fields.contains(where: { json.keyIs($0) }) {
+            let field = json.key
+            referenceValues.removeAll { $0.field == field }
+            referenceValues.append((field, json))
+        } else if !Self.companions.contains(where: { json.keyIs($0) }) {
+            if json.keyIs("rich_message") || MessageSummary.describes(json.key) {
+                // `user_shared` is the older, shorter form that accompanies `users_shared`.
+                if kind == "user_shared" { rank = 0 }
+                if rank < Self.structuredRank { structured = json }
+                found(json.key, rank: Self.structuredRank)
+            } else if Self.events.contains(where: { json.keyIs($0) }) {
                 event = event ?? json.key
             } else {
                 unknownField = unknownField ?? json.boundedKey()
@@ -133,14 +173,17 @@ struct MessageDecoder {
     private static func messageID(_ json: inout JSONScanner) throws(WireError) -> Int64? {
         guard try json.beginObjectOrSkip() else { return nil }
         var id: Int64?
+        // Telegram presents a message in a topic as a reply to the topic's creation.
+        var isTopicStart = false
         while try json.nextKey() {
             if json.keyIs("message_id") {
                 id = try json.lenientInt64()
             } else {
+                if json.keyIs("forum_topic_created") { isTopicStart = true }
                 try json.skipValue()
             }
         }
-        return id
+        return isTopicStart ? nil : id
     }
 
     private static let filedKinds: [(StaticString, Text)] = [
@@ -150,11 +193,11 @@ struct MessageDecoder {
 
     /// Fields that come along with content and are none themselves (Bot API, "Message").
     private static let companions: [StaticString] = [
-        "message_thread_id", "direct_messages_topic", "sender_chat", "sender_boost_count",
-        "sender_business_bot", "sender_tag", "business_connection_id", "forward_origin",
-        "is_topic_message", "is_automatic_forward", "external_reply", "quote", "reply_to_story",
+        "receiver_user", "direct_messages_topic", "sender_chat", "sender_boost_count",
+        "sender_business_bot", "sender_tag", "business_connection_id", "ephemeral_message_id",
+        "is_topic_message", "is_automatic_forward",
         "reply_to_checklist_task_id", "reply_to_poll_option_id", "via_bot", "guest_query_id",
-        "guest_bot_caller_user", "guest_bot_caller_chat", "edit_date", "has_protected_content",
+        "guest_bot_caller_user", "guest_bot_caller_chat", "has_protected_content",
         "is_from_offline", "is_paid_post", "author_signature", "paid_star_count",
         "link_preview_options", "suggested_post_info", "effect_id",
         "show_caption_above_media", "has_media_spoiler", "reply_markup", "forward_from",
@@ -170,7 +213,27 @@ struct MessageDecoder {
         "chat_background_set", "boost_added", "connected_website", "proximity_alert_triggered",
         "paid_message_price_changed", "forum_topic_created", "forum_topic_edited",
         "forum_topic_closed", "forum_topic_reopened", "managed_bot_created",
+        "general_forum_topic_hidden", "general_forum_topic_unhidden",
+        "direct_message_price_changed",
     ]
+}
+
+extension Message {
+    /// Sets the text from the value of the field `kind`; returns whether the text was truncated.
+    fileprivate mutating func describe(_ value: JSONValue) -> Bool {
+        guard var summary = MessageSummary.of(kind, value) else {
+            let rich = RichMessage(value)
+            (text, entities) = (rich.text, rich.entities)
+            if let found = rich.file { (fileID, file) = (found.id, found.facts) }
+            return rich.isTruncated
+        }
+        // Paid media has a caption.
+        if !text.isEmpty { summary.utf8 += [UInt8(ascii: "\n")] + text.utf8 }
+        let shift = Int64(MessageText.utf16Units(summary) - MessageText.utf16Units(text))
+        for index in entities.indices { entities[index].offset &+= shift }
+        text = summary.shortened(toBytes: UpdateLimits.text)
+        return summary.utf8.count > UpdateLimits.text
+    }
 }
 
 /// Values of a type that was not expected are passed over, not refused.

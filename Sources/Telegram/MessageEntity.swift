@@ -105,6 +105,8 @@ public struct FileFacts: Hashable, Sendable {
 struct FoundFile {
     var id: Text = ""
     var facts = FileFacts()
+    /// The emoji that a sticker stands for.
+    var emoji: Text = ""
 
     /// The longer side of a picture that is still a thumbnail, in pixels.
     private static let thumbnailSide: Int64 = 400
@@ -124,7 +126,11 @@ struct FoundFile {
             if json.keyIs("file_id") {
                 file.id = try json.lenientText(maxBytes: UpdateLimits.fileID) ?? ""
             } else if json.keyIs("file_name") {
-                file.facts.name = try json.lenientText() ?? ""
+                let name = try json.lenientText(maxBytes: .max) ?? ""
+                if name.utf8.count > UpdateLimits.fileName { json.hasTruncated = true }
+                file.facts.name = name.shortenedFileName(toBytes: UpdateLimits.fileName)
+            } else if json.keyIs("emoji") {
+                file.emoji = try json.lenientText() ?? ""
             } else if json.keyIs("mime_type") {
                 file.facts.mimeType = try json.lenientText() ?? ""
             } else if json.keyIs("file_size") {

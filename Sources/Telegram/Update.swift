@@ -20,6 +20,8 @@ public struct Update: Hashable, Sendable {
         indirect case message(Message)
         /// A changed message in a private chat.
         indirect case editedMessage(Message)
+        /// A reaction in a private chat was set, changed or removed.
+        case reaction(Reaction)
         /// A button was pressed.
         case callbackQuery(CallbackQuery)
         /// A person blocked (true) or unblocked the bot.
@@ -65,12 +67,17 @@ public struct Update: Hashable, Sendable {
         while try json.nextKey() {
             if json.keyIs("update_id") {
                 id = try json.lenientInt64()
+            } else if content != nil {
+                // An update has one content; repetitions would multiply the work.
+                try json.skipValue()
             } else if json.keyIs("message") {
                 content = try MessageDecoder.decode(&json, kind: "message")
                     .map { .message($0) }
             } else if json.keyIs("edited_message") {
                 content = try MessageDecoder.decode(&json, kind: "edited_message")
                     .map { .editedMessage($0) }
+            } else if json.keyIs("message_reaction") {
+                content = try Reaction.decode(&json)
             } else if json.keyIs("callback_query") {
                 content = try CallbackQuery.decode(&json)
             } else if json.keyIs("my_chat_member") {

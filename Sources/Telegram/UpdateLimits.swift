@@ -3,6 +3,12 @@
 public enum UpdateLimits {
     /// A message's text or caption. Telegram allows 4,096 characters, at most 16 KiB.
     public static let text = 32 << 10
+    /// The text of all blocks of a rich message.
+    public static let richText = 64 << 10
+    /// A quote (1,024 characters at Telegram), and the summary of a message in another chat.
+    public static let quote = 4 << 10
+    /// A file name, as on common file systems.
+    public static let fileName = 255
     /// Names (64 characters at Telegram), usernames, language codes, callback data and every other
     /// short field, as well as the names of unknown fields.
     public static let field = 256

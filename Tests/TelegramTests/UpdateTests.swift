@@ -72,7 +72,7 @@ import Wire
             (#""video_note":{"file_id":"n"}"#, "video_note", "", "n"),
             (#""animation":{"file_id":"a"},"document":{"file_id":"d"}"#, "animation", "", "a"),
             (#""document":{"file_id":"d"},"animation":{"file_id":"a"}"#, "animation", "", "a"),
-            (#""sticker":{"file_id":"s","emoji":"x"}"#, "sticker", "", "s"),
+            (#""sticker":{"file_id":"s","emoji":"x"}"#, "sticker", "Sticker: x", "s"),
             (#""location":{"latitude":1.5,"longitude":2}"#, "location", "", ""),
             (#""location":{"latitude":1.5},"venue":{"title":"x"}"#, "venue", "", ""),
             (#""venue":{"title":"x"},"location":{"latitude":1.5}"#, "venue", "", ""),
@@ -90,10 +90,8 @@ import Wire
 
     @Test(
         arguments: [
-            (#""dice":{"value":6}"#, "dice"), (#""poll":{"id":"1"}"#, "poll"),
-            (#""users_shared":{"request_id":1}"#, "users_shared"),
             (#""reply_markup":{},"entities":[],"hologram":{"file_id":"x"}"#, "hologram"),
-            (#""edit_date":5,"story":{}"#, "story"), (#""edit_date":5"#, "unknown"),
+            (#""edit_date":5,"scent":{}"#, "scent"), (#""edit_date":5"#, "unknown"),
         ] as [(String, Text)])
     func `other kinds keep their name`(fields: String, kind: Text) throws {
         let message = try #require(try Self.message(fields))

@@ -11,7 +11,11 @@ extension RoutingState {
         view.messageKind = message.kind.string
         view.number = number(message.messageID)
         view.file = API.File(message.fileID, of: message.kind, message.extras.attachment)
-        if !Message.isSupported(kind: message.kind) { view.unsupported = true }
+        view.summary = isSummary(message.text, of: message.kind)
+        // Release 0.1.0 stored nothing but the kind of a poll, a payment or a rich message.
+        let needsText = message.kind == "rich_message" || Message.isSummarized(kind: message.kind)
+        let isBare = needsText && message.text.isEmpty && message.kind != "sticker"
+        if isBare || !Message.isSupported(kind: message.kind) { view.unsupported = true }
         show(message.extras, in: &view)
         view.opening =
             switch message.opening {
@@ -26,11 +30,52 @@ extension RoutingState {
         view.entities = Array(shown: extras.entities)
         view.album = extras.album.isEmpty ? nil : extras.album.string
         view.replyToNumber = number(extras.replyTo)
+        if let context = extras.context { show(context, in: &view) }
         switch extras.enclosure {
         case .location(let place): view.location = API.Location(place)
         case .contact(let person): view.contact = API.Contact(person)
         case nil: return
         }
+    }
+
+    private func show(_ context: MessageContext, in view: inout API.Item) {
+        view.writtenAt = context.writtenAt?.text
+        view.topic = number(context.topic)
+        view.forwardedFrom = context.forwardedFrom.map(API.Origin.init)
+        view.externalReply = context.repliedOrigin.map {
+            API.ExternalReply(
+                origin: API.Origin($0),
+                summary: context.repliedSummary.isEmpty ? nil : context.repliedSummary.string)
+        }
+        view.quote = context.quote.isEmpty ? nil : context.quote.string
+    }
+
+    func show(_ edited: HistoryItem.Edited, in view: inout API.Item) {
+        (view.from, view.text) = ("customer", edited.text.string)
+        view.ofNumber = number(edited.messageID)
+        show(edited.extras, in: &view)
+        guard edited.kind != HistoryItem.Edited.reactionKind else {
+            (view.kind, view.summary) = ("reaction", true)
+            return
+        }
+        (view.kind, view.messageKind) = ("edited", edited.kind.string)
+        view.summary = isSummary(edited.text, of: edited.kind)
+        view.file = API.File(edited.fileID, of: edited.kind, edited.extras.attachment)
+    }
+
+    /// The last message of a session, shortened to whole characters.
+    func view(_ last: Session.Preview) -> API.LastMessage {
+        // Below level 3 the stored text may end inside a character, up to 3 bytes before the limit.
+        let limit = Session.Preview.previewBytes - (level < .third ? 4 : 0)
+        return API.LastMessage(
+            text: last.text.shortened(toBytes: limit).string, kind: last.kind.string,
+            at: last.at.text, from: last.from == .customer ? "customer" : "agent",
+            summary: isSummary(last.text, of: last.kind), forwarded: last.isForwarded ? true : nil)
+    }
+
+    /// True if the text is a summary; otherwise nil, which omits the field.
+    private func isSummary(_ text: Text, of kind: Text) -> Bool? {
+        !text.isEmpty && Message.isSummarized(kind: kind) ? true : nil
     }
 
     /// Telegram's number of a message; an erased customer's have none.

@@ -77,11 +77,8 @@ extension RoutingState {
             source: session.touches.last.map(source),
             firstSource: session.firstTouch.map(source), openedAt: session.openedAt.text,
             waitingSince: session.waitingSince?.text,
-            lastMessage: session.last.map { last in
-                API.LastMessage(
-                    text: last.text.string, kind: last.kind.string, at: last.at.text,
-                    from: last.from == .customer ? "customer" : "agent")
-            }, unread: Int(session.unread), canClaim: canClaim(viewer, session.id, at: time),
+            lastMessage: session.last.map { view($0) },
+            unread: Int(session.unread), canClaim: canClaim(viewer, session.id, at: time),
             isAlerted: session.isAlerted, pool: session.pool.map(named),
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
@@ -143,12 +140,7 @@ extension RoutingState {
             (view.kind, view.from, view.agent) = ("revised", "agent", named(agent))
             (view.text, view.of) = (text.string, "\(ordinal)")
             view.entities = Array(shown: entities)
-        case .edited(let edited):
-            (view.kind, view.from, view.text) = ("edited", "customer", edited.text.string)
-            view.messageKind = edited.kind.string
-            view.ofNumber = number(edited.messageID)
-            view.file = API.File(edited.fileID, of: edited.kind, edited.extras.attachment)
-            show(edited.extras, in: &view)
+        case .edited(let edited): show(edited, in: &view)
         case .callback(let data):
             (view.kind, view.from, view.text) = ("callback", "customer", data.string)
         case .blocked(let isBlocked):

@@ -32,6 +32,8 @@ final class Delivery {
         static let refusalPause: Int64 = 500_000_000
         /// Pause before a result that was not committed is put to the cluster again.
         static let recordAgain: Duration = .milliseconds(500)
+        /// Messages remembered in `topicless`. One that is forgotten only costs another call.
+        static let topicless = 4096
     }
 
     private unowned let node: Node
@@ -39,6 +41,8 @@ final class Delivery {
     private var underWay: Set<OutboxID> = []
     /// Of these, the ones whose calls wait for a connection, with the office that began them.
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
+    /// Messages whose topic Telegram refused; their next call names none.
+    private var topicless: Set<OutboxID> = []
     private var pace = SendingPace()
     /// The office whose beginning `pace` knows.
     private var office: UInt64?
@@ -189,7 +193,8 @@ final class Delivery {
             poke()
             return true
         }
-        client.call(message.method, token: token, begin: begin) { [weak self] answer in
+        let method = message.method(topic: topic(of: message))
+        client.call(method, token: token, begin: begin) { [weak self] answer in
             guard let self else { return }
             if !isBegun {
                 pace.gaveUp(message.address)
@@ -197,6 +202,17 @@ final class Delivery {
             }
             finish(message, epoch, result(of: answer, for: message))
         }
+    }
+
+    /// The topic that the next call for a message names; 0 for none.
+    func topic(of message: OutboxMessage) -> Int64 {
+        topicless.contains(message.id) ? 0 : message.topic
+    }
+
+    private func retryWithoutTopic(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
+        if topicless.count >= Limits.topicless { topicless = [] }
+        topicless.insert(message.id)
+        return retry(after: 0, reason)
     }
 
     /// What an answer of the Bot API, or none, makes of a message.
@@ -211,6 +227,8 @@ final class Delivery {
             case .ok(let result): done(message, result)
             case .retryAfter(let seconds, let reason):
                 held(message, seconds: Int64(seconds), reason)
+            case .failed(let failure) where failure.isTopicGone && topic(of: message) != 0:
+                retryWithoutTopic(message, failure.description)
             case .failed(let failure):
                 if let target = message.act.target, failure.isDoneAlready {
                     .sent(messageID: target.messageID)
@@ -242,6 +260,7 @@ final class Delivery {
     }
 
     private func done(_ message: OutboxMessage, _ result: JSONValue) -> DeliveryResult {
+        topicless.remove(message.id)
         if message.file != nil, let media = SentMedia(result) {
             return .sentFile(
                 messageID: media.messageID,
@@ -345,13 +364,14 @@ extension Node {
 
 extension OutboxMessage {
     /// The call that does it.
-    fileprivate var method: BotMethod {
+    fileprivate func method(topic: Int64) -> BotMethod {
         let entities = entities.map(MessageEntity.init)
         return switch act {
         // What sends a file is the call of who has it; see `FileSender`.
         case .send, .sendFile:
             .sendMessage(
-                chat: chat.rawValue, text: text, entities: entities, replyTo: replyTo?.messageID)
+                chat: chat.rawValue, text: text, entities: entities, replyTo: replyTo?.messageID,
+                topic: topic)
         case .edit(let target):
             .editMessageText(
                 chat: chat.rawValue, message: target.messageID, text: text, entities: entities)

@@ -32,12 +32,15 @@ extension Enclosure {
             self = .location(
                 Location(
                     latitude: place.latitude, longitude: place.longitude,
-                    isLive: place.livePeriod > 0, title: place.title, address: place.address))
+                    isLive: place.livePeriod > 0,
+                    title: place.title.shortened(toBytes: Location.maxTextBytes),
+                    address: place.address.shortened(toBytes: Location.maxTextBytes)))
         } else if let person = message.contact {
             self = .contact(
                 ContactCard(
-                    phoneNumber: person.phoneNumber, firstName: person.firstName,
-                    lastName: person.lastName))
+                    phoneNumber: person.phoneNumber,
+                    firstName: person.firstName.shortened(toBytes: ContactCard.maxTextBytes),
+                    lastName: person.lastName.shortened(toBytes: ContactCard.maxTextBytes)))
         } else {
             return nil
         }

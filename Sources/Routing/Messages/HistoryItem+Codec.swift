@@ -57,6 +57,8 @@ private enum HistoryTag: UInt8 {
     case editedWithMore = 72
     case outboundInReply = 73
     case unreachable = 80
+    case inboundWithContext = 90
+    case editedWithContext = 91
 }
 
 extension ByteWriter {
@@ -73,6 +75,8 @@ extension HistoryItem.What: Coded {
         case .inbound(let message) where message.extras.isEmpty:
             writer.u8(HistoryTag.inbound.rawValue)
             writer.put(message)
+        case .inbound(let message) where message.extras.context != nil:
+            writer.put(.inboundWithContext, message, ContextExtras(message.extras))
         case .inbound(let message) where message.extras.hasMore:
             writer.put(.inboundWithMore, message, WholeExtras(message.extras))
         case .inbound(let message): writer.put(.inboundWithExtras, message, message.extras)
@@ -89,6 +93,10 @@ extension HistoryItem.What: Coded {
             writer.put(.revised, message, message.entities, ordinal, isDeletion)
         case .rewritten(let agent, let ordinal, let text, let entities):
             writer.put(.rewritten, agent, ordinal, text, entities)
+        case .edited(let edited) where edited.extras.context != nil:
+            writer.put(
+                .editedWithContext, edited.messageID, edited.text, edited.kind, edited.fileID,
+                ContextExtras(edited.extras))
         case .edited(let edited) where !edited.isText:
             writer.put(
                 .editedWithMore, edited.messageID, edited.text, edited.kind, edited.fileID,
@@ -137,6 +145,10 @@ extension HistoryItem.What: Coded {
             var message: HistoryItem.Inbound = try r.take()
             message.extras = try WholeExtras(from: &r).extras
             self = .inbound(message)
+        case .inboundWithContext:
+            var message: HistoryItem.Inbound = try r.take()
+            message.extras = try ContextExtras(from: &r).extras
+            self = .inbound(message)
         case .outbound: self = .outbound(try r.take())
         case .outboundWithMore:
             var message: HistoryItem.Outbound = try r.take()
@@ -166,6 +178,11 @@ extension HistoryItem.What: Coded {
                 HistoryItem.Edited(
                     messageID: try r.take(), text: try r.take(), kind: try r.take(),
                     fileID: try r.take(), extras: try WholeExtras(from: &r).extras))
+        case .editedWithContext:
+            self = .edited(
+                HistoryItem.Edited(
+                    messageID: try r.take(), text: try r.take(), kind: try r.take(),
+                    fileID: try r.take(), extras: try ContextExtras(from: &r).extras))
         case .revised:
             var message: HistoryItem.Outbound = try r.take()
             message.entities = try r.take()

@@ -106,6 +106,10 @@ public struct HistoryItem: Hashable, Sendable {
         public var fileID: Text = ""
         /// How the text looks, and what goes along with it.
         public var extras = MessageExtras()
+
+        /// The `kind` of a reaction. Like an edit, a reaction refers to a message, joins the latest
+        /// session and never opens one.
+        public static let reactionKind: Text = "reaction"
     }
     /// An agent's message in the history.
     public struct Outbound: Hashable, Sendable {

@@ -8,9 +8,10 @@ public struct MessageExtras: Hashable, Sendable {
         var album: Text = ""
         var replyTo: Int64 = 0
         var enclosure: Enclosure?
+        var context: MessageContext?
 
         var hasMore: Bool { !album.isEmpty || replyTo != 0 || enclosure != nil }
-        var isEmpty: Bool { entities.isEmpty && attachment.isEmpty && !hasMore }
+        var isEmpty: Bool { entities.isEmpty && attachment.isEmpty && !hasMore && context == nil }
     }
     /// Most messages have none, and each is copied a dozen times on its way.
     private enum Box: Hashable, Sendable {
@@ -47,6 +48,12 @@ public struct MessageExtras: Hashable, Sendable {
     public var enclosure: Enclosure? {
         get { isEmpty ? nil : parts.enclosure }
         set { parts.enclosure = newValue }
+    }
+
+    /// When and where it was written, and whose words it repeats; nil if none of that is set.
+    public var context: MessageContext? {
+        get { isEmpty ? nil : parts.context }
+        set { parts.context = newValue?.isEmpty == false ? newValue : nil }
     }
 
     /// The longest name of an album that is kept, in bytes.
@@ -107,6 +114,22 @@ struct WholeExtras: Coded {
         extras.album = try reader.text()
         extras.replyTo = try reader.take()
         extras.enclosure = try reader.take()
+    }
+}
+
+/// Extras that have a context.
+struct ContextExtras: Coded {
+    var extras: MessageExtras
+    init(_ extras: MessageExtras) { self.extras = extras }
+
+    func encode(into writer: inout ByteWriter) {
+        writer.put(WholeExtras(extras))
+        writer.put(extras.context!)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        extras = try WholeExtras(from: &reader).extras
+        extras.context = try MessageContext(from: &reader)
     }
 }
 

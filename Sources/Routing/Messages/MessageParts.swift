@@ -130,6 +130,12 @@ extension Text {
     /// The most code points that are looked back over for the beginning of a character.
     private static let longestCharacter = 64
 
+    /// The text, or its beginning of at most `limit` bytes without half a character at the end.
+    func characterPrefix(bytes limit: Int) -> Text {
+        let end = prefix(bytes: limit).utf8.count
+        return prefix(bytes: end > 0 && end < utf8.count ? characterStart(near: end) : end)
+    }
+
     /// The last place up to `end` at which a cut tears nothing apart; `end` itself in a run that
     /// can't be cut well.
     private func characterStart(near end: Int) -> Int {

@@ -27,7 +27,7 @@ extension Text {
         var filled: [UInt8] = []
         var budget = Placeholder.maxAddedBytes
         forEachPiece(placeholders) { literal, value in
-            let kept = value.prefix(bytes: budget)
+            let kept = value.characterPrefix(bytes: budget)
             budget = kept.utf8.count < value.utf8.count ? 0 : budget - kept.utf8.count
             filled += literal
             filled += kept.utf8

@@ -13,6 +13,7 @@ extension RoutingState {
             ordinal: session.historyCount, project: session.project, chat: session.user,
             agent: agent, at: now.time, text: text)
         message.entities = entities
+        message.topic = session.topic
         if let file { message.act = .sendFile(file) }
         keep(message)
         record(message.historyWhat, in: &session)

@@ -26,6 +26,8 @@ public struct OutboxMessage: Hashable, Sendable {
     public internal(set) var changedAt: Int64?
     /// The message of the chat that it answers; nil: none.
     public internal(set) var replyTo: SentMessage?
+    /// The topic of the private chat that it goes to; 0 outside topics.
+    public internal(set) var topic: Int64 = 0
     /// Where it stands.
     public internal(set) var state: DeliveryState = .queued
     /// How often a call was begun.

@@ -61,7 +61,7 @@ extension RoutingState {
             if isBarred { return keep(arrival, chat, in: slot) }
             return open(arrival, chat, after: nil, in: slot)
         }
-        if isFlooding(&session, album: arrival.message.extras.album, in: slot) { return id }
+        if isFlooding(&session, arrival.message.extras, in: slot) { return id }
         if isBarred {
             take(arrival, opening: .none, nil, into: &session)
             store(session)
@@ -120,7 +120,7 @@ extension RoutingState {
             session.previous = previous?.id
         }
         if flood == Flood() {
-            _ = isFlooding(&session, album: message.extras.album, in: slot)
+            _ = isFlooding(&session, message.extras, in: slot)
         }
         latest[chat] = session.id
         rooms[slot].sessions.insert(session.id)
@@ -212,10 +212,15 @@ extension RoutingState {
         session.isAnswered = false
         session.unread &+= 1
         // What an agent has to ask for in the conversation is not shown in the list either.
-        session.last =
-            verdict?.action == .confirm
-            ? Session.Preview(of: "", kind: "withheld", at: now.time, from: .customer)
-            : Session.Preview(of: message.text, kind: message.kind, at: now.time, from: .customer)
+        let isWithheld = verdict?.action == .confirm
+        session.last = Session.Preview(
+            of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
+            at: now.time, from: .customer, level: level)
+        session.topic = 0
+        if let context = message.extras.context {
+            session.topic = context.topic
+            session.last?.isForwarded = context.forwardedFrom != nil
+        }
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }
@@ -241,8 +246,9 @@ extension RoutingState {
         edited.kind = message.kind
         edited.fileID = message.fileID
         edited.extras = message.extras
+        let writtenAt = message.extras.context?.writtenAt
         guard case .location = message.extras.enclosure else {
-            return note(.edited(edited), verdict, message.user, in: slot)
+            return note(.edited(edited), verdict, message.user, writtenAt: writtenAt, in: slot)
         }
         let chat = Chat(project: rooms[slot].project.id, user: message.user)
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
@@ -252,7 +258,9 @@ extension RoutingState {
             write(item, id, ordinal: moving.ordinal)
             return .done(id: id.rawValue)
         }
-        guard !isFloodingAside(&session, in: slot) else { return .done(id: id.rawValue) }
+        guard !isFloodingAside(&session, writtenAt: writtenAt, in: slot) else {
+            return .done(id: id.rawValue)
+        }
         session.moving = MovingPlace(
             messageID: message.messageID, ordinal: session.historyCount)
         record(.edited(edited), in: &session)
@@ -263,11 +271,14 @@ extension RoutingState {
 
     /// Something that joins the customer's latest session and never opens one.
     private mutating func note(
-        _ what: HistoryItem.What, _ verdict: Verdict?, _ user: TelegramID, in slot: Int
+        _ what: HistoryItem.What, _ verdict: Verdict?, _ user: TelegramID,
+        writtenAt: LogTime? = nil, in slot: Int
     ) -> Outcome {
         let chat = Chat(project: rooms[slot].project.id, user: user)
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
-        if level >= .second, isFloodingAside(&session, in: slot) { return .done(id: id.rawValue) }
+        if level >= .second, isFloodingAside(&session, writtenAt: writtenAt, in: slot) {
+            return .done(id: id.rawValue)
+        }
         record(what, in: &session)
         if let verdict { record(.moderated(by: nil, verdict), in: &session) }
         store(session)

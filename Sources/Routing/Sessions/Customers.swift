@@ -58,25 +58,28 @@ extension RoutingState {
     /// Whether one message more is too much for a minute. The first such message is recorded, and
     /// the others change nothing. The parts of an album count as one message.
     mutating func isFlooding(
-        _ session: inout Session, album: Text = "", in slot: Int
+        _ session: inout Session, _ extras: MessageExtras, in slot: Int
     ) -> Bool {
-        isTooMuch(&session, \.flood, album, in: slot)
+        isTooMuch(&session, \.flood, extras.album, extras.context?.writtenAt, in: slot)
     }
 
     /// The same for what joins a history and opens no session: changes of messages and pressed
     /// buttons. They are counted apart, so that they take no message's place.
-    mutating func isFloodingAside(_ session: inout Session, in slot: Int) -> Bool {
-        isTooMuch(&session, \.asides, "", in: slot)
+    mutating func isFloodingAside(
+        _ session: inout Session, writtenAt: LogTime?, in slot: Int
+    ) -> Bool {
+        isTooMuch(&session, \.asides, "", writtenAt, in: slot)
     }
 
     private mutating func isTooMuch(
         _ session: inout Session, _ flood: WritableKeyPath<Session, Flood>, _ album: Text,
-        in slot: Int
+        _ writtenAt: LogTime?, in slot: Int
     ) -> Bool {
         let limit = rooms[slot].project.settings.messagesPerMinute
         guard limit > 0 else { return false }
         let before = session[keyPath: flood]
-        session[keyPath: flood].note(at: now.time, limit: limit, album: album)
+        let time = writtenAt.map { before.countingTime(writtenAt: $0, now: now.time) } ?? now.time
+        session[keyPath: flood].note(at: time, limit: limit, album: album)
         guard session[keyPath: flood].count > limit else { return false }
         if !session[keyPath: flood].isRecorded {
             session[keyPath: flood].isRecorded = true
@@ -105,8 +108,21 @@ struct Flood: Hashable, Sendable {
 
     /// The minute.
     static let windowMilliseconds: Int64 = 60_000
+    /// How much older than the present minute a message may be and still count in it.
+    private static let jitterMilliseconds: Int64 = 10_000
     /// The most parts that Telegram gives an album; what says that it is one more counts anew.
     static let albumLimit: UInt32 = 10
+
+    /// The time at which a late message counts: when it was written, but never in the future. A
+    /// prompt message counts at its arrival, so the next one may seem slightly older than the
+    /// present minute; it must not start a new one.
+    func countingTime(writtenAt: LogTime, now: LogTime) -> LogTime {
+        let time = min(writtenAt, now)
+        guard let since, time < since, since <= now,
+            since.adding(milliseconds: -Self.jitterMilliseconds) <= time
+        else { return time }
+        return since
+    }
 
     /// Takes in a message. A further part of the album counted last fares as its first part did,
     /// also when the minute has ended since.

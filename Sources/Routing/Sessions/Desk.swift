@@ -98,7 +98,8 @@ extension RoutingState {
         session.forgetNeglect(byHand: session.isByHand)
         session.isAnswered = true
         session.unread = 0
-        session.last = Session.Preview(of: text, kind: kind, at: now.time, from: .agent)
+        session.last = Session.Preview(
+            of: text, kind: kind, at: now.time, from: .agent, level: level)
         rest(session, in: slot)
     }
 

@@ -177,6 +177,9 @@ extension Session {
         static let replyPaused = Rest(rawValue: 8)
         static let lastUpdate = Rest(rawValue: 16)
         static let restsFrom = Rest(rawValue: 32)
+        // From level 3 on.
+        static let topic = Rest(rawValue: 64)
+        static let lastIsForwarded = Rest(rawValue: 128)
     }
 
     private var rest: Rest {
@@ -187,6 +190,8 @@ extension Session {
         if isReplyPaused { rest.insert(.replyPaused) }
         if lastUpdate != 0 { rest.insert(.lastUpdate) }
         if restsFrom != nil { rest.insert(.restsFrom) }
+        if topic != 0 { rest.insert(.topic) }
+        if last?.isForwarded == true { rest.insert(.lastIsForwarded) }
         return rest
     }
 
@@ -196,6 +201,7 @@ extension Session {
         if let queuedAt { writer.zigzag(queuedAt.milliseconds &- openedAt.milliseconds) }
         if rest.contains(.lastUpdate) { writer.zigzag(lastUpdate) }
         if let restsFrom { writer.zigzag(restsFrom.milliseconds &- openedAt.milliseconds) }
+        if rest.contains(.topic) { writer.zigzag(topic) }
     }
 
     private mutating func takeRest(from reader: inout ByteReader) throws(WireError) {
@@ -211,6 +217,8 @@ extension Session {
             let distance = try reader.zigzag()
             restsFrom = LogTime(milliseconds: openedAt.milliseconds &+ distance)
         }
+        if found.contains(.topic) { topic = try reader.zigzag() }
+        if found.contains(.lastIsForwarded) { last?.isForwarded = true }
         isReturning = found.contains(.returning)
         isReplyPaused = found.contains(.replyPaused)
         guard found == rest, !found.isEmpty else {

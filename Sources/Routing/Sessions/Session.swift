@@ -20,7 +20,7 @@ public struct Session: Hashable, Sendable {
     }
     /// The last message, for lists.
     public struct Preview: Hashable, Sendable {
-        /// Its beginning, at most `previewBytes` bytes cut between code points.
+        /// Its beginning, cut between code points at `previewBytes`, or from level 3 on just after.
         public var text: Text
         /// `text`, `photo`, ...
         public var kind: Text
@@ -28,7 +28,9 @@ public struct Session: Hashable, Sendable {
         public var at: LogTime
         /// Who wrote it.
         public var from: Side
-        /// How much of a message is kept.
+        /// Whether the customer forwarded it.
+        public var isForwarded = false
+        /// How much of a message is shown.
         public static let previewBytes = 160
     }
     /// An agent who is not to be given this session for a while.
@@ -126,6 +128,8 @@ public struct Session: Hashable, Sendable {
     var lastUpdate: Int64 = 0
     /// Since when it rests anew, where its time had come and something kept it open.
     var restsFrom: LogTime?
+    /// The topic of the private chat in which the customer wrote last; 0 outside topics.
+    public internal(set) var topic: Int64 = 0
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

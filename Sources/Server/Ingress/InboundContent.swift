@@ -14,6 +14,9 @@ extension APIServer {
             .message(inbound(message, in: project))
         case .editedMessage(let message) where message.from.id > 0:
             .edit(inbound(message, in: project))
+        case .reaction(let reaction) where reaction.user > 0 && node.level >= .second:
+            .edit(inbound(reaction))
+        case .reaction: .unsupported(kind: "message_reaction")
         case .callbackQuery(let query) where query.from.id > 0:
             .callback(user: TelegramID(query.from.id), data: query.data)
         case .myChatMember(let user, let isBlocked) where user.id > 0:
@@ -46,6 +49,43 @@ extension APIServer {
                 attachment: Attachment(message.file), album: message.mediaGroup,
                 replyTo: message.replyTo ?? 0, enclosure: Enclosure(message))
         }
+        if let context = MessageContext(message, now: logTime) { add(context, to: &inbound) }
+        if message.isFromBot { keepCustomer(of: &inbound, in: project) }
+        return inbound
+    }
+
+    private func add(_ context: MessageContext, to inbound: inout InboundMessage) {
+        guard node.level < .third else {
+            inbound.extras.context = context
+            return
+        }
+        let footnotes = context.footnotes
+        guard !footnotes.isEmpty else { return }
+        if !inbound.text.isEmpty { inbound.text.utf8.append(UInt8(ascii: "\n")) }
+        inbound.text.utf8 += footnotes.utf8
+    }
+
+    /// A message from the bot must not reset the customer's language, name or topic.
+    private func keepCustomer(of inbound: inout InboundMessage, in project: ProjectID) {
+        guard let id = state.latestSession(project: project, user: inbound.user),
+            let session = state.session(id)
+        else { return }
+        inbound.language = session.language
+        if inbound.name.isEmpty {
+            (inbound.name, inbound.username) = (session.name, session.username)
+        }
+        var context = inbound.extras.context ?? MessageContext()
+        context.topic = session.topic
+        inbound.extras.context = context
+    }
+
+    private func inbound(_ reaction: Reaction) -> InboundMessage {
+        var inbound = InboundMessage(
+            user: TelegramID(reaction.user), name: "", messageID: reaction.messageID,
+            kind: HistoryItem.Edited.reactionKind, text: reaction.summary)
+        var context = MessageContext()
+        context.writtenAt = MessageContext.lateTime(reaction.date, now: logTime)
+        add(context, to: &inbound)
         return inbound
     }
 
@@ -60,6 +100,21 @@ extension APIServer {
             link: token.link, key: token.key, clickedAt: token.at, language: token.language,
             pool: token.pool, project: token.project)
     }
+}
+
+extension InboundMessage {
+    /// The text that moderation rules read; nil for a payment, which a rule must not discard, and
+    /// for a reaction, which contains no words of the customer.
+    var moderatedText: Text? {
+        if kind != Self.textKind, Self.unmoderatedKinds.contains(kind) { return nil }
+        let own = text.withAddresses(of: extras.entities)
+        return extras.context.map { own.joined($0.words) } ?? own
+    }
+
+    private static let textKind: Text = "text"
+    private static let unmoderatedKinds: [Text] = [
+        "successful_payment", "refunded_payment", HistoryItem.Edited.reactionKind,
+    ]
 }
 
 extension Message {

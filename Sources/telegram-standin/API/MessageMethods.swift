@@ -30,8 +30,13 @@ struct MessageMethods {
         if conversation.isBlocked {
             return .refused(.error(403, "Forbidden: bot was blocked by the user"))
         }
+        if let topic, !conversation.topics.contains(topic) {
+            return .refused(.bad("message thread not found"))
+        }
         return .chat(conversation)
     }
+
+    private var topic: Int64? { arguments.int("message_thread_id").flatMap { $0 > 0 ? $0 : nil } }
 
     // MARK: Writing
 
@@ -110,7 +115,7 @@ struct MessageMethods {
         let message = ChatMessage(
             id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
             content: content(), text: text, entities: entities(),
-            replyTo: replyTo, replyMarkup: inlineKeyboard())
+            replyTo: replyTo, replyMarkup: inlineKeyboard(), topic: topic)
         conversation.append(message)
         return .ok(message.json(in: conversation))
     }
@@ -189,7 +194,7 @@ struct MessageMethods {
         guard known.contains(action) else { return .bad("wrong parameter action in request") }
         switch target() {
         case .chat(let conversation):
-            conversation.note(action: action)
+            conversation.note(action: action, topic: topic)
             return .ok(true)
         case .refused(let reply): return reply
         }

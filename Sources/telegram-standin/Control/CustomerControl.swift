@@ -34,6 +34,22 @@ struct CustomerControl {
                 let (query, update) = chat.customerPresses(message, data: data)
             else { throw ControlError(400, "message_id (of a bot message) and data are required") }
             return ["query_id": .text(query), "update_id": update.map { .int($0) } ?? nil]
+        case "react":
+            guard let message = body["message_id"]?.int.flatMap(chat.message),
+                let emoji = body["emoji"]?.elements
+            else { throw ControlError(400, "message_id and emoji (a list) are required") }
+            return [
+                "update_id": chat.customerReacts(to: message, with: emoji).map { .int($0) } ?? nil
+            ]
+        case "create_topic":
+            let topic: JSONValue = ["name": body["name"] ?? "New topic", "icon_color": 7_322_096]
+            let (message, update) = chat.customerSends(.other(kind: "forum_topic_created", topic))
+            return Self.result(message, update)
+        case "delete_topic":
+            guard let topic = body["topic"]?.int, chat.deleteTopic(topic) else {
+                throw ControlError(404, "no such topic")
+            }
+            return ["topic": .int(topic)]
         case "block", "unblock":
             let update = chat.setBlocked(action == "block")
             return ["update_id": update.map { .int($0) } ?? nil]
@@ -62,16 +78,24 @@ struct CustomerControl {
     }
 
     /// `{text}`, `{start}` or `{kind, caption?, bytes?, file_name?, mime_type?, size?, value?}`.
+    /// Each may have a `topic`, a `date` and further `fields` of the Bot API's message.
     private func send(in chat: Conversation) throws(ControlError) -> JSONValue {
         let replyTo = body["reply_to"]?.int
         let group = body["media_group_id"]?.text
+        let envelope = Conversation.Envelope(
+            topic: body["topic"]?.int, date: body["date"]?.int,
+            fields: body["fields"]?.members ?? [])
+        if let topic = envelope.topic, !chat.topics.contains(topic) {
+            throw ControlError(404, "no such topic")
+        }
         if let start = body["start"]?.text {
             let command = start.isEmpty ? Text("/start") : Text("/start \(start)")
-            let (message, update) = chat.customerSends(.text, text: command)
+            let (message, update) = chat.customerSends(.text, text: command, envelope: envelope)
             return Self.result(message, update)
         }
         if let text = body["text"]?.text {
-            let (message, update) = chat.customerSends(.text, text: text, replyTo: replyTo)
+            let (message, update) = chat.customerSends(
+                .text, text: text, replyTo: replyTo, envelope: envelope)
             return Self.result(message, update)
         }
         guard let kind = body["kind"]?.text else {
@@ -79,7 +103,7 @@ struct CustomerControl {
         }
         let (message, update) = chat.customerSends(
             try content(kind, chat.bot), text: body["caption"]?.text ?? "", replyTo: replyTo,
-            mediaGroup: group)
+            mediaGroup: group, envelope: envelope)
         return Self.result(message, update)
     }
 

@@ -18,6 +18,12 @@ struct ChatMessage {
     /// The buttons below.
     var replyMarkup: JSONValue?
     var isDeleted = false
+    /// The topic, named by the ID of the message that created it.
+    var topic: Int64?
+    /// Further fields, such as `forward_origin`.
+    var fields: [JSONValue.Member] = []
+    /// The customer's reactions.
+    var reactions: JSONValue = []
 
     /// What the message consists of.
     enum Content {
@@ -55,7 +61,14 @@ struct ChatMessage {
             .init("chat", conversation.customer.chatJSON), .init("date", .int(date)),
         ]
         if let editDate { members.append(.init("edit_date", .int(editDate))) }
-        if showsReply, let replyTo, let original = conversation.message(replyTo) {
+        if let topic {
+            members += [.init("message_thread_id", .int(topic)), .init("is_topic_message", true)]
+        }
+        members += fields
+        // A message in a topic that replies to nothing else replies to the topic's creation.
+        if showsReply, let replyTo = replyTo ?? topic, replyTo != id,
+            let original = conversation.message(replyTo)
+        {
             let shown = original.json(in: conversation, showsReply: false)
             members.append(.init("reply_to_message", shown))
         }

@@ -11,6 +11,10 @@ final class Conversation {
     private(set) var messages: [ChatMessage] = []
     /// What the bot is shown to be doing, the latest last.
     private(set) var actions: [Text] = []
+    /// The topic of the latest action.
+    private(set) var actionTopic: Int64?
+    /// The topics that exist.
+    private(set) var topics: Set<Int64> = []
     var rate: RateBucket
     /// Told whenever the bot writes.
     var onBotMessage: ((ChatMessage) -> Void)?
@@ -49,24 +53,40 @@ final class Conversation {
     }
 
     /// Notes what the bot is shown to be doing.
-    func note(action: Text) {
+    func note(action: Text, topic: Int64?) {
+        actionTopic = topic
         actions.append(action)
         if actions.count > Self.maxActions { actions.removeFirst() }
     }
 
     // MARK: What the customer does
 
+    /// The circumstances of a message that the bot receives.
+    struct Envelope {
+        var topic: Int64?
+        /// When it was written; nil for now.
+        var date: Int64?
+        var fields: [JSONValue.Member] = []
+    }
+
     /// The customer sends something: the update goes to the bot.
     func customerSends(
         _ content: ChatMessage.Content, text: Text = "", replyTo: Int64? = nil,
-        mediaGroup: Text? = nil
+        mediaGroup: Text? = nil, envelope: Envelope = Envelope()
     ) -> (message: ChatMessage, update: Int64?) {
         if isBlocked { setBlocked(false) }
         isStarted = true
-        let message = ChatMessage(
-            id: bot.takeMessageID(), isFromBot: false, date: bot.world.clock.unixTime,
+        // Telegram reports a refund as a message from the bot.
+        var message = ChatMessage(
+            id: bot.takeMessageID(), isFromBot: content.kind == "refunded_payment",
+            date: envelope.date ?? bot.world.clock.unixTime,
             content: content, text: text, entities: ChatMessage.commands(in: text, content),
-            replyTo: replyTo, mediaGroup: mediaGroup)
+            replyTo: replyTo, mediaGroup: mediaGroup, topic: envelope.topic,
+            fields: envelope.fields)
+        if content.kind == "forum_topic_created" {
+            message.topic = message.id
+            topics.insert(message.id)
+        }
         append(message)
         let update = bot.push(
             "message", message.json(in: self), queue: customer.id, lifetime: 86_400)
@@ -90,6 +110,26 @@ final class Conversation {
         let update = bot.push(
             "edited_message", changed.json(in: self), queue: customer.id, lifetime: 86_400)
         return (changed, update)
+    }
+
+    /// The customer deletes a topic with its messages. Telegram does not notify the bot.
+    func deleteTopic(_ topic: Int64) -> Bool {
+        for index in messages.indices where messages[index].topic == topic {
+            messages[index].isDeleted = true
+        }
+        return topics.remove(topic) != nil
+    }
+
+    /// The customer replaces their reactions to a message; returns the update's ID, if any.
+    func customerReacts(to message: ChatMessage, with emoji: [JSONValue]) -> Int64? {
+        let reactions = JSONValue.array(emoji.map { ["type": "emoji", "emoji": $0] })
+        _ = change(message.id) { $0.reactions = reactions }
+        let value: JSONValue = [
+            "chat": customer.chatJSON, "message_id": .int(message.id), "user": customer.userJSON,
+            "date": .int(bot.world.clock.unixTime), "old_reaction": message.reactions,
+            "new_reaction": reactions,
+        ]
+        return bot.push("message_reaction", value, queue: customer.id &+ 8 << 33, lifetime: 86_400)
     }
 
     /// The customer presses a button under a message of the bot.

@@ -159,3 +159,38 @@ def test_what_an_answer_answers_stays_with_its_session(office, node):
     expect(page.locator(".composer .answers")).to_be_hidden()
     open_session(page, "Marta Kowalska")
     expect(page.locator(".composer .answers")).to_contain_text("Red or blue?")
+
+
+def test_other_peoples_words_stand_apart_from_the_customers(office, node):
+    origin = {"type": "channel", "name": "Parcel News", "username": "parcels"}
+    page = shows(office, node, "Is this true?", forwardedFrom={"type": "user", "name": "<b>Bo</b>"},
+                 externalReply={"origin": origin, "summary": "Photo"}, quote="Free delivery")
+    bubble = page.locator(".bubble.forwarded")
+    expect(bubble.locator("> .origin")).to_have_text("Forwarded from <b>Bo</b>")
+    expect(bubble.locator(".cited p")).to_have_text(
+        ["In reply to Parcel News @parcels", "Photo", "Free delivery"])
+    expect(bubble.locator(".text")).to_have_text("Is this true?")
+    hides(node)
+    expect(bubble.get_by_text("Free delivery")).to_be_hidden()
+
+
+def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(office, node):
+    page = shows(office, node, "Payment: 12.05 EUR", kind="successful_payment", summary=True,
+                 number="5", writtenAt="2024-03-05T12:00:00.000Z")
+    expect(page.locator(".bubble .summary")).to_have_text("Summary: Payment: 12.05 EUR")
+    expect(page.locator(".bubble time")).to_contain_text("5 March")
+    adds(node, "reaction", text="Reacted with 👍", summary=True, ofNumber="5")
+    expect(page.locator(".event", has_text="Reacted with 👍").locator(".quote")).to_contain_text(
+        "Payment: 12.05 EUR")
+
+
+def test_shortening_keeps_characters_whole(office, node):
+    family = "👨‍👩‍👧‍👦"
+    page = shows(office, node, family * 100, number="5")
+    adds(node, "message", text="This one", messageKind="text", replyToNumber="5")
+    expect(page.locator(".bubble .quote")).to_have_text(f"In reply to: {family * 90}…")
+    assert page.evaluate("""async (family) => {
+        const { face } = await import('/assets/lib/dom.js');
+        const { plainName } = await import('/assets/state/upload.js');
+        return [face(`🇩🇪 ${family}`).textContent, plainName(`${family.repeat(20)}.tar.gz`)];
+    }""", family) == [f"🇩🇪{family}", f"{family * 9}….tar.gz"]

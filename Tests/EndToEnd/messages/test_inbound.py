@@ -195,15 +195,11 @@ def test_a_change_tells_which_message_and_brings_its_new_picture(desk):
 
 def test_what_can_not_be_shown_is_marked_and_counted(desk):
     user = new_user()
-    before = metric(desk, 'roundhouse_updates_unsupported_total{kind="poll"}')
     others = metric(desk, 'roundhouse_updates_unsupported_total{kind="other"}')
-    does(desk, user, "send", kind="poll", value={"id": "1", "question": "?", "options": []})
     does(desk, user, "send", kind="hologram", value={"depth": 3})
-    poll, hologram = arrive(desk, user, 2)
-    assert poll["messageKind"] == "poll" and poll["unsupported"] is True
+    [hologram] = arrive(desk, user, 1)
     assert hologram["messageKind"] == "hologram" and hologram["unsupported"] is True
     desk.wait_known()
-    assert metric(desk, 'roundhouse_updates_unsupported_total{kind="poll"}') == before + 1
     assert metric(desk, 'roundhouse_updates_unsupported_total{kind="other"}') == others + 1
 
 

@@ -33,8 +33,11 @@ import Wire
         (session.flood.isRecorded, session.asides.isRecorded) = (true, true)
         (session.unreachable, session.fixedLanguage) = (.blockedBot, "de")
         (session.touches, session.earlier) = ([touch], EarlierTouches(first: touch, last: touch))
-        session.last = Session.Preview(of: "Hello", kind: "text", at: time(7_000), from: .agent)
+        session.last = Session.Preview(
+            of: "Hello", kind: "text", at: time(7_000), from: .agent, level: .second)
         session.exclusions = [Session.Exclusion(agent: AgentID(14), until: time(8_000))]
+        session.last?.isForwarded = true
+        session.topic = 17
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session

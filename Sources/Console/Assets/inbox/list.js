@@ -140,7 +140,8 @@ function line({ group, each, isHere, isSeen, area }) {
                 : since(last?.at ?? each.openedAt)),
         h('span.middle',
             h('span.text', { dir: 'auto' }, last?.from === 'agent' && h('i', '↩ '),
-                last ? said(last) : 'No message yet'),
+                last?.forwarded && h('i', 'Forwarded: '),
+                last?.summary ? h('i', last.text) : last ? said(last) : 'No message yet'),
             isCalling && h('span.unread', each.unread > 99 ? '99+' : each.unread,
                 h('span.unseen', ' unanswered'))),
         tags(each, area));

@@ -38,8 +38,8 @@ extension HistoryItem {
 }
 
 extension MessageExtras {
-    /// The words of a place or a person that came with a message.
-    fileprivate var enclosureWords: Text { enclosure?.words ?? "" }
+    /// The words of a place, a person, an origin or a quote that came with a message.
+    fileprivate var enclosureWords: Text { (enclosure?.words ?? "").joined(context?.words ?? "") }
 }
 
 extension HistoryItem.What {

@@ -10,6 +10,8 @@ const LIMIT = 20 * 1024 * 1024;
 const PICTURES = ['photo', 'sticker'];
 const SOUNDS = ['voice', 'audio'];
 const FILMS = ['video', 'video_note', 'animation'];
+/** How the file in a rich message is shown, by its media type. */
+const KINDS = { __proto__: null, image: 'photo', audio: 'audio', video: 'video' };
 
 /** Where the node has the file of a message: of a session, or of an earlier one, `{ id, from }`. */
 export function fileAddress(session, ordinal, size) {
@@ -21,7 +23,9 @@ export function fileAddress(session, ordinal, size) {
 
 /** The element for a message's file. */
 export function fileOf(item, session, isHidden) {
-    const { messageKind: kind, file, ordinal } = item;
+    const { file, ordinal } = item;
+    const kind = item.messageKind === 'rich_message'
+        ? KINDS[file.mimeType?.split('/')[0]] ?? 'document' : item.messageKind;
     const address = fileAddress(session, ordinal);
     const name = file.name || kindName(kind);
     // An agent's file can be fetched once it is at Telegram.

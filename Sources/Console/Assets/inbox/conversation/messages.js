@@ -32,7 +32,8 @@ export function wordsNow(item, revision) {
             item.text && before(item, 'What it said')];
     }
     const shown = revision?.shown ?? item;
-    const words = h('p.text', { dir: 'auto' }, formatted(shown.text, shown.entities));
+    const words = h(shown.summary ? 'p.text.summary' : 'p.text', { dir: 'auto' },
+        shown.summary && h('span.unseen', 'Summary: '), formatted(shown.text, shown.entities));
     if (!shown.text) return [];
     return revision?.shown && item.text
         ? [words, before(item, 'Changed: what it said before')] : [words];

@@ -5,6 +5,7 @@ import { h, icon } from '../../lib/dom.js';
 import { loadOlder } from '../../state/load.js';
 import { enclosureName } from './places.js';
 import { changed, isWritable, session, state, talk } from '../../state/store.js';
+import { shortened } from '../../lib/text.js';
 import { kindName } from '../../lib/words.js';
 
 /** The most of a message that a quotation shows, in characters. */
@@ -36,7 +37,7 @@ export function quoter(items, hidden) {
     const byNumber = new Map(items.filter((item) => item.number && item.kind === 'message')
         .map((item) => [item.number, item]));
     return (item) => {
-        const isEdit = item.kind === 'edited';
+        const isEdit = item.kind === 'edited' || item.kind === 'reaction';
         const ordinal = isEdit ? item.of : item.replyTo;
         const number = isEdit ? item.ofNumber : item.replyToNumber;
         if (!ordinal && !number) return null;
@@ -48,11 +49,8 @@ export function quoter(items, hidden) {
 
 function excerpt(item, isHidden) {
     if (isHidden) return 'A message that a rule hides';
-    if (item.text) {
-        const words = Array.from(item.text.replace(/\s+/g, ' '));
-        return words.length > LENGTH ? `${words.slice(0, LENGTH).join('')}…` : words.join('');
-    }
-    return enclosureName(item) || kindName(item.messageKind ?? 'message');
+    if (item.text) return shortened(item.text.replace(/\s+/g, ' '), LENGTH);
+    return enclosureName(item) || item.file?.name || kindName(item.messageKind ?? 'message');
 }
 
 /** A short quotation that leads to what is quoted. */

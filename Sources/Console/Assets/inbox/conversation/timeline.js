@@ -8,6 +8,7 @@ import { formatted } from './format.js';
 import { resend } from '../../state/load.js';
 import { messageTools, revisionsOf, wordsNow } from './messages.js';
 import { alertOf, explain } from '../../lib/notice.js';
+import { originsOf } from './origins.js';
 import { enclosureOf } from './places.js';
 import { albumsOf, isAnswerable, quoteOf, quoter } from './quotes.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
@@ -15,6 +16,8 @@ import { kindName, reachOf } from '../../lib/words.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
+
+const timeOf = (item) => new Date(item.writtenAt ?? item.at);
 
 /** The rows of a conversation, keyed by ordinal; `names` are what else the rows show. */
 export function timelineRows(one, names) {
@@ -41,7 +44,7 @@ export function timelineRows(one, names) {
         const quote = quoted(item);
         const isNext = isMessage && before && before.from === item.from
             && before.agent?.id === item.agent?.id
-            && new Date(item.at) - new Date(before.at) < GROUP;
+            && Math.abs(timeOf(item) - timeOf(before)) < GROUP;
         const isShown = isWritable();
         // A message may open the session and bring the router's decision with it.
         if (isMessage && item.opening) {
@@ -85,6 +88,8 @@ export function timelineRow(row) {
     return isBubble ? bubble(row) : event(row.item, row.id, row);
 }
 
+const TEXTS = ['text', 'rich_message'];
+
 function bubble({ item, isNext, id, isHidden, revision, quote, parts, from }) {
     const ref = from ? { id, from } : id;
     const all = parts ?? [{ item, isHidden }];
@@ -93,15 +98,15 @@ function bubble({ item, isNext, id, isHidden, revision, quote, parts, from }) {
     const isOurs = item.from === 'agent';
     const isMe = item.agent?.id === state.me.agent.id;
     const side = isOurs ? 'ours' : item.from === 'system' ? 'ours.system' : 'theirs';
-    const kind = item.messageKind && item.messageKind !== 'text' && !item.file
-        ? item.messageKind : null;
+    const kind = item.messageKind && !TEXTS.includes(item.messageKind) && !item.file
+        && !item.summary ? item.messageKind : null;
     const who = isOurs ? (isMe ? 'You' : nameOf(item.agent)) : null;
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': all.map((each) => each.item.ordinal).join(' ') },
         !isNext && who && !isMe && h('span.who', who),
-        h('div.bubble',
+        h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',
             h('span.unseen', isOurs ? `${who}: ` : 'Customer: '),
-            quoteOf(quote, id),
+            quoteOf(quote, id), origins(item, isHidden),
             isAlbum ? h('div.album', all.map((each) => fileOf(each.item, ref, each.isHidden)))
                 : item.file && fileOf(item, ref, isHidden),
             kind && h('p.kind', kindName(kind), item.text ? ': ' : ''),
@@ -112,10 +117,26 @@ function bubble({ item, isNext, id, isHidden, revision, quote, parts, from }) {
             !said.length && revision && words(item, isHidden, revision),
             !said.length && !revision && !kind && !item.file && h('p.kind', 'Empty message'),
             h('span.when',
-                h('time', { datetime: item.at, title: full(item.at) }, clock(item.at)),
+                time(item),
                 item.changed && h('span', 'changed'),
                 item.delivery && delivery(item.delivery))),
         !from && messageTools(item, id, revision, isHidden), !from && trouble(item));
+}
+
+/** The time of writing. Rows stay in their order of arrival, under the day of arrival. */
+function time({ at, writtenAt }) {
+    if (!writtenAt) return h('time', { datetime: at, title: full(at) }, clock(at));
+    const date = day(writtenAt) === day(at) ? '' : `${day(writtenAt)}, `;
+    return h('time', {
+        datetime: writtenAt, title: `Written ${full(writtenAt)}, received ${full(at)}`,
+    }, date, clock(writtenAt));
+}
+
+/** Forwarded and quoted content, which a rule hides together with the text. */
+function origins(item, isHidden) {
+    const shown = originsOf(item);
+    if (!isHidden || !shown.length) return shown;
+    return h('details', h('summary', 'Show the origin or quote'), shown);
 }
 
 /** A text, which is shown on demand where a rule wants it confirmed. */
@@ -203,14 +224,13 @@ const MARKS = {
 
 /** What a customer's message is after a change: under the line that tells of it. */
 function changedTo(item, id, { isHidden, quote, from }) {
-    return h('div.change', quoteOf(quote, id, 'What was changed'),
+    return h('div.change', quoteOf(quote, id, 'What was changed'), origins(item, isHidden),
         item.file && fileOf(item, from ? { id, from } : id, isHidden), enclosureOf(item),
         item.text && words(item, isHidden, null));
 }
 
 function event(item, id, row = {}) {
-    const line = h('span', sentence(item), ' ',
-        h('time', { datetime: item.at, title: full(item.at) }, clock(item.at)),
+    const line = h('span', sentence(item), ' ', time(item),
         item.override && h('span.override', 'Override'),
         item.delivery && item.delivery !== 'sent' && delivery(item.delivery));
     const isNote = item.kind === 'noted';
@@ -222,6 +242,8 @@ function event(item, id, row = {}) {
         const place = { 'data-session': id, 'data-ordinals': item.ordinal };
         return h('li.event', place, h('p', mark, line), remark,
             item.kind === 'edited' && changedTo(item, id, row),
+            item.kind === 'reaction' && quoteOf(row.quote, id, 'Reaction to'),
+            item.unsupported && origins(item, row.isHidden),
             item.unsupported && item.text && words(item, row.isHidden, null),
             !row.from && trouble(item));
     }
@@ -265,6 +287,7 @@ function sentence(item) {
     case 'edited':
         return item.location ? 'The place that the customer sent moved'
             : 'The customer changed a message';
+    case 'reaction': return `Customer: ${item.text}`;
     case 'revised': return `A message was changed by ${who}`;
     case 'deleted': return `A message was deleted by ${who}`;
     case 'callback': return `The customer pressed a button: ${item.text}`;
