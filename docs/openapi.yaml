@@ -3335,7 +3335,7 @@ components:
           type: [object, 'null']
           required: [text, kind, at, from]
           properties:
-            text: {type: string, description: The first 160 bytes of the message.}
+            text: {type: string, description: "The start of the message: whole characters, 160 bytes at most."}
             kind:
               type: string
               description: >-
@@ -3343,6 +3343,8 @@ components:
                 the action `confirm`, the type is `withheld` and `text` is empty.
             at: {$ref: '#/components/schemas/Time'}
             from: {type: string, enum: [customer, agent]}
+            summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
+            forwarded: {type: boolean, description: True if the customer forwarded the message.}
         unread: {type: integer, minimum: 0, description: The number of customer messages since an agent last replied.}
         canClaim: {type: boolean, description: Whether the caller can claim the session now.}
         isAlerted:
@@ -3513,6 +3515,8 @@ components:
               this item has its own `delivery`.
             - `edited`: The customer edited a message. The item has the new content and is added to the customer's
               latest session. A live location has one such item, which is overwritten with each new position.
+            - `reaction`: The customer set or removed a reaction on the message in `of`. `text` is a summary. The item is
+              added to the customer's latest session and never opens or reopens one.
             - `callback`: The customer pressed a button. `text` is the callback data.
             - `assigned`: Routing assigned the waiting session to the agent in `to`.
             - `claimed`, `gaveBack`, `completed`, `reopened`: `agent` claimed, unassigned, completed or reopened the
@@ -3536,7 +3540,7 @@ components:
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
-            noted, remarked, tagged, moderated]
+            noted, remarked, tagged, moderated, reaction]
         from:
           type: string
           enum: [customer, agent, system]
@@ -3550,8 +3554,39 @@ components:
           type: string
           description: >-
             The Telegram content type. The supported types are `text`, `photo`, `document`, `voice`, `audio`, `video`,
-            `video_note`, `animation`, `sticker`, `location`, `venue` and `contact`.
-        unsupported: {type: boolean, description: True if `messageKind` is not a supported type.}
+            `video_note`, `animation`, `sticker`, `location`, `venue`, `contact` and `rich_message`, and the types
+            listed under `summary`. A rich message is flattened into `text` and `entities`, and `file` is its first file.
+        unsupported: {type: boolean, description: True if the content cannot be shown.}
+        summary:
+          type: boolean
+          description: >-
+            True if Roundhouse wrote `text` to describe the content. The wording can change. This applies to `sticker`,
+            `successful_payment`, `refunded_payment`, `invoice`, `paid_media`, `poll`, `poll_option_added`,
+            `poll_option_deleted`, `checklist`, `checklist_tasks_added`, `checklist_tasks_done`, `dice`, `game`, `story`,
+            `users_shared`, `user_shared`, `chat_shared`, `web_app_data`, `passport_data`, `gift`, `gift_upgrade_sent`,
+            `unique_gift`, `giveaway`, `giveaway_created`, `giveaway_winners` and `giveaway_completed`.
+        writtenAt:
+          $ref: '#/components/schemas/Time'
+          description: >-
+            When the customer wrote the item, if Telegram delivered it between five seconds and seven days later. `at`
+            is always the time of arrival. Requires feature level 3.
+        topic:
+          type: string
+          pattern: '^[0-9]+$'
+          description: The ID of the private-chat topic that the customer wrote in. Requires feature level 3.
+        forwardedFrom:
+          $ref: '#/components/schemas/Origin'
+          description: >-
+            The author of a forwarded message. Below feature level 3, this field, `externalReply` and `quote` are
+            appended to `text` in square brackets instead.
+        externalReply:
+          type: object
+          description: The message or story in another chat or topic that the customer replied to.
+          required: [origin]
+          properties:
+            origin: {$ref: '#/components/schemas/Origin'}
+            summary: {type: string, description: A description of that message's media. Absent for a text message.}
+        quote: {type: string, description: The passage that the customer quoted from the message they replied to.}
         number:
           type: string
           pattern: '^[0-9]+$'
@@ -3622,14 +3657,14 @@ components:
           description: The ID of the outgoing message, for use with `POST /api/v1/outbox/{id}/resend`.
         of:
           description: >-
-            The ordinal of the message that was edited or deleted. For a customer's edit, this field is present under
-            the same conditions as `replyTo`.
+            The ordinal of the message that was edited, deleted or reacted to. For a customer's item, this field is
+            present under the same conditions as `replyTo`.
           type: string
           pattern: '^[0-9]+$'
         ofNumber:
           type: string
           pattern: '^[0-9]+$'
-          description: The Telegram message ID of the message that the customer edited.
+          description: The Telegram message ID of the message that the customer edited or reacted to.
         changed: {type: boolean, description: True if the author edited the message before it was sent.}
         override:
           type: boolean
@@ -3650,6 +3685,16 @@ components:
               $ref: '#/components/schemas/Index'
               description: The version of the project's moderation rules at the time of the match.
         decision: {$ref: '#/components/schemas/Decision'}
+    Origin:
+      type: object
+      description: The original sender of a message.
+      required: [type, name]
+      properties:
+        type: {type: string, description: "`user`, `hidden_user`, `chat` or `channel`."}
+        name: {type: string, description: The person's name or the chat's title.}
+        username: {type: string}
+        signature: {type: string, description: The author's signature in a chat or channel.}
+        sentAt: {$ref: '#/components/schemas/Time'}
     Location:
       description: A location or venue, in WGS 84 degrees. Text fields are truncated to 255 bytes.
       type: object

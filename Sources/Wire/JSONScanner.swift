@@ -152,12 +152,12 @@ public struct JSONScanner: Sendable {
         return Text(escaped ? unescape(range) : bytes.copy(of: range))
     }
 
-    /// A text, unescaped, and truncated between code points if it has more than `maxBytes`.
+    /// A text, unescaped, and truncated between characters if it has more than `maxBytes`.
     public mutating func text(maxBytes: Int) throws(WireError) -> Text {
         let whole = try text()
         guard whole.utf8.count > maxBytes else { return whole }
         hasTruncated = true
-        return whole.prefix(bytes: maxBytes)
+        return whole.shortened(toBytes: maxBytes)
     }
 
     /// An integer written without fraction or exponent.

@@ -14,7 +14,8 @@ extension AdminCommand {
                 [
                     .init("AT", "at"), .init("KIND", "kind"), .init("FROM", "from"),
                     .init("AGENT", "agent"), .init("TO", "to"), .init("DELIVERY", "delivery"),
-                    .init("TEXT", "text"),
+                    .init("TEXT", "text"), .init("FORWARDED FROM", "forwardedFrom"),
+                    .init("QUOTE", "quote"),
                 ])
         case (let verb, 2)
         where ["claim", "take-over", "give-back", "complete", "reopen"]

@@ -118,6 +118,6 @@ package final class BotFiles {
 
     /// Words from outside without a token, cut to a length.
     private static func shown(_ words: Text) -> String {
-        Text(Array(BotToken.redacted(words).utf8.prefix(Limits.reasonBytes))).string
+        BotToken.redacted(words).shortened(toBytes: Limits.reasonBytes).string
     }
 }

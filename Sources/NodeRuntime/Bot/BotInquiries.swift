@@ -124,7 +124,7 @@ package final class BotInquiries {
 
     /// Words from outside without a token, cut to a length.
     private static func shown(_ words: Text) -> Text {
-        Text(Array(BotToken.redacted(words).utf8.prefix(Limits.reasonBytes)))
+        BotToken.redacted(words).shortened(toBytes: Limits.reasonBytes)
     }
 }
 

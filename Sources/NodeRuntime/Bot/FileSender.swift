@@ -238,7 +238,8 @@ package final class FileSender {
         let upload = BotUpload(
             chat: message.chat.rawValue, kind: file.kind == .photo ? .photo : .document,
             fileName: file.name, mimeType: file.mimeType, caption: message.text,
-            entities: message.entities.map(MessageEntity.init))
+            entities: message.entities.map(MessageEntity.init),
+            topic: node.delivery.topic(of: message))
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
         let makeForm: @Sendable () -> [UInt8] = { upload.body(bytes, boundary: boundary) }
         let send = { [weak self] (form: [UInt8]) in

@@ -5,13 +5,11 @@ import Wire
 package struct UnsupportedKinds {
     /// The kinds with a count of their own, in order; every other one is `other`.
     static let known: [Text] = [
-        "boost_added", "business_message", "channel_post", "chat_background_set", "checklist",
-        "connected_website", "dice", "game", "gift", "giveaway", "inline_query", "invoice",
-        "message/channel", "message/group", "message/supergroup",
-        "message_auto_delete_timer_changed", "message_reaction", "paid_media", "passport_data",
-        "pinned_message", "poll", "poll_answer", "pre_checkout_query", "refunded_payment",
-        "shipping_query", "story", "successful_payment", "unique_gift", "users_shared",
-        "web_app_data", "write_access_allowed",
+        "boost_added", "business_message", "channel_post", "chat_background_set",
+        "connected_website", "inline_query", "message/channel", "message/group",
+        "message/supergroup", "message_auto_delete_timer_changed", "message_reaction",
+        "pinned_message", "poll_answer", "pre_checkout_query", "shipping_query",
+        "write_access_allowed",
     ]
     /// The last is that of all others.
     private var counts = [Int](repeating: 0, count: known.count + 1)

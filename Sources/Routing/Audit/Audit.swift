@@ -135,7 +135,7 @@ extension RoutingState {
         noteChange(by: command)
         let subject = audited.subject.made(id)
         let after = facts(of: subject, changedBy: audited.act)
-        let changes = AuditLine.changes(from: before, to: after)
+        let changes = AuditLine.changes(from: before, to: after, at: level)
         guard !changes.isEmpty else { return outcome }
         project = project ?? self.project(of: subject)
         var token: APITokenID?
@@ -166,16 +166,18 @@ extension RoutingState {
 
 extension AuditLine {
     /// Which facts are otherwise, in the order of the new ones, then those that are gone.
-    static func changes(from before: [AuditFact], to after: [AuditFact]) -> [Change] {
+    static func changes(
+        from before: [AuditFact], to after: [AuditFact], at level: FeatureLevel
+    ) -> [Change] {
         var old: [Text: AuditFact] = [:]
         for fact in before { old[fact.field] = fact }
         var changes: [Change] = []
         for fact in after {
             let was = old.removeValue(forKey: fact.field)
-            if was?.value != fact.value { changes.append(Change(from: was, to: fact)) }
+            if was?.value != fact.value { changes.append(Change(from: was, to: fact, at: level)) }
         }
         for fact in before where old[fact.field] != nil {
-            changes.append(Change(from: fact, to: nil))
+            changes.append(Change(from: fact, to: nil, at: level))
         }
         return changes
     }
@@ -183,10 +185,11 @@ extension AuditLine {
 
 extension AuditLine.Change {
     /// A fact that was one thing and is another.
-    fileprivate init(from before: AuditFact?, to after: AuditFact?) {
+    fileprivate init(from before: AuditFact?, to after: AuditFact?, at level: FeatureLevel) {
         let fact = after ?? before!
         func shown(_ fact: AuditFact?) -> Text {
             guard let fact, !fact.isSecret else { return "" }
+            if level >= .third { return fact.value.characterPrefix(bytes: AuditLine.Limits.value) }
             return fact.value.prefix(bytes: AuditLine.Limits.value)
         }
         self.init(

@@ -8,7 +8,7 @@ extension Command {
             .complete(_, let by, _), .reopen(_, let by, _), .resend(_, let by),
             .addNote(_, let by, _), .addRemark(_, let by, _), .setTags(_, let by, _, _),
             .moderatedReply(_, let by, _, _), .formattedReply(_, let by, _, _, _),
-            .answer(_, let by, _, _, _, _), .revise(_, let by, _, _, _),
+            .answer(_, let by, _, _, _, _, _), .revise(_, let by, _, _, _),
             .reviseQueued(_, let by, _, _), .replyWithFile(_, let by, _, _, _, _),
             .refuseReply(_, let by, _):
             by

@@ -72,6 +72,7 @@ enum CommandTag: UInt8, CaseIterable {
     case replyWithFile = 140
     case forgetFiles = 141
     case answer = 150
+    case answerInTopic = 220
     case barSeen = 190
     case renewHiddenLeases = 191
     case resetTime = 210
@@ -165,8 +166,10 @@ extension Command {
             writer.put(.revise, id, by, target, revision, verdict)
         case .reviseQueued(let id, let by, let revision, let verdict):
             writer.put(.reviseQueued, id, by, revision, verdict)
-        case .answer(let id, let by, let target, let text, let entities, let verdict):
-            writer.put(.answer, id, by, target, text, entities, verdict)
+        case .answer(let id, let by, let target, let text, let entities, let verdict, let topic):
+            let tag: CommandTag = topic == nil ? .answer : .answerInTopic
+            writer.put(tag, id, by, target, text, entities, verdict)
+            if let topic { writer.put(topic) }
         case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
             writer.put(.replyWithFile, id, by, caption, entities, verdict, file)
         case .forgetFiles(let holder, let incarnation):
@@ -280,6 +283,10 @@ extension Command: Coded {
         case .revise:
             self = .revise(
                 try r.take(), by: try r.take(), try r.take(), try r.take(), try r.take())
+        case .answerInTopic:
+            self = .answer(
+                try r.take(), by: try r.take(), to: try r.take(), text: try r.take(),
+                try r.take(), try r.take(), topic: try r.zigzag())
         case .answer:
             self = .answer(
                 try r.take(), by: try r.take(), to: try r.take(), text: try r.take(),

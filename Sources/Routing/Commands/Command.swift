@@ -113,7 +113,8 @@ public enum Command: Hashable, Sendable {
     case formattedReply(SessionID, by: AgentID, text: Text, [TextEntity], Verdict?)
     /// An agent's message that answers one of the chat's messages; otherwise as `formattedReply`.
     case answer(
-        SessionID, by: AgentID, to: SentMessage, text: Text, [TextEntity], Verdict?)
+        SessionID, by: AgentID, to: SentMessage, text: Text, [TextEntity], Verdict?,
+        topic: Int64? = nil)
     /// An agent changes or deletes a message of theirs that is at Telegram. The node that took it
     /// in has read in the history whose it is.
     case revise(SessionID, by: AgentID, SentMessage, Revision, Verdict?)

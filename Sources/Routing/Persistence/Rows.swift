@@ -203,12 +203,18 @@ extension OutboxMessage {
         writer.put(state)
         writer.put(attempts)
         writer.put(notBefore)
-        if !entities.isEmpty || act != .send || changedAt != nil || replyTo != nil {
+        if !entities.isEmpty || act != .send || changedAt != nil || replyTo != nil || topic != 0 {
             writer.put(entities)
             writer.put(act)
             writer.put(changedAt)
         }
-        if let replyTo { writer.put(replyTo) }
+        if topic != 0 {
+            // The topic follows the quoted message, so message ID 0 stands for none.
+            writer.put(replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at))
+            writer.put(topic)
+        } else if let replyTo {
+            writer.put(replyTo)
+        }
         return writer.bytes
     }
 
@@ -227,6 +233,10 @@ extension OutboxMessage {
             changedAt = try reader.take()
         }
         if !reader.isAtEnd { replyTo = try SentMessage(from: &reader) }
+        if !reader.isAtEnd {
+            topic = try reader.take()
+            if replyTo?.messageID == 0 { replyTo = nil }
+        }
         try reader.expectEnd()
     }
 }

@@ -83,7 +83,7 @@ extension Command {
     public var answered: (session: SessionID, by: AgentID)? {
         switch self {
         case .reply(let id, let by, _), .moderatedReply(let id, let by, _, _),
-            .formattedReply(let id, let by, _, _, _), .answer(let id, let by, _, _, _, _),
+            .formattedReply(let id, let by, _, _, _), .answer(let id, let by, _, _, _, _, _),
             .replyWithFile(let id, let by, _, _, _, _):
             (id, by)
         // Nothing that a customer is to read.

@@ -23,6 +23,8 @@ extension Command {
             settings.more.isEmpty ? .first : .second
         case .createLink(_, let settings), .updateLink(_, _, let settings):
             settings.routes ? .second : .first
+        case .update(let update) where update.extras?.context != nil: .third
+        case .answer(_, _, _, _, _, _, .some): .third
         case .update(let update):
             update.tellsOfClick || update.verdict != nil || update.extras != nil
                 ? .second : .first

@@ -190,8 +190,8 @@ public struct RoutingState: Sendable {
             revise(id, by: by, target, revision, verdict)
         case .reviseQueued(let id, let by, let revision, let verdict):
             reviseQueued(id, by: by, revision, verdict)
-        case .answer(let id, let by, let target, let text, let entities, let verdict):
-            answer(target, in: id, by: by, text, entities, verdict)
+        case .answer(let id, let by, let target, let text, let entities, let verdict, let topic):
+            answer(target, in: id, by: by, text, entities, verdict, topic: topic)
         case .replyWithFile(let id, let by, let caption, let entities, let verdict, let file):
             reply(id, by: by, caption, entities, verdict, file)
         case .forgetFiles(let holder, let incarnation):

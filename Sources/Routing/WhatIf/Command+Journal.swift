@@ -45,7 +45,7 @@ extension Command {
             verdict.action == .block ? .advance : .reply(id, by: by, text: text.placeholder)
         // What would be refused for its words is no more than time that passes.
         case .formattedReply(let id, let by, let text, let entities, let verdict),
-            .answer(let id, let by, _, let text, let entities, let verdict):
+            .answer(let id, let by, _, let text, let entities, let verdict, _):
             verdict?.action == .block || entities.objection(in: text) != nil
                 ? .advance : .reply(id, by: by, text: text.placeholder)
         case .revise(let id, let by, let target, let revision, let verdict):
@@ -215,6 +215,12 @@ extension InboundMessage {
             start: payload)
         // The parts of an album count as one towards the flood limit.
         message.extras.album = extras.album.masked
+        // The flood limit counts a late message by its time of writing.
+        if let writtenAt = extras.context?.writtenAt {
+            var context = MessageContext()
+            context.writtenAt = writtenAt
+            message.extras.context = context
+        }
         return message
     }
 }

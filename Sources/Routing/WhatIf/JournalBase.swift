@@ -87,6 +87,8 @@ extension Session {
         session.username = ""
         // When it was says since when an answered session rests.
         session.last?.text = ""
+        session.last?.isForwarded = false
+        session.topic = 0
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session

@@ -174,8 +174,7 @@ extension InboundUpdate.Content {
     /// What a customer wrote, if that is what happened, as rules about texts read it.
     fileprivate var text: Text? {
         switch self {
-        case .message(let message), .edit(let message):
-            message.text.withAddresses(of: message.extras.entities)
+        case .message(let message), .edit(let message): message.moderatedText
         case .blocked, .callback, .unsupported: nil
         }
     }
@@ -194,7 +193,7 @@ private enum Sequel {
             self = .countUnsupported(kind: message.kind)
         case .other(let kind): self = .countUnsupported(kind: kind)
         case .callbackQuery(let query): self = .answerCallback(query: query.id)
-        case .editedMessage, .myChatMember: return nil
+        case .editedMessage, .reaction, .myChatMember: return nil
         }
     }
 }

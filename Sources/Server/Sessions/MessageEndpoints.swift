@@ -39,9 +39,19 @@ extension APIServer {
             let token = secrets.open(project.settings.sealedToken, for: .botToken),
             typing.mayTell(id, now: loop.now)
         else { return }
-        let method = BotMethod.sendChatAction(chat: session.user.rawValue, action: "typing")
-        // It is over in five seconds, whatever became of it.
-        services.typingClient.call(method, token: token) { _ in }
+        showTyping(in: session.user.rawValue, topic: session.topic, token: token)
+    }
+
+    /// Only a deleted topic is worth a second call: the indicator lasts five seconds.
+    private func showTyping(in chat: Int64, topic: Int64, token: Text) {
+        let method = BotMethod.sendChatAction(chat: chat, action: "typing", topic: topic)
+        services.typingClient.call(method, token: token) { [weak self] answer in
+            guard topic != 0, case .success(let response) = answer,
+                case .failed(let failure) = BotAnswer.classify(
+                    status: response.status, body: response.body), failure.isTopicGone
+            else { return }
+            self?.showTyping(in: chat, topic: 0, token: token)
+        }
     }
 
     /// What is to become of a message.

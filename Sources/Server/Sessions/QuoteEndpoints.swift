@@ -117,11 +117,15 @@ extension APIServer {
         }
         let agent = call.caller.agent
         let quoted = SentMessage(ordinal: ordinal, messageID: number, at: item.at)
+        var topic: Int64?
+        if node.level >= .third, case .inbound(let message) = item.what {
+            topic = message.extras.context?.topic ?? 0
+        }
         struct Answer: Encodable { var outbox: String }
         try submitText(
             text, entities, in: id, isConfirmed: body.confirm ?? false, call
         ) { verdict in
-            .answer(id, by: agent, to: quoted, text: text, entities, verdict)
+            .answer(id, by: agent, to: quoted, text: text, entities, verdict, topic: topic)
         } done: { outbox in
             call.respond(Answer(outbox: "\(outbox)"), status: 201)
         }

@@ -13,6 +13,7 @@ import Wire
 ///     POST   /standin/bots/B/faults                     one fault; DELETE forgets all
 ///     PUT    /standin/customers/C                       {first_name?, last_name?, username?, ...}
 ///     POST   /standin/customers/C/send|edit|press|block|unblock|deactivate|click
+///     POST   /standin/customers/C/react|create_topic|delete_topic
 ///     GET    /standin/chats/B/C                         the chat as the customer sees it
 ///
 /// B is a bot's username, number or token, C a customer's number.
@@ -123,6 +124,7 @@ struct ControlAPI {
         [
             "customer": chat.customer.userJSON, "blocked": .bool(chat.isBlocked),
             "started": .bool(chat.isStarted), "actions": .array(chat.actions.map { .text($0) }),
+            "action_topic": chat.actionTopic.map { .int($0) } ?? nil,
             "messages": .array(chat.messages.map { json($0) }),
         ]
     }
@@ -136,6 +138,7 @@ struct ControlAPI {
             .init("deleted", .bool(message.isDeleted)),
         ]
         if let replyTo = message.replyTo { members.append(.init("reply_to", .int(replyTo))) }
+        if let topic = message.topic { members.append(.init("topic", .int(topic))) }
         if let entities = message.entities { members.append(.init("entities", entities)) }
         if let markup = message.replyMarkup { members.append(.init("reply_markup", markup)) }
         if case .files(_, let files) = message.content, let file = files.last {

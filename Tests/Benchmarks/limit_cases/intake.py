@@ -1,6 +1,7 @@
 """Cases for the two unauthenticated entry points: Telegram's webhook and the redirect of a link."""
 
 import functools
+import json
 import socket
 from typing import Any
 
@@ -22,6 +23,11 @@ def webhook(world: World, op: Operation) -> None:
     def message(text: str = "Hello", **fields: Any) -> bytes:
         return world.update(next(world.numbers), text, **fields)
 
+    def structured(**fields: Any) -> bytes:
+        update = json.loads(message(**fields))
+        del update["message"]["text"]
+        return json.dumps(update).encode()
+
     def repeated(field: str) -> bytes:
         fields = field * (len(HUGE) // len(field))
         return b'{"update_id":%d,"message":{%s"":0}}' % (next(world.numbers), fields.encode())
@@ -39,6 +45,14 @@ def webhook(world: World, op: Operation) -> None:
         "500,000 values in an unknown field": message(unknown=[0] * 500_000),
         "200 patterns, 32 KiB of capitals, 16 links": message(
             "\u0130" * 16_384, entities=links_in_text(16, 2048)),
+        "200 patterns, a rich message and a quote of 500 KB each": structured(
+            rich_message={"blocks": [{"text": "7" * 500_000}]}, quote={"text": "7" * 500_000}),
+        "30,000 rich spans": structured(
+            rich_message={"blocks": [{"text": [{"type": "bold", "text": "a"}] * 30_000}]}),
+        "50,000 poll options": structured(poll={"options": [{"text": "a"}] * 50_000}),
+        "50,000 values in each origin and quote": message(**{
+            field: {"x": [0] * 50_000}
+            for field in ["forward_origin", "external_reply", "reply_to_story", "quote"]}),
         "95,000 fractions where an integer belongs": repeated('"date":0.1,'),
         "150,000 unknown fields with escapes": repeated('"\\n":0,'),
     }

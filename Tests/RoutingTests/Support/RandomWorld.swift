@@ -300,6 +300,12 @@ struct RandomWorld {
         case .message(var message) where number % 3 == 0:
             message.extras = MessageExtras(album: number % 2 == 0 ? "album" : "", replyTo: 4)
             return .message(message)
+        case .message(var message) where number % 5 == 0:
+            var context = MessageContext()
+            context.topic = number % 4
+            context.writtenAt = world.time.adding(milliseconds: (number % 7 - 5) * 30_000)
+            message.extras.context = context
+            return .message(message)
         case .edit(var message) where number % 2 == 0:
             message.kind = "location"
             message.extras = MessageExtras(

@@ -298,12 +298,21 @@ enum Samples {
         person.extras = MessageExtras(
             enclosure: .contact(ContactCard(phoneNumber: "+49 30 1", firstName: "Zoë")))
         let sent = SentMessage(ordinal: 3, messageID: 12, at: time)
+        var context = MessageContext()
+        (context.writtenAt, context.topic, context.quote) = (time, 7, "q")
+        context.forwardedFrom = Origin(
+            type: "user", name: "A", username: "", signature: "", sentAt: nil)
+        var late = place
+        late.extras = MessageExtras()
+        late.extras.context = context
         return [
             update(.message(place)), moderated(.edit(person)),
             .answer(
                 SessionID(40), by: AgentID(2), to: sent, text: "hi", [TextEntity(.bold, 0, 2)],
                 verdict),
             .answer(SessionID(40), by: AgentID(2), to: sent, text: "hi", [], nil),
+            .answer(SessionID(40), by: AgentID(2), to: sent, text: "hi", [], nil, topic: 7),
+            update(.message(late)),
         ]
     }
 

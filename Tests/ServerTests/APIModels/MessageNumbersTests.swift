@@ -64,13 +64,15 @@ import Wire
 @Suite struct UnsupportedKindsTests {
     @Test func `what can't be shown is counted by kind, and kinds that nobody knows together`() {
         var kinds = UnsupportedKinds()
-        for kind: Text in ["poll", "dice", "poll", "hologram", "a\"b\n"] { kinds.count(kind) }
+        for kind: Text in ["poll_answer", "boost_added", "poll_answer", "hologram", "a\"b\n"] {
+            kinds.count(kind)
+        }
         var text = ""
         kinds.write(into: &text)
         let name = "roundhouse_updates_unsupported_total"
         #expect(
-            text == "# TYPE \(name) counter\n\(name){kind=\"dice\"} 1\n\(name){kind=\"poll\"} 2\n"
-                + "\(name){kind=\"other\"} 2\n")
+            text == "# TYPE \(name) counter\n\(name){kind=\"boost_added\"} 1\n"
+                + "\(name){kind=\"poll_answer\"} 2\n\(name){kind=\"other\"} 2\n")
         #expect(UnsupportedKinds.known == UnsupportedKinds.known.sorted())
         #expect(UnsupportedKinds.known.allSatisfy { !Message.isSupported(kind: $0) })
     }

@@ -1,6 +1,8 @@
 // Calls to the node that served the page. Every failure becomes a Problem that says what happened
 // and what to do.
 
+import { shortened } from './text.js';
+
 /** What went wrong with one call. */
 export class Problem extends Error {
     constructor(status, body) {
@@ -100,7 +102,7 @@ function parse(text) {
     try {
         return JSON.parse(text);
     } catch {
-        return { detail: text.slice(0, 200) };
+        return { detail: shortened(text, 200) };
     }
 }
 

@@ -1,5 +1,7 @@
 // Elements, keyed rows, icons, and how times read. Text only ever enters the page as text nodes.
 
+import { firstCharacters } from './text.js';
+
 const PROPERTIES = new Set(['value', 'checked', 'disabled', 'selected', 'htmlFor']);
 
 /** An element: h('button.primary', { onclick }, 'Save'); objects are attributes. */
@@ -145,7 +147,7 @@ export function face(name, key = name) {
     const letters = words.length > 1 ? [words[0], words.at(-1)] : words;
     let hash = 0;
     for (const character of key) hash = (hash * 31 + character.codePointAt(0)) % 9973;
-    const text = letters.map((word) => Array.from(word)[0]).join('').toUpperCase();
+    const text = letters.map((word) => firstCharacters(word, 1)).join('').toUpperCase();
     return h(`span.face.hue${hash % 6}`, { 'aria-hidden': 'true' }, text || '?');
 }
 

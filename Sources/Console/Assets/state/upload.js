@@ -1,5 +1,6 @@
 // Sends one file to the node, and tells how far it is. The body is the file itself.
 
+import { shortenedFileName } from '../lib/text.js';
 import { hasSeen, Problem, seenIndex, signedOut } from '../lib/api.js';
 
 /** Longer than the node waits for 20 MB, in milliseconds. */
@@ -44,13 +45,8 @@ export function sendFile(session, file, wanted, onProgress) {
 
 /** A name that the node takes: of 255 bytes at most, without slashes and control characters. */
 export function plainName(name) {
-    let plain = (name || 'file').replace(/[/\\\u0000-\u001f\u007f]/g, '_');
-    while (new TextEncoder().encode(plain).length > 255) {
-        const dot = plain.lastIndexOf('.');
-        const end = dot > 0 && plain.length - dot <= 12 ? plain.slice(dot) : '';
-        plain = Array.from(plain.slice(0, plain.length - end.length)).slice(0, -1).join('') + end;
-    }
-    return plain;
+    const plain = (name || 'file').replace(/[/\\\u0000-\u001f\u007f]/g, '_');
+    return shortenedFileName(plain, 255);
 }
 
 function parse(text) {
