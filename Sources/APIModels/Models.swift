@@ -189,7 +189,7 @@ package enum API {
         /// True if the text is a summary of the content, not something the customer typed.
         var summary: Bool?
         /// When the customer wrote a message that Telegram delivered late.
-        var writtenAt: String?
+        package var writtenAt: String?
         /// The topic of the private chat.
         var topic: String?
         var forwardedFrom: Origin?

@@ -84,6 +84,7 @@ package final class CustomerScan: @unchecked Sendable {
             // Whom the router could have chosen is the desk's and not the customer's.
             view.decision = nil
             view.at = read.item.at.text(in: zone)
+            view.writtenAt = view.writtenAt.flatMap(RFC3339.milliseconds).map { zone.text($0) }
             return view
         }
         if sessions.last?.id == "\(piece.session.id)" {
