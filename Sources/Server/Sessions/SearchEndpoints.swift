@@ -179,6 +179,8 @@ extension APIServer {
         guard state.canSee(search.call.caller.agent, hit.session),
             let session = state.session(hit.session)
         else { return false }
+        // The index keeps a name until the erasure has finished.
+        if hit.isCustomer, session.isErased { return false }
         return search.filter.matches(session, state)
     }
 
@@ -190,8 +192,8 @@ extension APIServer {
             for hit in hits {
                 let row = try reader.row(
                     .history, major: hit.session.rawValue, minor: hit.ordinal)
-                guard let row, let item = try? HistoryItem(value: row), hit.isOf(item),
-                    try reader.isCurrent(item, hit)
+                guard let row, let item = try? HistoryItem(value: row),
+                    hit.isCustomer || hit.isOf(item), try reader.isCurrent(item, hit)
                 else { continue }
                 read.append((hit, item))
                 bytes += row.count
@@ -208,7 +210,8 @@ extension APIServer {
             call.respond(page, with: found, holding: bytes) { [self] found in
                 API.Found(
                     session: state.view(found.session, for: call.caller.agent, at: logTime),
-                    item: state.view(found.row.item, ordinal: found.row.hit.ordinal))
+                    item: state.view(found.row.item, ordinal: found.row.hit.ordinal),
+                    match: found.row.hit.isCustomer ? .customer : .text)
             }
         }
     }

@@ -8,6 +8,10 @@ extension API {
     struct Found: Encodable {
         var session: Session
         var item: Item?
+        /// Where the words were found; absent when none were looked for.
+        var match: Match?
+
+        enum Match: String, Encodable { case text, customer }
     }
 
     /// A page of what was found.

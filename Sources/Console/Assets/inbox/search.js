@@ -15,7 +15,10 @@ const STATUSES = [['', 'Any status'], ['unassigned', 'Waiting'], ['assigned', 'W
 export function searchDialog(words) {
     const projects = state.me.projects;
     const inputs = {
-        text: h('input', { type: 'search', value: words, maxlength: 60, name: 'text' }),
+        text: h('input', {
+            type: 'search', value: words, maxlength: 60, name: 'text',
+            placeholder: 'Text, name, @username, ID or phone',
+        }),
         status: select(STATUSES, ''),
         tag: select([['', 'Any tag'], ...allTags().map((tag) => [tag, tag])], ''),
         project: select([['', 'All projects'], ...projects.map((each) => [each.id, each.name])],
@@ -56,17 +59,19 @@ export function searchDialog(words) {
         more.hidden = !cursor;
     }
 
-    function row({ session, item }) {
-        const said = item ? item.text || enclosureName(item)
-            : session.lastMessage?.text ?? '';
-        const at = item?.at ?? session.lastMessage?.at ?? session.openedAt;
+    function row({ session, item, match }) {
+        const message = match === 'customer' ? null : item;
+        const said = message ? summary(message) : session.lastMessage?.text ?? '';
+        const at = message?.at ?? session.lastMessage?.at ?? session.openedAt;
+        const { id, username } = session.customer;
+        const identity = match === 'customer' ? [username && `@${username}`, `ID ${id}`] : [];
         return h('li', h('a', {
             href: `#/${state.route.area}/${session.id}`, title: full(at),
             onclick: () => node.close(),
         }, h('strong', { dir: 'auto' }, session.customer.name), ' ', since(at),
         h('span.text', { dir: 'auto' }, said),
-        h('span.tags', [project(session.project).name, session.owner?.name, ...session.tags ?? []]
-            .filter(Boolean).join(' · '))));
+        h('span.tags', [...identity, project(session.project).name, session.owner?.name,
+            ...session.tags ?? []].filter(Boolean).join(' · '))));
     }
 
     const form = h('form.search', {
@@ -89,6 +94,23 @@ export function searchDialog(words) {
     node.classList.add('wide');
     if (words) form.requestSubmit();
     else inputs.text.focus();
+}
+
+function summary(item) {
+    return item.text || [enclosureName(item), item.contact?.phoneNumber].filter(Boolean).join(' ');
+}
+
+/** Letters without a decomposition, and the letters that people type instead. */
+const VARIANTS = {
+    ß: 'ss', æ: 'ae', œ: 'oe', ı: 'i', ł: 'l', đ: 'd', ø: 'o', ς: 'σ',
+    '\u0629': '\u0647', '\u0649': '\u064a', '\u06cc': '\u064a', '\u06a9': '\u0643',
+};
+const OPTIONAL = /(?=\p{M})[\u0300-\u06ff]|\u0640|\p{Default_Ignorable_Code_Point}/gu;
+
+/** A text without case, accents and common letter variants, for filtering a loaded list. */
+export function folded(text) {
+    const bare = text.normalize('NFKD').toLowerCase().replace(OPTIONAL, '').normalize('NFC');
+    return Array.from(bare, (letter) => VARIANTS[letter] ?? letter).join('');
 }
 
 /** Days as the moments at which they begin here; the last one is searched, too. */

@@ -21,15 +21,19 @@ struct SearchFile: DerivedConnection {
 
     private let database: Database
     private(set) var progress: Progress
+    private var words = SearchWords()
     private let begin: Statement
     private let commit: Statement
     private let putItem: Statement
     private let putWords: Statement
+    private let getCustomer: Statement
+    private let putCustomer: Statement
+    private let deleteWords: Statement
     private let putProgress: Statement
     private let search: Statement
 
     /// The layout; another one's files are made anew.
-    private static let layout = 2
+    private static let layout = 3
 
     /// Opens the file, or makes it.
     static func open(
@@ -42,9 +46,9 @@ struct SearchFile: DerivedConnection {
                 schema: [
                     "CREATE TABLE progress(id INTEGER PRIMARY KEY, body BLOB NOT NULL)",
                     "CREATE TABLE items(id INTEGER PRIMARY KEY, session INTEGER NOT NULL,"
-                        + " ordinal INTEGER NOT NULL, at INTEGER NOT NULL)",
+                        + " ordinal INTEGER NOT NULL, at INTEGER NOT NULL, customer BLOB)",
                     "CREATE VIRTUAL TABLE words USING fts5(text, content='', columnsize=0,"
-                        + " tokenize='unicode61')",
+                        + " tokenize='ascii')",
                 ]
             ) { () throws(StorageError) in
                 try database.prepare("INSERT INTO progress VALUES(1, ?)")
@@ -67,8 +71,12 @@ struct SearchFile: DerivedConnection {
         self.progress = progress
         begin = try database.prepare("BEGIN IMMEDIATE")
         commit = try database.prepare("COMMIT")
-        putItem = try database.prepare("INSERT OR IGNORE INTO items VALUES(?1, ?2, ?3, ?4)")
+        putItem = try database.prepare("INSERT OR IGNORE INTO items VALUES(?1, ?2, ?3, ?4, ?5)")
         putWords = try database.prepare("INSERT INTO words(rowid, text) VALUES(?1, ?2)")
+        getCustomer = try database.prepare("SELECT customer FROM items WHERE id = ?1")
+        putCustomer = try database.prepare("UPDATE items SET customer = ?2 WHERE id = ?1")
+        deleteWords = try database.prepare(
+            "INSERT INTO words(words, rowid, text) VALUES('delete', ?1, ?2)")
         putProgress = try database.prepare("UPDATE progress SET body = ? WHERE id = 1")
         search = try database.prepare(
             "SELECT items.id, session, ordinal FROM words JOIN items ON items.id = words.rowid"
@@ -77,21 +85,10 @@ struct SearchFile: DerivedConnection {
     }
 
     /// Takes a batch of texts, each once however often it comes, and how far the batch goes.
-    mutating func add(
-        _ batch: [(session: Int64, ordinal: Int64, item: SearchItem)], _ progress: Progress
-    ) throws(StorageError) {
+    mutating func add(_ batch: [SearchEntry], _ progress: Progress) throws(StorageError) {
         try begin.run()
         do throws(StorageError) {
-            for (session, ordinal, item) in batch {
-                putItem.bind(1, item.id)
-                putItem.bind(2, session)
-                putItem.bind(3, ordinal)
-                putItem.bind(4, item.at)
-                try putItem.run()
-                guard database.changedRows > 0 else { continue }
-                putWords.bind(1, item.id)
-                try putWords.run(2, SearchWords.indexed(item.text).utf8)
-            }
+            for entry in batch { try add(entry) }
             try putProgress.run(1, SearchFile.encoded(progress))
             try commit.run()
         } catch {
@@ -99,6 +96,45 @@ struct SearchFile: DerivedConnection {
             throw error
         }
         self.progress = progress
+    }
+
+    private mutating func add(_ entry: SearchEntry) throws(StorageError) {
+        putItem.bind(2, entry.session)
+        putItem.bind(3, entry.ordinal)
+        switch entry.content {
+        case .text(let item):
+            putItem.bind(1, item.id)
+            putItem.bind(4, item.at)
+            try putItem.run(5, [UInt8]())
+            guard database.changedRows > 0 else { return }
+            putWords.bind(1, item.id)
+            try putWords.run(2, words.indexed(item.text))
+        case .customer(let customer, let at):
+            let id = entry.session * SearchItem.placesPerIndex + SearchCustomer.place
+            let indexed = words.indexed(customer)
+            putItem.bind(1, id)
+            putItem.bind(4, at)
+            try putItem.run(5, indexed)
+            if database.changedRows == 0 {
+                guard try replaceCustomer(id, with: indexed) else { return }
+            }
+            putWords.bind(1, id)
+            try putWords.run(2, indexed)
+        }
+    }
+
+    /// Removes a renamed customer's old words from the index; false if nothing changed. FTS5 needs
+    /// the old words for this, so `items` keeps them.
+    private func replaceCustomer(_ id: Int64, with indexed: [UInt8]) throws(StorageError) -> Bool {
+        getCustomer.bind(1, id)
+        let old = try getCustomer.step() ? Array(getCustomer.bytes(0)) : indexed
+        getCustomer.reset()
+        guard old != indexed else { return false }
+        deleteWords.bind(1, id)
+        try deleteWords.run(2, old)
+        putCustomer.bind(1, id)
+        try putCustomer.run(2, indexed)
+        return true
     }
 
     /// The newest texts before a name that have what the query asks for, written in a span of time.

@@ -67,11 +67,9 @@ struct SearchWork: Following {
         var place = begun
         let rows = try reader.arrivals(.history, after: place.row, limit: batchRows) { row in
             // A row that does not read is found by the scrub, not here.
-            (try? HistoryItem(value: row.value)).flatMap(SearchItem.init).map {
-                (session: row.major, ordinal: row.minor, item: $0)
-            }
+            (try? HistoryItem(value: row.value)).map { Arrival(row, $0) }
         }
-        let batch = rows.compactMap(\.kept)
+        let batch = try entries(of: rows.compactMap(\.kept))
         let isCaughtUp = rows.count < batchRows
         if let last = rows.last { place.row = last.place }
         if isCaughtUp { place.index = applied }
@@ -81,5 +79,41 @@ struct SearchWork: Following {
         }
         if place != begun { try store.add(batch, place) }
         return isCaughtUp ? applied : nil
+    }
+
+    /// The searchable parts of a history row.
+    private struct Arrival {
+        let session: Int64
+        let ordinal: Int64
+        let item: SearchItem?
+        /// The time of a customer's message; nil for other rows.
+        var customerWroteAt: Int64?
+
+        init(_ row: StateRow, _ history: HistoryItem) {
+            (session, ordinal, item) = (row.major, row.minor, SearchItem(history))
+            if case .inbound = history.what { customerWroteAt = history.at.milliseconds }
+        }
+    }
+
+    /// The texts of some rows, and each customer who wrote: a name changes only with a message.
+    private func entries(of arrivals: [Arrival]) throws(StorageError) -> [SearchEntry] {
+        var entries: [SearchEntry] = []
+        var seen: Set<Int64> = []
+        for arrival in arrivals {
+            func add(_ content: SearchEntry.Content) {
+                entries.append(
+                    SearchEntry(
+                        session: arrival.session, ordinal: arrival.ordinal, content: content))
+            }
+            if let item = arrival.item { add(.text(item)) }
+            guard let at = arrival.customerWroteAt, seen.insert(arrival.session).inserted,
+                let row = try reader.row(.session, major: arrival.session),
+                // The scrub reports a row that cannot be decoded.
+                let session = try? Session(SessionID(arrival.session), row: row),
+                let customer = SearchCustomer(session)
+            else { continue }
+            add(.customer(customer, at: at))
+        }
+        return entries
     }
 }

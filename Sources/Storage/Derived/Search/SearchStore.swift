@@ -59,10 +59,7 @@ public final class SearchStore: Sendable {
     }
 
     /// Takes a batch of texts.
-    func add(
-        _ batch: [(session: Int64, ordinal: Int64, item: SearchItem)],
-        _ progress: SearchFile.Progress
-    ) throws(StorageError) {
+    func add(_ batch: [SearchEntry], _ progress: SearchFile.Progress) throws(StorageError) {
         try file.write { (file) throws(StorageError) in try file.add(batch, progress) }
     }
 }

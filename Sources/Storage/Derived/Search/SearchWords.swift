@@ -1,87 +1,96 @@
+import Routing
 import Wire
 
-/// Texts and questions in the form in which search.db keeps them.
+/// Turns texts into the words of search.db, and questions into FTS5 queries.
 ///
-/// FTS5's own tokenizers cut words at spaces, which Chinese and Japanese text has few of, or into
-/// runs of three characters, which finds no word of two. So every run of such characters is written
-/// as its pairs of neighbours and its last character; the rest is left to `unicode61`.
-enum SearchWords {
+/// The tokenizers of FTS5 split at spaces, which Chinese, Japanese and Thai text has few of, or
+/// into runs of three characters, which finds no word of two. So each run of such a script is
+/// indexed as its pairs of neighbouring characters, followed by its last character.
+struct SearchWords {
     /// Bounds of a question.
     enum Limits {
         /// Words and runs; the rest is not looked at.
         static let terms = 12
     }
 
-    /// What is indexed of a text.
-    static func indexed(_ text: Text) -> Text {
-        if isSpaced(text) { return text }
-        var words = ""
-        for part in parts(of: text) {
-            if !words.isEmpty { words += " " }
-            switch part {
-            case .run(let characters): words += pairs(characters, withLast: true)
-            case .other(let other): words += other
-            }
+    /// Starts an indexed Telegram ID, which must not match as a prefix of an order number.
+    private static let idMarker = "¤"
+    private static let space = UInt8(ascii: " ")
+
+    private var folding = SearchFolding()
+
+    /// The words of a text.
+    mutating func indexed(_ text: Text) -> [UInt8] {
+        if Self.isPlainASCII(text) {
+            var words = text.utf8
+            PhoneNumbers.appendWords(of: text.utf8, to: &words)
+            return words
         }
-        return Text(words)
+        var words: [UInt8] = []
+        for part in folding.spellings(of: text).joined() {
+            switch part {
+            case .unspaced(let run): words += Self.pairs(run, withLast: true).utf8
+            case .spaced(let bytes):
+                words += bytes
+                PhoneNumbers.appendWords(of: bytes, to: &words)
+            }
+            words.append(Self.space)
+        }
+        return words
     }
 
-    /// What finds the texts that have all words and runs of a question; nil if there is nothing to
-    /// look for. Words are found by their beginning, but one of a single letter or digit as a
-    /// whole: so many begin with it that gathering their texts would take seconds.
+    /// The words of a customer.
+    mutating func indexed(_ customer: SearchCustomer) -> [UInt8] {
+        indexed(customer.names) + " \(Self.idMarker)\(customer.user.rawValue)".utf8
+    }
+
+    /// The query for the texts that have all words and runs of a question; nil if it has none.
     static func query(_ question: Text) -> Text? {
-        var terms: [String] = []
-        for part in parts(of: question) {
-            switch part {
-            case .run(let characters) where characters.count == 1:
-                terms.append("\"\(characters[0])\"*")
-            case .run(let characters):
-                terms.append("\"\(pairs(characters, withLast: false))\"")
-            case .other(let other):
-                // A quotation mark would end the term; it stands between words anyway. It is looked
-                // for alone: with an accent behind it it is another character.
-                let words = other.unicodeScalars.split {
-                    $0.properties.isWhitespace || $0 == "\""
-                }
-                for word in words.map({ Substring($0) })
-                where word.unicodeScalars.contains(where: isWordCharacter) {
-                    terms.append(endsInOneLetter(word) ? "\"\(word)\"" : "\"\(word)\"*")
-                }
-            }
+        var folding = SearchFolding()
+        let alternatives = folding.spellings(of: question).compactMap { parts in
+            let terms = parts.flatMap(terms)
+            return terms.isEmpty ? nil : all(terms)
         }
-        guard !terms.isEmpty else { return nil }
-        return Text(terms.prefix(Limits.terms).joined(separator: " AND "))
+        return alternatives.isEmpty ? nil : Text(any(alternatives))
     }
 
-    private enum Part {
-        /// Characters of a script without spaces.
-        case run([Unicode.Scalar])
-        /// Anything else.
-        case other(String)
+    private static func terms(of part: SearchFolding.Part) -> [String] {
+        switch part {
+        case .unspaced(let run):
+            return [run.count == 1 ? "\"\(run[0])\"*" : "\"\(pairs(run, withLast: false))\""]
+        case .spaced(let text):
+            var terms: [String] = []
+            var position = 0
+            for number in PhoneNumbers.find(in: text) where isSeparate(number.range, in: text) {
+                terms += wordTerms(text[position..<number.range.lowerBound])
+                let asWritten = all(wordTerms(text[number.range]))
+                terms.append(any([asWritten] + PhoneNumbers.terms(for: number)))
+                position = number.range.upperBound
+            }
+            return terms + wordTerms(text[position...])
+        }
     }
 
-    private static func parts(of text: Text) -> [Part] {
-        var parts: [Part] = []
-        var run: [Unicode.Scalar] = []
-        var other = String.UnicodeScalarView()
-        func end() {
-            if !run.isEmpty { parts.append(.run(run)) }
-            if !other.isEmpty { parts.append(.other(String(other))) }
-            run = []
-            other = String.UnicodeScalarView()
+    /// One term for each word. Words joined by punctuation, as in "x-ray", form a phrase.
+    ///
+    /// The last word of a term matches as a prefix, unless it has only one character: so many words
+    /// begin with that character that gathering their texts would take seconds.
+    private static func wordTerms(_ text: ArraySlice<UInt8>) -> [String] {
+        text.split { $0 <= space || $0 == UInt8(ascii: "\"") }.compactMap { chunk in
+            let words = chunk.split { !isWordByte($0) }.map { String(decoding: $0, as: UTF8.self) }
+            guard let last = words.last else { return nil }
+            let term =
+                "\"\(words.joined(separator: " "))\"" + (last.unicodeScalars.count > 1 ? "*" : "")
+            guard words.count == 1, last.utf8.allSatisfy(PhoneNumbers.isDigit) else { return term }
+            return any([term, "\"\(idMarker)\(last)\""])
         }
-        for character in text.string.unicodeScalars where character.value != 0 {
-            if isUnspaced(character) {
-                if !other.isEmpty { end() }
-                run.append(character)
-            } else {
-                if !run.isEmpty { end() }
-                other.append(character)
-            }
-        }
-        end()
-        return parts
     }
+
+    private static func all(_ terms: [String]) -> String {
+        "(\(terms.prefix(Limits.terms).joined(separator: " AND ")))"
+    }
+
+    private static func any(_ terms: [String]) -> String { "(\(terms.joined(separator: " OR ")))" }
 
     private static func pairs(_ run: [Unicode.Scalar], withLast: Bool) -> String {
         var words = zip(run, run.dropFirst()).map { "\($0)\($1)" }
@@ -89,35 +98,19 @@ enum SearchWords {
         return words.joined(separator: " ")
     }
 
-    /// Whether a text is known to have no character of a script without spaces, and no zero, from
-    /// its bytes: all of these begin with 0xe3 or more in UTF-8.
-    private static func isSpaced(_ text: Text) -> Bool {
+    /// Whether a text is ASCII without a zero byte, which the tokenizer folds by itself.
+    private static func isPlainASCII(_ text: Text) -> Bool {
         // Without an early end, so that the compiler looks at many bytes at once.
-        text.utf8.reduce(0) { max($0, $1 &- 1) } < 0xe2
+        text.utf8.reduce(0) { max($0, $1 &- 1) } < 0x7f
     }
 
-    /// Whether nothing but a single letter or digit, with its marks, stands behind the last hyphen
-    /// or the like, which cuts words, too.
-    private static func endsInOneLetter(_ word: Substring) -> Bool {
-        let letters = word.unicodeScalars.filter {
-            $0.properties.generalCategory != .nonspacingMark
-        }
-        return letters.reversed().drop { !isWordCharacter($0) }.prefix(while: isWordCharacter)
-            .count == 1
+    /// Whether a range is not part of a longer word.
+    private static func isSeparate(_ range: Range<Int>, in text: [UInt8]) -> Bool {
+        !text[..<range.lowerBound].suffix(1).contains(where: isWordByte)
+            && !text[range.upperBound...].prefix(1).contains(where: isWordByte)
     }
 
-    private static func isWordCharacter(_ character: Unicode.Scalar) -> Bool {
-        character.properties.isAlphabetic || character.properties.numericType != nil
-    }
-
-    /// Han, Hiragana, Katakana and Hangul, without the marks among them that are no letters.
-    private static func isUnspaced(_ character: Unicode.Scalar) -> Bool {
-        switch character.value {
-        case 0x3005...0x3007, 0x3041...0x3096, 0x309d...0x309f, 0x30a1...0x30fa, 0x30fc...0x30ff,
-            0x31f0...0x31ff, 0x3400...0x4dbf, 0x4e00...0x9fff, 0xac00...0xd7a3, 0xf900...0xfaff,
-            0xff66...0xff9d, 0x20000...0x3ffff:
-            true
-        default: false
-        }
+    private static func isWordByte(_ byte: UInt8) -> Bool {
+        byte >= 0x80 || PhoneNumbers.isDigit(byte) || (0x61...0x7a).contains(byte)
     }
 }

@@ -1,0 +1,108 @@
+/// Finds phone numbers in folded text, however their digits are grouped.
+///
+/// Two spellings of a number differ at the start, in the country code or trunk prefix. The index
+/// therefore holds the digits in reverse, where a prefix query matches the end of a number.
+enum PhoneNumbers {
+    /// Groups of digits with only spaces, hyphens, dots, slashes and brackets between them.
+    struct Number {
+        /// The position in the text, from the first digit to the last.
+        var range: Range<Int>
+        /// The digits without a trunk prefix or international call prefix.
+        var digits: [UInt8] = []
+        /// The number of digits up to the end of each group.
+        var groupEnds: [Int] = []
+        var isInternational: Bool
+    }
+
+    private static let minDigits = 7
+    /// The maximum of E.164.
+    private static let maxDigits = 15
+    private static let maxCountryCodeDigits = 3
+    /// A number of this length is assumed to have a country code even without a plus sign.
+    private static let internationalDigits = 11
+    private static let maxSeparators = 3
+    /// Starts an indexed number. Folded text contains no symbols, so no word can match it.
+    private static let marker = Array("§".utf8)
+    private static let zero = UInt8(ascii: "0")
+
+    /// The numbers in a text.
+    static func find(in text: [UInt8]) -> [Number] {
+        // Counting has no branches, and most messages end here.
+        guard text.reduce(0, { $0 &+ (isDigit($1) ? 1 : 0) }) >= minDigits else { return [] }
+        var numbers: [Number] = []
+        var position = 0
+        while let start = text[position...].firstIndex(where: isDigit) {
+            let number = number(in: text, at: start)
+            if number.digits.count >= minDigits { numbers.append(number) }
+            position = number.range.upperBound
+        }
+        return numbers
+    }
+
+    /// Appends the words under which a text's numbers are indexed. A number can end with any group,
+    /// because an unrelated number may follow it.
+    static func appendWords(of text: [UInt8], to words: inout [UInt8]) {
+        for number in find(in: text) {
+            for end in number.groupEnds where end >= minDigits {
+                words.append(UInt8(ascii: " "))
+                words += word(number.digits[..<end])
+            }
+        }
+    }
+
+    /// FTS5 terms, of which one matches any spelling of the number.
+    static func terms(for number: Number) -> [String] {
+        guard number.digits.count <= maxDigits else { return [] }
+        func term(dropping count: Int) -> String {
+            "\"\(String(decoding: word(number.digits.dropFirst(count)), as: UTF8.self))\""
+        }
+        let hasCountryCode = number.isInternational || number.digits.count >= internationalDigits
+        let codeLengths = (1...maxCountryCodeDigits).filter {
+            hasCountryCode && number.digits.count - $0 >= minDigits
+        }
+        return [term(dropping: 0) + "*"] + codeLengths.map(term)
+    }
+
+    /// Whether a byte is an ASCII digit.
+    static func isDigit(_ byte: UInt8) -> Bool { byte &- 0x30 < 10 }
+
+    private static func word(_ digits: ArraySlice<UInt8>) -> [UInt8] {
+        marker + digits.suffix(maxDigits).reversed()
+    }
+
+    private static func number(in text: [UInt8], at start: Int) -> Number {
+        let hasPlus = text[..<start].suffix(2).contains(UInt8(ascii: "+"))
+        var number = Number(
+            range: start..<start,
+            isInternational: hasPlus || text[start...].starts(with: [zero, zero]))
+        var position = start
+        while position < text.count, isDigit(text[position]) {
+            var group = text[position...].prefix(while: isDigit)
+            let end = position + group.count
+            // Zeros at the start, and the one in "+44 (0)20", are dialling prefixes.
+            if number.digits.isEmpty || (text[position - 1] == UInt8(ascii: "(") && group == [zero])
+            {
+                group = group.drop { $0 == zero }
+            }
+            number.digits += group
+            if !group.isEmpty { number.groupEnds.append(number.digits.count) }
+            number.range = start..<end
+            position = end + text[end...].prefix(maxSeparators).prefix(while: isSeparator).count
+        }
+        // Russia and Kazakhstan dial 8 in place of +7.
+        if !number.isInternational, number.digits.first == UInt8(ascii: "8"),
+            number.groupEnds.contains(internationalDigits)
+        {
+            number.digits.removeFirst()
+            number.groupEnds = number.groupEnds.map { $0 - 1 }
+        }
+        return number
+    }
+
+    private static func isSeparator(_ byte: UInt8) -> Bool {
+        switch Unicode.Scalar(byte) {
+        case " ", "-", ".", "/", "(", ")": true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import Routing
+import Wire
+
+/// One row of search.db, with the history item that a search returns for it.
+struct SearchEntry: Sendable {
+    enum Content: Sendable {
+        case text(SearchItem)
+        /// The session's customer, with the time of their message.
+        case customer(SearchCustomer, at: Int64)
+    }
+    var session: Int64
+    var ordinal: Int64
+    var content: Content
+}
+
+/// The searchable details of a session's customer.
+struct SearchCustomer: Sendable {
+    /// The name and the username.
+    var names: Text
+    var user: TelegramID
+
+    /// The customer's place among the texts of the log entry that opened the session. No
+    /// `SearchItem` uses this place.
+    static let place: Int64 = 15
+
+    /// The customer of a session; nil after an erasure.
+    init?(_ session: Session) {
+        guard !session.isErased else { return nil }
+        names = session.name.joined(session.username)
+        user = session.user
+    }
+}
+
+extension SearchHit {
+    /// Whether the search matched the session's customer instead of a text. The hit then refers to
+    /// the customer's first message in the session.
+    public var isCustomer: Bool { id % SearchItem.placesPerIndex == SearchCustomer.place }
+}
