@@ -96,8 +96,8 @@ extension APIServer {
         case .methodNotAllowed(let allowed):
             refuseMethod(exchange, allowed)
         case .notFound:
-            if method == .get, segments.count == 1, let code = segments.first, code != "api" {
-                return click(exchange, code: code)
+            if method == .get, let first = segments.first, first != "api" {
+                return click(exchange, path: segments)
             }
             refuse(exchange, .notFound)
         }

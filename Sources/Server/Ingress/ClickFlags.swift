@@ -24,9 +24,7 @@ struct ClickFlags {
         }
         guard let agent = stored, !agent.isEmpty else { return .bot }
         if let known = agents[agent] { return known }
-        let isBot =
-            ClickFlags.contains(agent, "bot", notBehind: "cu")
-            || ClickFlags.previewBots.contains { ClickFlags.contains(agent, $0) }
+        let isBot = AutomatedAgents.contains(agent)
         if agents.count >= ClickFlags.maxRemembered { agents = [:] }
         agents[agent] = isBot ? .bot : .human
         return isBot ? .bot : .human
@@ -34,26 +32,11 @@ struct ClickFlags {
 
     private static let purposes = ["Sec-Purpose", "Purpose", "X-Moz", "X-Purpose"]
 
-    /// Parts of the `User-Agent` of preview bots, crawlers and command-line clients, lower case,
-    /// beside "bot": that is in the name of Cubot's telephones, too.
-    private static let previewBots = [
-        "facebookexternalhit", "whatsapp/", "crawler", "spider", "preview", "embedly", "curl/",
-        "wget/", "python-requests", "go-http-client", "headless", "vkshare",
-        "google-inspectiontool",
-    ]
-
-    /// Whether a part in lower case occurs, whatever the case of the bytes, somewhere where another
-    /// does not stand just before it.
-    private static func contains(
-        _ bytes: [UInt8], _ part: String, notBehind other: String? = nil
-    ) -> Bool {
-        let (part, other) = (Array(part.utf8), other.map { Array($0.utf8) })
+    /// Whether a part in lower case occurs, whatever the case of the bytes.
+    private static func contains(_ bytes: [UInt8], _ part: String) -> Bool {
+        let part = Array(part.utf8)
         guard bytes.count >= part.count else { return false }
-        return (0...bytes.count - part.count).contains { start in
-            guard stands(part, at: start, in: bytes) else { return false }
-            guard let other, start >= other.count else { return true }
-            return !stands(other, at: start - other.count, in: bytes)
-        }
+        return (0...bytes.count - part.count).contains { stands(part, at: $0, in: bytes) }
     }
 
     private static func stands(_ part: [UInt8], at start: Int, in bytes: [UInt8]) -> Bool {

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Crypto
 import HTTP
@@ -55,6 +56,8 @@ struct PreparedLink {
 extension APIServer {
     /// Links prepared before all are forgotten. They are forgotten as well whenever any changes.
     static let maxPreparedLinks = 4096
+    /// The longest path under which a prepared link is kept, in bytes.
+    static let maxPreparedPathBytes = 256
 
     /// Answers a click on a link that was clicked before; false leaves the request to the router.
     func clickPrepared(_ exchange: Exchange) -> Bool {
@@ -68,9 +71,13 @@ extension APIServer {
         return true
     }
 
-    /// Answers a click on the link with this code.
-    func click(_ exchange: Exchange, code: Text) {
-        guard let link = state.link(code: code) else {
+    /// Answers a request for a path that no route has: a click, or else an error.
+    func click(_ exchange: Exchange, path segments: [Text]) {
+        // Punctuation after a trailing slash arrives as a second segment. Some apps encode an
+        // encoded URL again, and no code contains a percent sign.
+        let code = URLEncoding.decode(Array(segments.map(\.utf8).joined(separator: "/".utf8)))
+        guard let link = state.link(sharedAs: Text(code)) else {
+            guard segments.count == 1 else { return refuse(exchange, .notFound) }
             return exchange.respond(APIServer.linkPage(404, "This link does not exist."))
         }
         guard link.settings.isEnabled, let project = state.project(link.settings.project) else {
@@ -92,7 +99,8 @@ extension APIServer {
                 }
             }, terms: link.terms)
         if preparedLinks.count >= APIServer.maxPreparedLinks { preparedLinks = [:] }
-        preparedLinks[exchange.request.path] = prepared
+        let path = exchange.request.path
+        if path.count <= APIServer.maxPreparedPathBytes { preparedLinks[path] = prepared }
         keepClick(exchange, on: prepared)
     }
 
@@ -130,7 +138,8 @@ extension APIServer {
             userAgent: kept("User-Agent"), referrer: kept("Referer"),
             language: kept("Accept-Language"),
             query: Text(
-                link.completed(Array((query ?? []).prefix(ClickIntake.Limits.textBytes)))))
+                link.completed(ClickQuery.stored(query ?? [], limit: ClickIntake.Limits.textBytes)))
+        )
         // Without an address it would tell models of telephones apart and not people. The first
         // feature level has no place for it.
         if !click.address.isEmpty, node.level >= .second {
