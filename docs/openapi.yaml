@@ -753,16 +753,17 @@ paths:
       tags: [sessions]
       summary: Search messages and sessions
       description: >-
-        With `text`, returns matching messages and team notes together with their sessions. Private notes are not
-        searched. Without `text`, returns the sessions that match the filters. Results include only sessions that are
-        visible to the caller.
+        With `text`, returns matching messages, team notes and customers together with their sessions. A customer
+        matches by name, username or Telegram ID, once for each session. Private notes are not searched. Without `text`,
+        returns the sessions that match the filters. Results include only sessions that are visible to the caller.
       parameters:
         - name: text
           in: query
           description: >-
             The words to search for, up to 200 bytes. A result contains all of the words. Each word matches as a prefix,
-            except that a single letter must match a whole word. Chinese, Japanese and Korean text matches at any
-            position.
+            except that a single letter must match a whole word. Chinese, Japanese, Korean and Thai text matches at any
+            position. Case, accents, letter variants and symbols are ignored. A phone number of seven or more digits
+            matches in any grouping, with or without its country code.
           schema: {type: string, maxLength: 200}
         - name: project
           in: query
@@ -3780,7 +3781,13 @@ components:
               session: {$ref: '#/components/schemas/Session'}
               item:
                 $ref: '#/components/schemas/HistoryItem'
-                description: The matching history item. Present only in a text search.
+                description: >-
+                  The matching history item, or the session's first customer message if the customer matched. Present
+                  only in a text search.
+              match:
+                type: string
+                enum: [text, customer]
+                description: Whether the words were found in the item or in the customer. Present only in a text search.
         next: {$ref: '#/components/schemas/Next'}
         searchIndex:
           type: string

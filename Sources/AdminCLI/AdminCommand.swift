@@ -17,7 +17,7 @@ public struct AdminCommand {
             + "secret HOOK | ping HOOK | waiting HOOK | remove HOOK",
         "link": "link list | show LINK | create PROJECT NAME | set LINK FIELD... | report PROJECT",
         "session":
-            "session list | show SESSION | history SESSION | claim SESSION | "
+            "session list | search WORD... | show SESSION | history SESSION | claim SESSION | "
             + "transfer SESSION AGENT | take-over SESSION | give-back SESSION | "
             + "complete SESSION | reopen SESSION | send-file SESSION FILE",
         "customer": "customer show PROJECT USER | erase PROJECT USER | erasures PROJECT",

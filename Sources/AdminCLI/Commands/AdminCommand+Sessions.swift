@@ -7,6 +7,7 @@ extension AdminCommand {
     func session(_ words: [String]) throws {
         switch (words.first ?? "", words.count) {
         case ("list", 1): try listSessions()
+        case ("search", 2...): try searchSessions(words.dropFirst().joined(separator: " "))
         case ("show", 2): output.show(try client.get(sessionPath(words[1])))
         case ("history", 2):
             output.list(
@@ -64,12 +65,7 @@ extension AdminCommand {
 
     private func listSessions() throws {
         let lists = ["all", "waiting", "completed", "mine", "alerted"]
-        var path = "/api/v1/sessions?list=\(try word("list", lists))"
-        if let project = arguments.options["project"] {
-            let found = try AdminCommand.find(
-                project, among: ownProjects(), of: "/api/v1/me", by: ["botUsername", "name"])
-            path += "&project=\(found["id"]?.string ?? "")"
-        }
+        let path = "/api/v1/sessions?list=\(try word("list", lists))" + (try projectParameter())
         output.list(
             try client.items(path, limit: limit),
             [
@@ -78,6 +74,27 @@ extension AdminCommand {
                 .init("OPENED", "openedAt"), .init("SOURCE", "source.name"),
                 .init("LAST MESSAGE", "lastMessage.text"),
             ])
+    }
+
+    private func searchSessions(_ text: String) throws {
+        let encoded = String(decoding: URLEncoding.encode(Array(text.utf8)), as: UTF8.self)
+        output.list(
+            try client.items("/api/v1/search?text=\(encoded)" + projectParameter(), limit: limit),
+            [
+                .init("ID", "session.id"), .init("STATE", "session.state"),
+                .init("CUSTOMER", "session.customer.name"),
+                .init("USERNAME", "session.customer.username"),
+                .init("USER", "session.customer.id"), .init("MATCH", "match"),
+                .init("AT", "item.at"), .init("TEXT", "item.text"),
+            ])
+    }
+
+    /// The query parameter for `--project`; empty without that option.
+    private func projectParameter() throws -> String {
+        guard let project = arguments.options["project"] else { return "" }
+        let found = try AdminCommand.find(
+            project, among: ownProjects(), of: "/api/v1/me", by: ["botUsername", "name"])
+        return "&project=\(found["id"]?.string ?? "")"
     }
 
     /// An option that is one of some words; the first when it is not given.

@@ -29,7 +29,7 @@ public struct RoutingState: Sendable {
     var poolRooms: [PoolID: Int] = [:]
     var linkList: [Link] = []
     var linkSlots: [LinkID: Int] = [:]
-    var codes: [Text: LinkID] = [:]
+    var codes = LinkCodes()
 
     var sessions = SessionTable()
     /// The latest session of each customer.

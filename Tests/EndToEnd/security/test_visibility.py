@@ -94,6 +94,7 @@ def variants(world, method, path, start):
     links = [{"pool": other["pools"]}, *({"rules": each} for each in rules)]
     new_link = {"code": "new", "name": "new", "project": world.home["projects"]}
     texts = [{"text": word} for word in (*WORDS, *HIDDEN_WORDS, "41112", "41113", "refund zebra")]
+    texts += [{"text": "customer"}]
     filters = [{}, {"status": "completed"}, {"agent": world.ids["Wei"]}, {"link": other["links"]}]
     known = {
         "GET /sessions": [

@@ -2,7 +2,7 @@
 
 import { face, h, icon, reconcile, set, since } from '../lib/dom.js';
 import { trouble } from '../lib/notice.js';
-import { searchDialog } from './search.js';
+import { folded, searchDialog } from './search.js';
 import { loadList } from '../state/sessions.js';
 import {
     LISTS, isAlerted, isMine, isUnanswered, listed, manages, may, project, state,
@@ -46,7 +46,7 @@ export function openList() {
         const { area, id } = state.route;
         const list = state.lists[area];
         reconcile(tabs, tabRows(area), tab);
-        const wanted = filter.value.trim().toLowerCase();
+        const wanted = folded(filter.value.trim());
         const found = listed(area).filter((each) => !wanted || matches(each, wanted));
         reconcile(rows, sessionRows(found, area, id), line);
         const footRow = { key: 'foot', list, area, found: found.length, wanted };
@@ -100,10 +100,10 @@ function tab({ name, count, isCalling, isHere }) {
 }
 
 function matches(each, wanted) {
-    const { name, username } = each.customer;
-    return [name, username, each.lastMessage?.text, each.source?.name, each.owner?.name,
-        ...each.tags ?? []]
-        .some((text) => text?.toLowerCase().includes(wanted));
+    const { id, name, username } = each.customer;
+    return id === wanted || [name, username && `@${username}`, each.lastMessage?.text,
+        each.source?.name, each.owner?.name, ...each.tags ?? []]
+        .some((text) => text && folded(text).includes(wanted));
 }
 
 function sessionRows(found, area, id) {

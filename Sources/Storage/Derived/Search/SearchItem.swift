@@ -39,7 +39,11 @@ extension HistoryItem {
 
 extension MessageExtras {
     /// The words of a place or a person that came with a message.
-    fileprivate var enclosureWords: Text { enclosure?.words ?? "" }
+    fileprivate var enclosureWords: Text {
+        let words = enclosure?.words ?? ""
+        guard case .contact(let person) = enclosure else { return words }
+        return person.phoneNumber.joined(words)
+    }
 }
 
 extension HistoryItem.What {
