@@ -22,6 +22,8 @@ extension API {
         var evidence: [Evidence]
         /// What to do, in sentences; null when there is nothing.
         @Null var fix: String?
+        /// Present if registering this webhook URL again repairs a finding.
+        var registerURL: String?
     }
     /// One thing that was found, and whom or what it is about.
     struct Evidence: Encodable {

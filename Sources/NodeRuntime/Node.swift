@@ -54,7 +54,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) var erasureWatch: ErasureWatch!
     /// Has the files that agents send through this node.
     private(set) lazy var fileSender = FileSender(node: self)
-    var webhooks: WebhookRegistrar { WebhookRegistrar(client: delivery.client, secrets: secrets) }
+    private(set) lazy var intake = IntakeSupervisor(node: self)
+    var webhooks: WebhookRegistrar {
+        WebhookRegistrar(loop: loop, client: delivery.client, secrets: secrets)
+    }
     /// Handles the requests of the listeners; set by `start`.
     private(set) var delegate: (any NodeDelegate)!
     /// Just before the first entry in log.db.
@@ -371,7 +374,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         var touchesOutbox = false
         for (_, event) in effects.events {
             switch event {
-            case .projectChanged(let id): delegate.projectChanged(id)
+            case .projectChanged(let id):
+                delegate.projectChanged(id)
+                intake.projectChanged(id)
             case .linkChanged: delegate.linkChanged()
             case .outboxQueued(let id), .outboxChanged(let id):
                 touchesOutbox = true
@@ -436,6 +441,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             officeEpoch = replica.state.routing.epoch
             delivery.poke()
             hookSender.beginOffice()
+            intake.beginOffice()
         }
         if !hasAgents {
             hasAgents = !state.agents.isEmpty

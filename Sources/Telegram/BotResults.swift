@@ -32,6 +32,15 @@ public struct WebhookInfo: Hashable, Sendable {
     public var lastErrorMessage: Text?
     /// Updates delivered at once.
     public var maxConnections: Int64?
+    /// The kinds of updates that Telegram sends; nil for its default list.
+    public var allowedUpdates: [Text]?
+
+    /// The kinds that Roundhouse handles and Telegram does not send.
+    public var missingUpdates: [Text] {
+        WebhookSettings.neededUpdates.filter { kind in
+            allowedUpdates.map { !$0.contains(kind) } ?? (kind == "message_reaction")
+        }
+    }
 
     /// The result of `getWebhookInfo`; nil when it is something else.
     public init?(_ result: JSONValue) {
@@ -41,6 +50,7 @@ public struct WebhookInfo: Hashable, Sendable {
         lastErrorDate = result["last_error_date"]?.int
         lastErrorMessage = result["last_error_message"]?.text
         maxConnections = result["max_connections"]?.int
+        allowedUpdates = result["allowed_updates"]?.elements?.compactMap(\.text)
     }
 }
 

@@ -32,7 +32,11 @@ extension CheckupWords {
                 + "Otherwise, register the webhook again."
         case .updatesWait, .webhookError(_, _, isRecent: true):
             "Check that Telegram can reach the webhook URL over HTTPS with a valid certificate."
-        case .bot, .webhook, .webhookError: nil
+        case .webhookBlocksPolling: IntakeFailure.Cause.webhookActive.advice
+        case .pollingFails(let failure), .syncFails(let failure): failure.cause.advice
+        case .missingUpdates where Checkup.Finding.telegram(finding).verdict != .ok:
+            "Register the webhook again to restore allowed_updates."
+        case .bot, .webhook, .webhookError, .polling, .missingUpdates: nil
         }
     }
 

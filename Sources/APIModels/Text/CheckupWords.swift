@@ -39,7 +39,12 @@ package struct CheckupWords {
         return API.CheckView(
             id: result.check.words.id, title: result.check.words.title,
             verdict: result.verdict.word, evidence: result.findings.map(evidence),
-            fix: fixes.isEmpty ? nil : fixes.joined(separator: " "))
+            fix: fixes.isEmpty ? nil : fixes.joined(separator: " "),
+            registerURL: result.findings.compactMap(registerURL).first)
+    }
+
+    private func registerURL(_ finding: Checkup.Finding) -> String? {
+        if case .telegram(.missingUpdates(_, let url)) = finding { url?.string } else { nil }
     }
 
     private func evidence(_ finding: Checkup.Finding) -> API.Evidence {
@@ -78,6 +83,17 @@ package struct CheckupWords {
         case .webhookError(let reason, let at, _):
             "The last webhook delivery error was \(ago(at)), at \(at.text): \(reason)."
         case .webhookNotAsked: "The webhook cannot be checked without a valid bot token."
+        case .polling(let pending):
+            "The leader fetches updates by long polling; "
+                + "\(count(Int(clamping: pending), "update")) pending."
+        case .webhookBlocksPolling(let url):
+            "The project uses polling, but Telegram delivers updates to the webhook \(url)."
+        case .pollingFails(let failure): "Polling fails: \(failure.reason)."
+        case .syncFails(let failure):
+            "The webhook does not match the project's settings yet: \(failure.reason)."
+        case .missingUpdates(let kinds, _):
+            "The webhook's allowed_updates lacks \(kinds.map(\.string).joined(separator: ", ")), "
+                + "so Telegram discards those updates."
         }
     }
 

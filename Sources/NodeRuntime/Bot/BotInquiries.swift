@@ -118,8 +118,10 @@ package final class BotInquiries {
                 at: LogTime(telegram: seconds),
                 reason: shown(info.lastErrorMessage ?? "no reason given"))
         }
-        return CheckupEvidence.Webhook(
+        var webhook = CheckupEvidence.Webhook(
             url: shown(info.url), pending: info.pendingUpdates, lastError: error)
+        webhook.missingUpdates = info.missingUpdates
+        return webhook
     }
 
     /// Words from outside without a token, cut to a length.

@@ -1,5 +1,6 @@
 import HTTPService
 import Routing
+import Telegram
 
 /// What a node calls in the layer above it: the handlers of its listeners. Loop's thread only.
 package protocol NodeDelegate: AnyObject {
@@ -9,6 +10,9 @@ package protocol NodeDelegate: AnyObject {
     func consider(_ body: LargeBody)
     /// Handles a request of the operations listener.
     func routeOperations(_ exchange: Exchange)
+    /// Commits a polled update as it would a webhook's. Completes with false if the update must be
+    /// delivered again.
+    func receive(_ update: Update, of project: ProjectID, completion: @escaping (Bool) -> Void)
     /// Responds to the visitors whose clicks were stored, or could not be.
     func answerClicks(_ visitors: [ClickIntake.Visitor], areSafe: Bool)
     /// The number of unauthenticated requests that wait for a quorum.

@@ -33,6 +33,8 @@ package struct NodeServices {
     package let hours: HoursResolver
     /// Moves a bot's webhook to a live node.
     package let frontDoor: FrontDoorWatch
+    /// Polls bots and keeps their webhooks in line with the settings.
+    package let intake: IntakeSupervisor
     /// Calls setWebhook and getWebhookInfo.
     package let webhooks: WebhookRegistrar
     /// Holds and sends agents' files.
@@ -63,6 +65,7 @@ package struct NodeServices {
         clicks = node.clicks
         hours = node.hours
         frontDoor = node.frontDoor
+        intake = node.intake
         webhooks = node.webhooks
         fileSender = node.fileSender
         botFiles = BotFiles(client: client)

@@ -75,6 +75,18 @@ package final class FrontDoorWatch {
             entrances: entrances, gone: goneNodes(entrances.map(\.node)), living: [own] + others)
     }
 
+    /// Whose webhook a URL is.
+    package func owner(of url: Text, project: ProjectID) -> WebhookOwner {
+        let path = FrontDoorView.path(of: project)
+        if url.isEmpty { return .nobody }
+        guard url.string.hasSuffix(path) else { return .otherProgram }
+        let point = node.state.webhookPoint(of: project)
+        let isRecorded = point?.url == url && (point?.by != nil || point?.node != nil)
+        let isOwn = url.string == node.configuration.publicListener.baseURL + path
+        return isRecorded || isOwn || !view.owners(of: url, project: project).isEmpty
+            ? .cluster : .unknown
+    }
+
     private func goneNodes(_ nodes: [NodeID]) -> Set<NodeID> {
         Set(
             nodes.filter { each in
@@ -104,9 +116,9 @@ package final class FrontDoorWatch {
         work(now, epoch)
     }
 
-    /// The projects that have a bot, ascending.
+    /// The projects that have a bot and do not poll it, ascending.
     private var bots: [ProjectID] {
-        node.state.projects.filter { !$0.settings.sealedToken.isEmpty }.map(\.id)
+        node.state.projects.filter { !$0.settings.sealedToken.isEmpty && !$0.isPolled }.map(\.id)
     }
 
     private func isBegun(_ id: ProjectID) -> Bool {
@@ -140,17 +152,14 @@ package final class FrontDoorWatch {
     }
 
     private func examine(_ id: ProjectID, _ epoch: UInt64) {
-        guard let project = node.state.project(id) else { return settled(id) }
-        guard let token = node.secrets.open(project.settings.sealedToken, for: .botToken) else {
-            return failed(id, "cannot decrypt the bot token with this node's cluster key")
-        }
+        guard let project = node.state.project(id), !project.isPolled else { return settled(id) }
         underWay.insert(id)
-        node.webhooks.askWebhookInfo(token) { [weak self] result in
+        node.webhooks.askWebhookInfo(project) { [weak self] result in
             guard let self else { return }
             underWay.remove(id)
             guard node.officeEpoch == epoch else { return }
             switch result {
-            case .failure(let problem): failed(id, problem.detail)
+            case .failure(let error): failed(id, error.failure.reason.string)
             case .success(let info): judge(id, at: info.url)
             }
         }
@@ -191,12 +200,13 @@ package final class FrontDoorWatch {
 
     private func register(_ id: ProjectID, _ point: WebhookPoint) {
         guard node.officeEpoch != nil, let project = node.state.project(id) else { return }
+        guard !project.isPolled else { return settled(id) }
         underWay.insert(id)
         node.webhooks.register(project, at: point.url) { [weak self] result in
             guard let self else { return }
             underWay.remove(id)
             switch result {
-            case .failure(let problem): failed(id, problem.detail)
+            case .failure(let error): failed(id, error.failure.reason.string)
             case .success:
                 var point = point
                 point.isConfirmed = true

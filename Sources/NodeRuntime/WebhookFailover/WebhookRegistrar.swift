@@ -4,68 +4,92 @@ import HTTP
 import HTTPService
 import Routing
 import Telegram
+import Transport
 import Wire
 
-/// Registers a project's webhook at Telegram, and asks Telegram about it.
+/// Calls Telegram's webhook methods. No call drops pending updates.
 package struct WebhookRegistrar {
+    /// Receives Telegram's confirmation message.
+    package typealias Completion = (Result<String, BotCallFailure>) -> Void
+
+    /// Telegram accepts one setWebhook per second. A person's request waits for its turn this many
+    /// times, for at most `longestWaitSeconds` each.
+    private static let maxWaits = 3
+    private static let longestWaitSeconds = 2
+
+    let loop: EventLoop
     let client: BotClient
     let secrets: Secrets
 
-    /// Calls setWebhook with a project's secret; gives what Telegram said.
+    /// Calls setWebhook with a project's secret. With `waits`, a short rate limit is waited out.
     package func register(
-        _ project: Project, at url: Text,
-        completion: @escaping (Result<String, Problem>) -> Void
+        _ project: Project, at url: Text, waits: Bool = false, completion: @escaping Completion
     ) {
-        let settings = project.settings
-        guard let token = secrets.open(settings.sealedToken, for: .botToken),
-            let secret = secrets.open(settings.sealedSecret, for: .webhookSecret)
-        else { return completion(.failure(Self.noToken)) }
-        let method = BotMethod.setWebhook(WebhookSettings(url: url, secret: secret))
-        client.call(method, token: token) { result in
-            completion(
-                Self.result(of: result).map { body in
-                    let said = (try? JSONValue.parse(body))?["description"]?.string
-                    return said ?? "Webhook was set"
-                })
+        guard let secret = secrets.open(project.settings.sealedSecret, for: .webhookSecret) else {
+            return completion(.failure(.noToken))
         }
+        let method = BotMethod.setWebhook(WebhookSettings(url: url, secret: secret))
+        call(method, for: project, waits: waits ? Self.maxWaits : 0, completion: completion)
+    }
+
+    /// Puts back another program's webhook. Telegram does not reveal its secret or certificate.
+    package func restoreForeign(
+        _ info: WebhookInfo, of project: Project, completion: @escaping Completion
+    ) {
+        let settings = WebhookSettings(
+            url: info.url, secret: "", maxConnections: Int(clamping: info.maxConnections ?? 40),
+            allowedUpdates: info.allowedUpdates ?? [])
+        call(.setWebhook(settings), for: project, waits: Self.maxWaits, completion: completion)
+    }
+
+    /// Calls deleteWebhook.
+    package func remove(_ project: Project, completion: @escaping Completion) {
+        call(.deleteWebhook(), for: project, waits: 0, completion: completion)
     }
 
     /// Calls getWebhookInfo.
     package func askWebhookInfo(
-        _ token: Text, completion: @escaping (Result<WebhookInfo, Problem>) -> Void
+        _ project: Project, completion: @escaping (Result<WebhookInfo, BotCallFailure>) -> Void
     ) {
-        client.call(.getWebhookInfo, token: token) { result in
+        send(.getWebhookInfo, for: project) { result in
             completion(
-                Self.result(of: result).flatMap { body in
-                    guard let value = (try? JSONValue.parse(body))?["result"],
-                        let info = WebhookInfo(value)
-                    else {
-                        return .failure(
-                            Self.telegramProblem("The Bot API response has an unexpected format."))
-                    }
-                    return .success(info)
+                result.flatMap { body in
+                    body["result"].flatMap(WebhookInfo.init).map { .success($0) }
+                        ?? .failure(.malformed)
                 })
         }
     }
 
-    /// The body of a good answer, or what is wrong in words for people.
-    private static func result(
-        of result: Result<HTTPResponse, BotClient.Failure>
-    ) -> Result<[UInt8], Problem> {
-        switch result {
-        case .failure(.notSent(let reason)), .failure(.lost(let reason)):
-            return .failure(telegramProblem(BotToken.redacted(Text(reason)).string))
-        case .success(let response):
-            let answer = BotAnswer.classify(
-                status: response.status, retryAfter: response.header("Retry-After"),
-                body: response.body)
-            switch answer {
-            case .ok: return .success(response.body)
-            case .retryAfter(_, let reason), .unavailable(let reason):
-                return .failure(telegramProblem(reason.string))
-            case .failed(let failure):
-                return .failure(telegramProblem(failure.description.string))
+    private func call(
+        _ method: BotMethod, for project: Project, waits: Int, completion: @escaping Completion
+    ) {
+        send(method, for: project) { result in
+            if case .failure(let failure) = result, waits > 0,
+                (1...Self.longestWaitSeconds).contains(failure.retryAfter)
+            {
+                _ = loop.schedule(after: .seconds(failure.retryAfter)) {
+                    call(method, for: project, waits: waits - 1, completion: completion)
+                }
+                return
             }
+            completion(result.map { $0["description"]?.string ?? "Webhook was set" })
+        }
+    }
+
+    private func send(
+        _ method: BotMethod, for project: Project,
+        completion: @escaping (Result<JSONValue, BotCallFailure>) -> Void
+    ) {
+        guard let token = secrets.open(project.settings.sealedToken, for: .botToken) else {
+            return completion(.failure(.noToken))
+        }
+        client.call(method, token: token) { result in
+            completion(
+                BotCallFailure.check(result).flatMap { response in
+                    guard let body = try? JSONValue.parse(response.body), body["ok"]?.bool == true
+                    else { return .failure(.malformed) }
+                    return .success(body)
+                })
         }
     }
 
@@ -73,9 +97,15 @@ package struct WebhookRegistrar {
         "The project has no bot token, or this cluster cannot decrypt its secrets.",
         hint: "Set the bot token and the webhook secret first.")
 
-    private static func telegramProblem(_ reason: String) -> Problem {
-        Problem(
-            502, "telegram", "Telegram request failed", detail: reason,
-            hint: "Check the bot's token and that Telegram can reach the URL over HTTPS.")
+    /// Why the Bot API at `apiURL` is certain to refuse a webhook URL. A self-hosted server can
+    /// accept any URL, so only Telegram's own rules are checked.
+    package static func objection(to url: String, apiURL: String) -> String? {
+        guard ServiceURL(apiURL)?.host.lowercased() == "api.telegram.org" else { return nil }
+        guard let hook = HookURL(url) else { return "The URL must contain only ASCII characters." }
+        if !hook.service.isSecure { return "Telegram delivers webhooks only over HTTPS." }
+        if ![443, 80, 88, 8443].contains(hook.service.port) {
+            return "Telegram delivers webhooks only to port 443, 80, 88 or 8443."
+        }
+        return hook.isPrivate ? "Telegram cannot reach \(hook.service.host)." : nil
     }
 }

@@ -14,6 +14,18 @@ enum WebhookVerdict: Hashable {
     case stranded(at: NodeID)
 }
 
+/// Whose webhook a bot has.
+package enum WebhookOwner {
+    /// The bot has no webhook.
+    case nobody
+    /// The URL is a node's, or was registered through the cluster.
+    case cluster
+    /// The URL has the project's path on an unknown host: a load balancer or another cluster.
+    case unknown
+    /// The URL has another path.
+    case otherProgram
+}
+
 /// Who has which public URL, and which nodes are there: what a verdict is reached from.
 package struct FrontDoorView {
     /// A node with a public URL.

@@ -55,10 +55,28 @@ extension Checkup {
         case webhookError(reason: Text, at: LogTime, isRecent: Bool)
         /// Telegram can't be asked about the webhook without a good token.
         case webhookNotAsked
+        /// The leader polls, and this many updates wait.
+        case polling(pending: Int64)
+        /// The project polls, but the bot has this webhook.
+        case webhookBlocksPolling(url: Text)
+        /// `getUpdates` fails.
+        case pollingFails(IntakeFailure)
+        /// Changed settings have not reached Telegram.
+        case syncFails(IntakeFailure)
+        /// `allowed_updates` lacks these kinds. `url` is the webhook if it is the cluster's own.
+        case missingUpdates([Text], url: Text?)
 
         var verdict: Verdict {
             switch self {
             case .bot, .webhook, .webhookError(_, _, isRecent: false): .ok
+            case .polling: .ok
+            case .webhookBlocksPolling: .problem
+            case .syncFails: .warning
+            case .pollingFails(let failure): failure.cause == .rateLimited ? .warning : .problem
+            // Telegram's default list lacks only reactions.
+            case .missingUpdates(let kinds, _):
+                kinds.contains("message")
+                    ? .problem : kinds == ["message_reaction"] ? .ok : .warning
             case .silent, .webhookNotAsked: .unknown
             case .otherAddress, .updatesWait, .webhookError: .warning
             case .noToken, .tokenRefused, .otherBot, .noWebhook, .foreignWebhook: .problem

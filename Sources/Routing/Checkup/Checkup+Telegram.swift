@@ -17,11 +17,28 @@ extension RoutingState {
     func webhook(
         in slot: Int, _ evidence: CheckupEvidence, at time: LogTime
     ) -> [Checkup.TelegramFinding] {
+        let project = rooms[slot].project
+        var failures: [Checkup.TelegramFinding] = []
+        // Telegram's response shows whether a webhook is still in the way.
+        if let failure = project.intake.pollFailure, failure.cause != .webhookActive {
+            failures.append(.pollingFails(failure))
+        }
+        if let failure = project.intake.syncFailure { failures.append(.syncFails(failure)) }
         switch evidence.webhook {
-        case .noToken, .refused: return [.webhookNotAsked]
-        case .silent(let reason): return [.silent(reason: reason)]
+        case .noToken, .refused: return failures + [.webhookNotAsked]
+        case .silent(let reason): return failures + [.silent(reason: reason)]
+        case .told(let told) where project.isPolled && told.url.isEmpty:
+            return failures.isEmpty ? [.polling(pending: told.pending)] : failures
+        case .told(let told) where project.settings.intake == .polling:
+            return [.webhookBlocksPolling(url: told.url)] + failures
         case .told(let told):
-            var findings = [address(of: told, in: slot, own: evidence.addresses)]
+            let address = address(of: told, in: slot, own: evidence.addresses)
+            var findings = [address] + failures
+            if !told.url.isEmpty, !told.missingUpdates.isEmpty {
+                let point = webhookPoint(of: project.id)
+                let isOwn = address.verdict == .ok || (point?.url == told.url && point?.by != nil)
+                findings.append(.missingUpdates(told.missingUpdates, url: isOwn ? told.url : nil))
+            }
             if told.pending >= Checkup.pendingUpdates {
                 findings.append(.updatesWait(told.pending))
             }

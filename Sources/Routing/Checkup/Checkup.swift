@@ -106,6 +106,8 @@ public struct CheckupEvidence: Hashable, Sendable {
         public var pending: Int64
         /// The last delivery that failed.
         public var lastError: LastError?
+        /// The kinds of updates that Roundhouse handles and Telegram does not send.
+        public var missingUpdates: [Text] = []
         /// When a delivery failed, by Telegram's clock, and why.
         public struct LastError: Hashable, Sendable {
             /// When.

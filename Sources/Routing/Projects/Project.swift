@@ -12,6 +12,8 @@ public struct Project: Hashable, Sendable {
     public internal(set) var members: [Member]
     /// Counts the changes of settings and members; decisions name it.
     public internal(set) var rosterVersion: UInt64
+    /// Changes that Telegram may not know yet, and the health of polling.
+    public internal(set) var intake = IntakeState()
 
     /// The policy in force: the stated one, or the mode's default.
     public var assignOffline: AssignOffline {

@@ -88,6 +88,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var sealedToken: [UInt8]
     /// The webhook secret, sealed.
     public var sealedSecret: [UInt8]
+    /// How the bot's updates arrive.
+    public var intake: IntakeMode = .webhook
     /// How the next agent is chosen.
     public var mode: Mode = .roundRobin
     /// How *online first* chooses among candidates.
@@ -136,6 +138,7 @@ extension ProjectSettings {
     ///
     /// Give a new entry the unreleased feature level as `since`.
     public static let fields: [SettingField] = [
+        SettingField("intake", .choice(\.intake), since: .third),
         SettingField("mode", .choice(\.mode)),
         SettingField("balance", .choice(\.balance)),
         SettingField("assignOffline", .assignOffline, omitsNull: true),

@@ -28,6 +28,7 @@ extension RoutingState {
         let before = rooms[slot].project.settings
         let wasHeld = heldUntil(slot, at: now.time) != nil
         rooms[slot].project.settings = settings
+        noteIntakeChange(slot, from: before)
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
         scheduleOpening(slot)
         changed(slot)

@@ -73,7 +73,7 @@ extension Command {
             .moderatedReply, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile,
             .forgetFiles, .refuseReply, .makeLink, .tellURL, .pointWebhook, .createHook, .pingHook,
             .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased, .moveSignIn:
+            .forgetClicks, .tellErased, .moveSignIn, .reportIntake:
             nil
         }
     }
@@ -96,7 +96,7 @@ extension Command {
             .setModeration, .revise, .reviseQueued, .forgetFiles, .refuseReply, .makeLink,
             .editLink, .tellURL, .pointWebhook, .createHook, .updateHook, .removeHook, .pingHook,
             .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn:
+            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn, .reportIntake:
             nil
         }
     }

@@ -30,20 +30,89 @@ extension APIServer {
         }
         let path = FrontDoorView.path(of: project.id)
         let url = Text(base.hasSuffix(path) ? base : base + path)
-        services.webhooks.register(project, at: url) { [self] result in
+        let apiURL = configuration.telegram.apiURL
+        if let objection = WebhookRegistrar.objection(to: url.string, apiURL: apiURL) {
+            throw .invalid(
+                "\(objection) Nothing was changed.",
+                hint: "Use a public HTTPS URL, or use polling, which needs no public address.")
+        }
+        guard secrets.open(project.settings.sealedToken, for: .botToken) != nil,
+            secrets.open(project.settings.sealedSecret, for: .webhookSecret) != nil
+        else { throw WebhookRegistrar.noToken }
+        withWebhookInfo(of: project, call) { [self] previous in
+            services.webhooks.register(project, at: url, waits: true) { [self] result in
+                switch result {
+                case .failure(let failure): restore(previous, of: project, after: failure, call)
+                case .success(let said):
+                    record(url, of: project, call) { [self] in
+                        // A sync that is backing off can finish now.
+                        if project.intake.syncFailure != nil {
+                            services.intake.requestSync(project.id)
+                        }
+                        setIntake(.webhook, of: project.id, call) {
+                            call.respond(Done(url: url.string, description: said))
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Calls getWebhookInfo. A failure is sent to the caller.
+    func withWebhookInfo(
+        of project: Project, _ call: APICall, then: @escaping (WebhookInfo) -> Void
+    ) {
+        services.webhooks.askWebhookInfo(project) { result in
             switch result {
-            case .failure(let problem): call.respond(problem)
-            case .success(let said):
-                let done = Done(url: url.string, description: said)
-                let owner = services.frontDoor.view.owners(of: url, project: project.id).first
-                let point = WebhookPoint(
-                    url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent,
-                    isConfirmed: true)
-                guard node.level >= .second else { return call.respond(done) }
-                let command = Command.pointWebhook(project.id, point)
-                node.submit(command.given(by: call.caller.token)) { _ in
-                    // Telegram has it; that nobody can read who did it is no reason to say no.
-                    call.respond(done)
+            case .failure(let failure): call.respond(failure.problem())
+            case .success(let info): then(info)
+            }
+        }
+    }
+
+    private func record(
+        _ url: Text, of project: Project, _ call: APICall, then: @escaping () -> Void
+    ) {
+        guard node.level >= .second else { return then() }
+        let owner = services.frontDoor.view.owners(of: url, project: project.id).first
+        let point = WebhookPoint(
+            url: url, node: owner?.rawValue, gone: nil, by: call.caller.agent, isConfirmed: true)
+        node.submit(Command.pointWebhook(project.id, point).given(by: call.caller.token)) { _ in
+            // Telegram has it; that nobody can read who did it is no reason to say no.
+            then()
+        }
+    }
+
+    /// Telegram removes the old webhook before it examines the new one, so a failed registration
+    /// puts the old one back.
+    private func restore(
+        _ previous: WebhookInfo, of project: Project, after failure: BotCallFailure,
+        _ call: APICall
+    ) {
+        guard failure.mayHaveEffect else { return call.respond(failure.problem()) }
+        guard !previous.url.isEmpty else {
+            if project.settings.intake == .polling { services.intake.requestSync(project.id) }
+            return call.respond(failure.problem())
+        }
+        let respond = { (outcome: String) in
+            let note = "The previous webhook, \(BotToken.redacted(previous.url)), \(outcome)."
+            call.respond(failure.problem(note: note))
+        }
+        services.webhooks.askWebhookInfo(project) { [self] result in
+            if case .success(let info) = result, info.url == previous.url {
+                return respond("is unchanged")
+            }
+            if services.frontDoor.owner(of: previous.url, project: project.id) == .otherProgram {
+                return services.webhooks.restoreForeign(previous, of: project) { result in
+                    guard case .success = result else { return respond("could not be restored") }
+                    respond("was restored, but without any secret or certificate that it had")
+                }
+            }
+            services.webhooks.register(project, at: previous.url, waits: true) { [self] result in
+                if case .success = result { return respond("was restored") }
+                record(previous.url, of: project, call) { [self] in
+                    services.intake.requestSync(project.id)
+                    respond("is not restored yet; Roundhouse keeps trying")
                 }
             }
         }
@@ -52,18 +121,17 @@ extension APIServer {
     /// What Telegram says of the webhook now, and who pointed it there.
     func showWebhook(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        var view = API.WebhookView(
-            point: state.webhookPoint(of: project.id), in: state)
-        guard !project.settings.sealedToken.isEmpty,
-            let token = secrets.open(project.settings.sealedToken, for: .botToken)
-        else {
+        var view = API.WebhookView(project, in: state)
+        guard secrets.open(project.settings.sealedToken, for: .botToken) != nil else {
             view.problem = WebhookRegistrar.noToken.sentence
             return call.respond(view)
         }
-        services.webhooks.askWebhookInfo(token) { [self] result in
+        services.webhooks.askWebhookInfo(project) { [self] result in
             switch result {
-            case .failure(let problem): view.problem = problem.detail
+            case .failure(let failure): view.problem = failure.problem().detail
             case .success(let info):
+                let owner = services.frontDoor.owner(of: info.url, project: project.id)
+                view.foreign = owner == .unknown || owner == .otherProgram
                 view.take(
                     info, owners: services.frontDoor.view.owners(of: info.url, project: project.id))
             }
@@ -102,9 +170,22 @@ extension API {
         @Null var problem: String?
         @Null var pointed: Pointed?
         var entrances: [Entrance]
+        var intake: String
+        /// Whether `url` is set and is not known as the cluster's own.
+        var foreign = false
+        /// The kinds of updates that the webhook's `allowed_updates` lacks.
+        var missingUpdates: [String] = []
+        @Null var pollingError: String?
+        /// Whether a change of token, secret or intake has yet to reach Telegram.
+        var syncPending: Bool
+        @Null var syncError: String?
 
-        init(point: WebhookPoint?, in state: RoutingState) {
-            pointed = point.map {
+        init(_ project: Project, in state: RoutingState) {
+            intake = project.settings.intake.word
+            syncPending = project.intake.pendingSync != nil
+            pollingError = project.intake.pollFailure?.reason.string
+            syncError = project.intake.syncFailure?.reason.string
+            pointed = state.webhookPoint(of: project.id).map {
                 Pointed(
                     url: $0.url.string, node: $0.node, gone: $0.gone,
                     by: $0.by.map(state.named), at: $0.at.text, confirmed: $0.isConfirmed)
@@ -115,6 +196,7 @@ extension API {
         mutating func take(_ info: WebhookInfo, owners: [NodeID]) {
             url = info.url.string
             nodes = owners.map(\.rawValue)
+            if !info.url.isEmpty { missingUpdates = info.missingUpdates.map(\.string) }
             pending = info.pendingUpdates
             lastError = info.lastErrorMessage?.string
             lastErrorAt = info.lastErrorDate.map { LogTime(telegram: $0).text }

@@ -23,23 +23,32 @@ extension APIServer {
 
     /// Answers one webhook; `path` starts with `webhookPrefix`.
     func webhook(_ exchange: Exchange) {
-        let started = loop.now
         // The request is not kept until the cluster has answered.
-        let answering = exchange.answering
+        let source = UpdateSource.webhook(exchange.answering, started: loop.now)
         let project: ProjectID
         let update: Update
         do {
             project = try webhookProject(exchange.request)
             update = try decodeUpdate(exchange.request.body)
         } catch {
-            return finishWebhook(answering, error.response, started)
+            return finish(source, error.response)
         }
+        receive(update, of: project, from: source)
+    }
+
+    package func receive(
+        _ update: Update, of project: ProjectID, completion: @escaping (Bool) -> Void
+    ) {
+        receive(update, of: project, from: .polling(completion))
+    }
+
+    private func receive(_ update: Update, of project: ProjectID, from source: UpdateSource) {
         if let problem = node.outOfRoom {
             metrics.count(.updatesRefused)
-            return finishWebhook(answering, APIServer.unavailable(problem.sentence), started)
+            return finish(source, APIServer.unavailable(problem.sentence))
         }
         guard !node.isOverloaded, !node.isStopping else {
-            return finishWebhook(answering, APIServer.unavailable("busy"), started)
+            return finish(source, APIServer.unavailable("busy"))
         }
         var inbound = InboundUpdate(
             project: project, updateID: update.id, content: content(of: update, in: project))
@@ -52,30 +61,29 @@ extension APIServer {
             case .applied(_, .done):
                 metrics.count(.updatesAccepted)
                 if isTruncated { reportTruncated(id, of: project) }
-                finishWebhook(answering, APIServer.accepted, started)
+                finish(source, APIServer.accepted)
                 if let sequel { follow(sequel, of: project) }
             case .applied(_, .duplicate):
                 metrics.count(.updatesDuplicate)
-                finishWebhook(answering, APIServer.accepted, started)
+                finish(source, APIServer.accepted)
             case .applied(_, .refused(let refusal)):
                 sayNotTaken(id, of: project, "\(refusal)")
-                finishWebhook(answering, APIServer.accepted, started)
+                finish(source, APIServer.accepted)
             case .refused(.tooLarge):
                 metrics.count(.updatesTooLarge)
                 sayNotTaken(id, of: project, "the update exceeds the maximum log entry size")
-                finishWebhook(answering, APIServer.accepted, started)
+                finish(source, APIServer.accepted)
             case .refused(.noRoom):
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, APIServer.unavailable(Problem.disksFull.sentence), started)
+                finish(source, APIServer.unavailable(Problem.disksFull.sentence))
             case .refused(let why):
                 metrics.count(.updatesRefused)
-                finishWebhook(answering, APIServer.unavailable("\(why)"), started)
+                finish(source, APIServer.unavailable("\(why)"))
             case .unknown, .readable:
                 metrics.count(.updatesRefused)
-                finishWebhook(
-                    answering,
-                    APIServer.unavailable("timed out waiting for the cluster to commit the update"),
-                    started)
+                finish(
+                    source,
+                    APIServer.unavailable("timed out waiting for the cluster to commit the update"))
             }
         }
     }
@@ -110,12 +118,13 @@ extension APIServer {
         }
     }
 
-    private func finishWebhook(
-        _ answering: Answering, _ response: HTTPResponse, _ started: Int64
-    ) {
-        metrics.countWebhook(
-            status: response.status, seconds: Double(loop.now - started) / 1e9)
-        answering.respond(response)
+    private func finish(_ source: UpdateSource, _ response: HTTPResponse) {
+        switch source {
+        case .webhook(let answering, let started):
+            metrics.countWebhook(status: response.status, seconds: Double(loop.now - started) / 1e9)
+            answering.respond(response)
+        case .polling(let completion): completion(response.status == APIServer.accepted.status)
+        }
     }
 
     /// The project in the path, once the secret is right.
@@ -134,10 +143,19 @@ extension APIServer {
             throw .init(404, "project not found\n")
         }
         let given = request.headers.first("X-Telegram-Bot-Api-Secret-Token") ?? []
-        guard !secret.isEmpty, constantTimeEqual(given, secret.utf8) else {
+        guard !secret.isEmpty, constantTimeEqual(given, secret.utf8) || isOldSecret(given, of: id)
+        else {
             throw .init(401, "the secret token is missing or wrong\n")
         }
         return id
+    }
+
+    /// Whether this is a replaced secret that Telegram may send until the new one is registered.
+    private func isOldSecret(_ given: [UInt8], of id: ProjectID) -> Bool {
+        (state.project(id)?.intake.oldSecrets ?? []).contains { sealed in
+            secrets.open(sealed, for: .webhookSecret).map { constantTimeEqual(given, $0.utf8) }
+                ?? false
+        }
     }
 
     /// The unsealed secret of a project; nil if there is no such project.
@@ -179,6 +197,12 @@ extension InboundUpdate.Content {
         case .blocked, .callback, .unsupported: nil
         }
     }
+}
+
+/// Who waits for the outcome of an update.
+private enum UpdateSource {
+    case webhook(Answering, started: Int64)
+    case polling((Bool) -> Void)
 }
 
 /// What is done once about an update that was taken, after Telegram has its answer.

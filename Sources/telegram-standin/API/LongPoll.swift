@@ -31,16 +31,11 @@ final class LongPoll {
                         "Conflict: can't use getUpdates method while webhook is active; "
                             + "use deleteWebhook to delete the webhook first")))
         }
-        bot.longPoll?.end(
-            with: .error(
-                409,
-                Text(
-                    "Conflict: terminated by other getUpdates request; "
-                        + "make sure that only one bot instance is running")))
         WebhookMethods.readAllowedUpdates(of: bot, arguments)
         bot.forgetExpired()
         let offset = arguments.int("offset") ?? 0
-        if offset > 0 {
+        // An offset far beyond the queue is ignored.
+        if offset > 0, offset <= bot.nextUpdateID + 10 {
             bot.forget(through: offset - 1)
         } else if offset < 0 {
             let ids = bot.pending.keys.sorted()
@@ -48,11 +43,24 @@ final class LongPoll {
                 bot.forget(through: ids[ids.count + Int(clamping: offset)] - 1)
             }
         }
-        let poll = LongPoll(
-            bot, offset: offset, limit: Int(arguments.int("limit", standard: 100, in: 1...100)),
-            answer: answer)
-        let timeout = arguments.int("timeout", standard: 0, in: 0...maxTimeout)
+        var limit = Int(arguments.int("limit", standard: 100, in: 1...100))
+        var timeout = arguments.int("timeout", standard: 0, in: 0...maxTimeout)
+        // Telegram slows down a client that repeats an offset.
+        let now = bot.world.clock.seconds
+        if let last = bot.lastPoll, last.offset == offset {
+            if now < last.at + 3 { timeout = max(timeout, 3) }
+            if now < last.at + 0.5 { limit = 1 }
+        }
+        bot.lastPoll = (offset, now)
+        let poll = LongPoll(bot, offset: offset, limit: limit, answer: answer)
         if !bot.pending.isEmpty || timeout == 0 { return poll.finish() }
+        // Only a call that waits displaces another.
+        bot.longPoll?.end(
+            with: .error(
+                409,
+                Text(
+                    "Conflict: terminated by other getUpdates request; "
+                        + "make sure that only one bot instance is running")))
         bot.longPoll = poll
         poll.timer = bot.world.clock.after(Double(timeout)) { [weak poll] in poll?.finish() }
     }

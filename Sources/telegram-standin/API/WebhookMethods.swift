@@ -13,8 +13,11 @@ struct WebhookMethods {
     /// The kinds of updates that the arguments ask for; an absent or malformed list keeps what was.
     static func readAllowedUpdates(of bot: Bot, _ arguments: Arguments) {
         guard let list = arguments.json("allowed_updates")?.elements else { return }
-        let kinds = list.compactMap(\.text)
-        bot.allowedUpdates = kinds.isEmpty ? nil : kinds
+        let names = list.compactMap { $0.string.map { Text($0.lowercased()) } }
+        guard names.count == list.count else { return }
+        // Unknown names are ignored, and a list without a known one means the default.
+        let kinds = (Bot.defaultUpdates + Bot.optionalUpdates).filter(names.contains)
+        bot.allowedUpdates = kinds.isEmpty || kinds == Bot.defaultUpdates ? nil : kinds
     }
 
     /// Sets the webhook, or deletes it when the URL is empty.
@@ -69,6 +72,8 @@ struct WebhookMethods {
         if let size = settings.certificate?.count, size > Self.maxCertificate {
             return answer(.bad("certificate size is too big (\(size) bytes)"))
         }
+        // The list is stored even if the URL is then refused.
+        Self.readAllowedUpdates(of: bot, arguments)
         if !world.options.allowsAnyWebhook {
             guard url.isSecure else {
                 return answer(.bad("bad webhook: An HTTPS URL must be provided for webhook"))
@@ -79,13 +84,18 @@ struct WebhookMethods {
                         "bad webhook: Webhook can be set up only on ports 80, 88, 443 or 8443"))
             }
         }
-        Self.readAllowedUpdates(of: bot, arguments)
+        if bot.refusesNextWebhook {
+            bot.refusesNextWebhook = false
+            return answer(.bad("bad webhook: Failed to resolve host: Name or service not known"))
+        }
         let host = settings.fixedAddress?.string ?? url.host
-        world.resolver.resolve(host: host, port: url.port) { [world, bot] result in
+        world.resolver.resolve(host: host, port: url.port) {
+            [world, bot, token = bot.token] result in
             guard case .success(let addresses) = result, let address = addresses.first else {
                 return answer(
                     .bad("bad webhook: Failed to resolve host: Name or service not known"))
             }
+            guard world.bot(token: token) != nil else { return answer(.error(401, "Unauthorized")) }
             guard bot.webhook == nil else {
                 return answer(.error(409, "Conflict: terminated by other setWebhook"))
             }

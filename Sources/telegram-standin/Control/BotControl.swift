@@ -18,6 +18,16 @@ struct BotControl {
             }
             world.revoke(bot, newToken: newToken)
             return ControlAPI.json(bot)
+        case (.post, "renumber"):
+            guard let id = body["from"]?.int, (1...2_000_000_000).contains(id), bot.pending.isEmpty
+            else {
+                throw ControlError(400, "from must be an update ID, and no update may be pending")
+            }
+            bot.renumber(from: id)
+            return ControlAPI.json(bot)
+        case (.post, "refuse-webhook"):
+            bot.refusesNextWebhook = true
+            return ControlAPI.json(bot)
         case (.post, "updates"): return try push(body)
         case (.get, "deliveries"):
             let from = request.queryItem("from").flatMap { Int($0.string) } ?? 0

@@ -27,6 +27,8 @@ final class Bot {
     private var lastUpdateAt = 0.0
     /// The request that waits in `getUpdates`.
     var longPoll: LongPoll?
+    /// The offset of the last `getUpdates`, and when it came in Telegram's seconds.
+    var lastPoll: (offset: Int64, at: Double)?
     /// Calls that name a chat, oldest first: when they came, whatever became of them. The oldest
     /// are dropped past a bound.
     private(set) var calls: [ChatCall] = []
@@ -34,6 +36,8 @@ final class Bot {
     var deliveries = DeliveryLog()
     /// When `setWebhook` may be called again, in Telegram's seconds.
     var nextSetWebhook = 0.0
+    /// Whether the host of the next webhook fails to resolve.
+    var refusesNextWebhook = false
     /// Numbers messages over all private chats of the bot, as Telegram does.
     private var nextMessageID: Int64 = 1
     private var sendRate: RateBucket
@@ -135,6 +139,10 @@ final class Bot {
         "business_message", "edited_business_message", "deleted_business_messages",
         "purchased_paid_media", "chat_boost", "removed_chat_boost",
     ]
+    /// The kinds that are sent only when asked for.
+    static let optionalUpdates: [Text] = [
+        "chat_member", "message_reaction", "message_reaction_count",
+    ]
 
     /// Whether updates of this kind are wanted.
     func wants(_ kind: Text) -> Bool {
@@ -149,8 +157,7 @@ final class Bot {
         let now = world.clock.seconds
         if pending.isEmpty, lastUpdateAt > 0, now - lastUpdateAt > 7 * 86_400 {
             // After a week's quiet Telegram starts again from a random number.
-            nextUpdateID = Int64.random(in: 100_000_000..<1_000_000_000, using: &world.random)
-            lowestUpdateID = nextUpdateID
+            renumber(from: Int64.random(in: 100_000_000..<1_000_000_000, using: &world.random))
         }
         lastUpdateAt = now
         var json = JSONWriter()
@@ -170,6 +177,9 @@ final class Bot {
         }
         return update.id
     }
+
+    /// Restarts the update IDs. No update may be pending.
+    func renumber(from id: Int64) { (nextUpdateID, lowestUpdateID) = (id, id) }
 
     /// The body of an update, as it is delivered: the number, a line end, the rest.
     static func body(of update: PendingUpdate) -> [UInt8] {

@@ -62,9 +62,13 @@ final class World {
         }
     }
 
-    /// Makes a bot's token invalid, as /revoke does; a new one may be given.
+    /// Makes a bot's token invalid, as /revoke does; a new one may be given. The webhook and
+    /// `allowed_updates` belong to the token and go with it. Pending updates belong to the bot.
     func revoke(_ bot: Bot, newToken: Text?) {
         botsByToken[bot.token] = nil
+        bot.webhook?.stop()
+        bot.longPoll?.end(with: .error(401, "Unauthorized"))
+        (bot.webhook, bot.allowedUpdates, bot.lastPoll, bot.nextSetWebhook) = (nil, nil, nil, 0)
         guard let newToken else { return }
         bot.token = newToken
         botsByToken[newToken] = bot

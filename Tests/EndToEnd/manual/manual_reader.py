@@ -1,8 +1,8 @@
 """Follows the manual like a reader: runs each page's commands in a shell and compares the output.
 
 The commands run as printed, except that example URLs and ports are replaced with local ones.
-`make build` is a stub that provides the binary under test. The node's configuration gets the
-additions in `Reader.start_node`, which include the URL of the fake Telegram server.
+`make build` is a stub that provides the binary under test. `roundhouse serve` gets the
+configuration in `Reader.start_node`, which has free ports and the fake Telegram server's URL.
 """
 
 import contextlib
@@ -158,6 +158,7 @@ class Reader:
         self.url = f"http://127.0.0.1:{public}"
         self.receiver_url = f"http://127.0.0.1:{receiver}"
         self.replacements = {
+            "roundhouse serve >": f"{SERVE} >",
             "https://support.example.com": self.url,
             "https://crm.example.com": self.receiver_url,
             "127.0.0.1:8080": f"127.0.0.1:{public}",
@@ -180,22 +181,25 @@ class Reader:
         assert not page.blocks, f"{name} has an untested block:\n{page.blocks[0].text}"
 
     def start_node(self, page: Page) -> None:
-        page.run_through("cat > node.json")
-        path = self.directory / "node.json"
-        path.write_text(json.dumps(json.loads(path.read_text()) | {
+        page.run_through("> bot.token")
+        self.shell.run("roundhouse key new > cluster.key")
+        (self.directory / "node.json").write_text(self.localise(json.dumps({
+            "node": 1, "dataDirectory": "roundhouse-data", "clusterKeyFile": "cluster.key",
+            "public": {"listen": "127.0.0.1:8080"}, "operations": {"listen": "127.0.0.1:9080"},
+            "bootstrap": {"login": "admin"},
             "telegram": {"apiURL": self.telegram.url},
             "hooks": {"allowPrivate": True},
             "limits": {"diskReserveMiB": 16, "passwordCost": 10},
-        }))
-        page.run_through(SERVE)
-        self.admin.sign_in("admin", (self.directory / "admin.password").read_text().strip())
+        })))
+        page.run_through("ROUNDHOUSE_PASSWORD")
+        self.admin.sign_in("admin", self.shell.run('printf %s "$ROUNDHOUSE_PASSWORD"'))
 
     def follow_tutorial(self) -> None:
         """Runs getting-started.md, including its steps in the browser and in Telegram."""
         with self.page("getting-started.md") as page:
             self.start_node(page)
             password = page.run_through("agent create").split("password: ")[1].strip()
-            page.run_through("project webhook")
+            page.run_through("project members")
             self.ana.sign_in("ana", password)
             self.console = LiveFeed(self.ana)
             wait_until("Ana is receiving",

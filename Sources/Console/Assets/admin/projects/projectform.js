@@ -82,8 +82,8 @@ function basicInputs(id, found) {
             placeholder: id ? 'Kept as it is' : '123456789:AA…',
         }),
         secret: h('input', {
-            value: id ? '' : freshSecret(), autocomplete: 'off', required: !id, spellcheck: 'false',
-            pattern: '[A-Za-z0-9_\\-]{1,256}', placeholder: id ? 'Kept as it is' : '',
+            autocomplete: 'off', spellcheck: 'false', pattern: '[A-Za-z0-9_\\-]{1,256}',
+            placeholder: id ? 'Kept as it is' : 'Generated automatically',
         }),
         mode: select(MODES, found.mode),
         balance: select(BALANCES, found.balance ?? 'roundRobin'),
@@ -103,8 +103,8 @@ function basicFields(inputs) {
     return [
         field('Name', inputs.name), field('Bot username', inputs.botUsername),
         field('Bot token', inputs.token, 'From BotFather. Kept encrypted, never shown again.'),
-        field('Webhook secret', inputs.secret, 'Telegram shows it with each message. Never shown '
-            + 'again.'),
+        field('Webhook secret', inputs.secret, 'Optional. Needed only if you call setWebhook '
+            + 'yourself.'),
         field('Mode', inputs.mode, 'Round robin goes down the list. Online first chooses among '
             + 'those who are receiving.'),
         field('Online first chooses', inputs.balance),
@@ -161,18 +161,12 @@ function moreInputs(found) {
     };
 }
 
-/** A secret as Telegram allows it, from the browser's random generator. */
-function freshSecret() {
-    const bytes = crypto.getRandomValues(new Uint8Array(24));
-    return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
 async function save(id, found, body) {
     const { data } = id ? await put(`/projects/${id}`, body, found.etag)
         : await post('/projects', body);
     found.etag = data.etag;
     await readMe();
     tell(id ? 'Project saved' : 'Project created',
-        { detail: id ? 'New decisions follow it.' : 'Now name its members, then its webhook.' });
+        { detail: id ? 'New decisions follow it.' : 'Now add its members.' });
     if (!id) location.hash = `#/admin/projects/${data.id}`;
 }

@@ -1,9 +1,11 @@
-// A project's webhook: where Telegram delivers, who pointed it there, and how to point it here.
+// How a project receives updates: the state of its webhook or polling, and the switch between them.
 
 import { call } from '../../lib/api.js';
-import { field } from '../../lib/dialog.js';
+import { ask, field } from '../../lib/dialog.js';
 import { full, h } from '../../lib/dom.js';
 import { explain, tell } from '../../lib/notice.js';
+
+const SLOW = { timeout: 40_000 };
 
 /** The card: where the webhook is, and a form that registers another address. */
 export function webhookCard(id, found) {
@@ -14,33 +16,46 @@ export function webhookCard(id, found) {
     const said = h('p.said', { role: 'alert' });
     const facts = h('dl.facts');
     show(id, facts);
+
+    const etag = async () => (await call('GET', `/projects/${id}`)).data.etag;
+
+    async function change(route, body, title) {
+        said.textContent = '';
+        try {
+            const { data } = await call('GET', `/projects/${id}/webhook`, undefined, SLOW);
+            if (data.foreign && !await ask('Remove the other webhook?',
+                `Telegram delivers this bot’s updates to ${data.url}. The program behind that `
+                    + 'URL will stop receiving them.', 'Remove webhook')) return;
+            const before = await etag();
+            await call('POST', `/projects/${id}/${route}`, body(data), SLOW);
+            // The switch changes the project's version, which the settings form sends on saving.
+            if (found.etag === before) found.etag = await etag();
+            tell(title);
+        } catch (problem) {
+            said.textContent = explain(problem);
+        }
+        show(id, facts);
+    }
+
+    const poll = h('button', {
+        type: 'button',
+        onclick: () => change('polling', (data) => ({ confirm: data.foreign }), 'Polling started'),
+    }, 'Use polling');
     return h('form.card', {
-        onsubmit: async (event) => {
+        onsubmit: (event) => {
             event.preventDefault();
-            said.textContent = '';
-            try {
-                await call('POST', `/projects/${id}/webhook`, { url: url.value.trim() },
-                    { timeout: 40_000 });
-                tell('Webhook registered', { detail: 'Telegram delivers to this address now.' });
-                show(id, facts);
-            } catch (problem) {
-                said.textContent = problem.status === 404
-                    ? `This node does not register webhooks. Call setWebhook with ${path} behind `
-                        + 'the public address, and with the secret.'
-                    : explain(problem);
-            }
+            change('webhook', () => ({ url: url.value.trim() }), 'Webhook registered');
         },
-    }, h('h2', 'Webhook'), facts, field('Public address of the nodes', url,
+    }, h('h2', 'Webhook or polling'), facts, field('Public address of the nodes', url,
         'Telegram needs HTTPS on port 443, 80, 88 or 8443; '
-            + `${path} is added to the address.`),
-    said, h('footer', h('button', { type: 'submit' }, 'Register with Telegram')));
+            + `${path} is added to the address. Polling needs no public address.`),
+    said, h('footer', poll, h('button', { type: 'submit' }, 'Register with Telegram')));
 }
 
 /** Fills in what Telegram says; it may take a while, and the page does not wait. */
 async function show(id, facts) {
     try {
-        const { data } = await call('GET', `/projects/${id}/webhook`, undefined,
-            { timeout: 40_000 });
+        const { data } = await call('GET', `/projects/${id}/webhook`, undefined, SLOW);
         facts.replaceChildren(...rows(data).map(([name, text]) =>
             h('div', h('dt', name), h('dd', text))));
     } catch {
@@ -52,13 +67,17 @@ function rows(data) {
     const shown = [['Delivered to', place(data)]];
     if (data.pending !== null) shown.push(['Waiting at Telegram', String(data.pending)]);
     if (data.lastError) shown.push(['Last error', `${data.lastError}, ${full(data.lastErrorAt)}`]);
-    if (data.pointed) shown.push(['Registered', registered(data.pointed)]);
+    if (data.pollingError) shown.push(['Polling error', data.pollingError]);
+    if (data.syncError) shown.push(['Change not applied yet', data.syncError]);
+    if (data.pointed && data.intake !== 'polling') {
+        shown.push(['Registered', registered(data.pointed)]);
+    }
     return shown;
 }
 
 function place(data) {
     if (data.url === null) return `Not known: ${data.problem}`;
-    if (!data.url) return 'Nowhere yet';
+    if (!data.url) return data.intake === 'polling' ? 'Roundhouse, by polling' : 'Nowhere yet';
     const nodes = data.nodes.map((each) => `node ${each}`).join(', ');
     return nodes ? `${data.url} (${nodes})` : data.url;
 }

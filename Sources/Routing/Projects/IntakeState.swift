@@ -1,0 +1,147 @@
+import Wire
+
+/// How a project receives its bot's updates.
+public enum IntakeMode: UInt8, SettingChoice {
+    /// Telegram posts them to a node.
+    case webhook = 0
+    /// The leader fetches them with `getUpdates`.
+    case polling = 1
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .webhook: "webhook"
+        case .polling: "polling"
+        }
+    }
+}
+
+/// Why the leader's calls to Telegram fail. It is replicated so that every node can show it.
+public struct IntakeFailure: Error, Hashable, Sendable {
+    /// What the failure means.
+    public enum Cause: UInt8, Sendable {
+        /// No response, or a server error.
+        case unavailable = 0
+        /// The token is wrong or revoked.
+        case unauthorized = 1
+        /// HTTP 429.
+        case rateLimited = 2
+        /// Another program calls `getUpdates`.
+        case otherPoller = 3
+        /// A webhook excludes `getUpdates`.
+        case webhookActive = 4
+        /// Telegram rejected the call for another reason.
+        case rejected = 5
+        /// The cluster knows no URL of its own to register.
+        case noURL = 6
+    }
+    /// The longest `reason`, in bytes.
+    public static let reasonBytes = 300
+
+    /// What the failure means.
+    public let cause: Cause
+    /// Telegram's description or the network error, without a final full stop.
+    public let reason: Text
+
+    /// A failure whose reason is shortened to `reasonBytes`.
+    public init(_ cause: Cause, _ reason: Text) {
+        self.cause = cause
+        self.reason = reason.prefix(bytes: Self.reasonBytes)
+    }
+}
+
+/// The progress of bringing Telegram in line with a project's settings, and the health of polling.
+/// It is empty below feature level 3.
+public struct IntakeState: Hashable, Sendable {
+    /// The most replaced webhook secrets that stay valid.
+    static let maxOldSecrets = 4
+
+    /// The log index of the latest change that Telegram may not know yet.
+    public internal(set) var pendingSync: UInt64?
+    /// Sealed webhook secrets that Telegram may still send, oldest first.
+    public internal(set) var oldSecrets: [[UInt8]] = []
+    /// Whether polling continues because the webhook that replaces it is not registered yet.
+    public internal(set) var keepsPolling = false
+    /// Why the pending change has not reached Telegram.
+    public internal(set) var syncFailure: IntakeFailure?
+    /// Why `getUpdates` fails.
+    public internal(set) var pollFailure: IntakeFailure?
+}
+
+/// What a node has learned about a project's intake.
+public enum IntakeReport: Hashable, Sendable {
+    /// A failed call may have left the bot with the wrong webhook, or none.
+    case outOfSync
+    /// Telegram matches the settings as of this `pendingSync`.
+    case synced(UInt64)
+    /// The attempt for this `pendingSync` failed.
+    case syncFailed(UInt64, IntakeFailure)
+    /// Polling fails, or works again (nil).
+    case polled(IntakeFailure?)
+}
+
+extension Project {
+    /// Whether the leader calls `getUpdates` for the project.
+    public var isPolled: Bool { settings.intake == .polling || intake.keepsPolling }
+}
+
+extension RoutingState {
+    /// Whether Telegram has ever delivered an update of the project.
+    public func hasReceivedUpdates(_ id: ProjectID) -> Bool {
+        roomSlots[id].map { !rooms[$0].seen.intervals.isEmpty } ?? false
+    }
+
+    /// Starts a sync if the project's new settings concern Telegram. Without a token the cluster
+    /// cannot register anything, so a new secret replaces the old one at once.
+    mutating func noteIntakeChange(_ slot: Int, from before: ProjectSettings) {
+        let settings = rooms[slot].project.settings
+        guard level >= .third, !settings.sealedToken.isEmpty, settings.needsSync(after: before)
+        else { return }
+        var intake = rooms[slot].project.intake
+        if settings.sealedSecret != before.sealedSecret, !before.sealedSecret.isEmpty {
+            // The oldest stays: during an outage it is the one that Telegram has.
+            if intake.oldSecrets.count == IntakeState.maxOldSecrets {
+                intake.oldSecrets.remove(at: 1)
+            }
+            intake.oldSecrets.append(before.sealedSecret)
+        }
+        intake.keepsPolling =
+            settings.intake == .webhook && (before.intake == .polling || intake.keepsPolling)
+        (intake.pendingSync, intake.syncFailure, intake.pollFailure) = (
+            UInt64(clamping: now.index), nil, nil
+        )
+        rooms[slot].project.intake = intake
+    }
+
+    /// Applies `Command.reportIntake`. A report about a superseded change is ignored.
+    mutating func reportIntake(_ id: ProjectID, _ report: IntakeReport) -> Outcome {
+        guard let slot = roomSlots[id] else { return .refused(.notFound) }
+        var project = rooms[slot].project
+        switch report {
+        case .outOfSync:
+            (project.intake.pendingSync, project.intake.syncFailure) = (
+                UInt64(clamping: now.index), nil
+            )
+        case .synced(let index):
+            guard index == project.intake.pendingSync else { break }
+            project.intake = IntakeState(pollFailure: project.intake.pollFailure)
+        case .syncFailed(let index, let failure):
+            if index == project.intake.pendingSync { project.intake.syncFailure = failure }
+        case .polled(let failure): project.intake.pollFailure = failure
+        }
+        if !project.isPolled { project.intake.pollFailure = nil }
+        if project.intake != rooms[slot].project.intake {
+            rooms[slot].project.intake = project.intake
+            draft.rooms.note(slot)
+        }
+        return .done(id: id.rawValue)
+    }
+}
+
+extension ProjectSettings {
+    /// Whether Telegram must be told of the change from `before`.
+    public func needsSync(after before: ProjectSettings) -> Bool {
+        sealedToken != before.sealedToken || sealedSecret != before.sealedSecret
+            || intake != before.intake
+    }
+}
