@@ -1465,7 +1465,8 @@ paths:
       tags: [administration]
       summary: Register the Telegram webhook
       description: >-
-        Calls Telegram's `setWebhook` with the project's bot token and webhook secret. Requires the `manage` permission.
+        Calls Telegram's `setWebhook` with the project's bot token and webhook secret, and ends polling. If Telegram
+        refuses the URL, the previous webhook is restored. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -1486,6 +1487,52 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '502': {$ref: '#/components/responses/Telegram'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/polling:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: startPolling
+      tags: [administration]
+      summary: Switch to long polling
+      description: >-
+        Sets `intake` to `polling` and removes the bot's webhook. Pending updates are kept. Fails with 409
+        `foreign_webhook` if the webhook is not the cluster's own and `confirm` is not true. Requires the `manage`
+        permission and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                confirm: {type: boolean, description: Whether to remove another program's webhook.}
+      responses:
+        '200':
+          description: The project uses polling.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [removed]
+                properties:
+                  removed: {type: [string, 'null'], description: 'The URL of the removed webhook, if there was one.'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '502': {$ref: '#/components/responses/Telegram'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/projects/{id}/moderation:
     parameters:
@@ -2845,7 +2892,8 @@ components:
     Conflict:
       description: >-
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
-        `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`).
+        `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
+        `foreign_webhook`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: The resource has changed since the version in `If-Match` (`version_conflict`).
@@ -2936,6 +2984,7 @@ components:
             - disks_full
             - file_too_large
             - forbidden
+            - foreign_webhook
             - head_too_large
             - hook_off
             - invalid
@@ -3172,6 +3221,12 @@ components:
           description: >-
             The HTTP or HTTPS base URL at which Telegram reaches the cluster. The project's `webhookPath` is appended
             unless the URL already ends with it. Defaults to this node's public URL.
+    Intake:
+      type: string
+      enum: [webhook, polling]
+      description: >-
+        How the bot's updates arrive. A project that is created without `webhookSecret` defaults to `polling`, which
+        needs feature level 3. Changing this setting never removes another program's webhook.
     WebhookSet:
       type: object
       required: [url, description]
@@ -3180,8 +3235,20 @@ components:
         description: {type: string, description: Telegram's confirmation message.}
     WebhookState:
       type: object
-      required: [url, nodes, pending, lastError, lastErrorAt, problem, pointed, entrances]
+      required: [url, nodes, pending, lastError, lastErrorAt, problem, pointed, entrances, intake, foreign,
+        missingUpdates, pollingError, syncPending, syncError]
       properties:
+        intake: {$ref: '#/components/schemas/Intake'}
+        foreign: {type: boolean, description: Whether the bot has a webhook that is not known as the cluster's own.}
+        missingUpdates:
+          type: array
+          items: {type: string}
+          description: The update types that Roundhouse handles and the webhook's `allowed_updates` lacks.
+        pollingError: {type: [string, 'null'], description: 'Why `getUpdates` fails, or null.'}
+        syncPending:
+          type: boolean
+          description: Whether a change of `token`, `webhookSecret` or `intake` has yet to reach Telegram.
+        syncError: {type: [string, 'null'], description: 'Why that change has failed so far, or null.'}
         url:
           type: [string, 'null']
           description: >-
@@ -3907,7 +3974,9 @@ components:
           pattern: '^[A-Za-z0-9_-]{1,256}$'
           description: >-
             The secret that authenticates Telegram's webhook requests. The secret is stored encrypted and is never
-            returned.
+            returned. It is generated if a new project omits it. A replaced secret stays valid until the leader has
+            registered the new one.
+        intake: {$ref: '#/components/schemas/Intake'}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}
@@ -4217,7 +4286,8 @@ components:
 
             - `botToken`: The token is missing, is rejected by Telegram or belongs to a bot other than `botUsername`.
             - `webhook`: The Telegram webhook is missing, has the wrong path or does not point to a node. The check also
-              reports 100 or more pending updates, and a delivery failure in the last hour.
+              reports 100 or more pending updates, a delivery failure in the last hour, an incomplete
+              `allowed_updates` list, and failures of polling or of registering changed settings.
             - `links`: A link is disabled or expired, leads to a bot other than the token's, uses a deleted pool, or has
               a rule that leads to a project without a bot token.
             - `roster`: The project or a pool has no active member with the `reply` permission.
@@ -4252,13 +4322,16 @@ components:
               link: {$ref: '#/components/schemas/Named'}
               pool: {$ref: '#/components/schemas/Named'}
               session: {$ref: '#/components/schemas/ID'}
+        registerURL:
+          type: string
+          description: Present if passing this URL to `setWebhook` repairs a finding.
         fix:
           description: Human-readable advice, or null if no action is needed.
           type: [string, 'null']
     NewProject:
       allOf: [{$ref: '#/components/schemas/ProjectChange'}]
       type: object
-      required: [name, botUsername, webhookSecret]
+      required: [name, botUsername]
     Member:
       type: object
       required: [agent, permissions, inScope, tags, staleSince]
@@ -4305,6 +4378,7 @@ components:
         name: {type: string}
         botUsername: {type: string}
         hasToken: {type: boolean, description: Whether a bot token is set.}
+        intake: {$ref: '#/components/schemas/Intake'}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
         assignOffline: {$ref: '#/components/schemas/AssignOffline'}

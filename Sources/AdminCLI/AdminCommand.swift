@@ -10,7 +10,8 @@ public struct AdminCommand {
     public static let usages: [String: String] = [
         "project":
             "project list | show PROJECT | create NAME BOT | set PROJECT FIELD... | "
-            + "members PROJECT [MEMBER...] | pools PROJECT | desk PROJECT | webhook PROJECT [URL]",
+            + "members PROJECT [MEMBER...] | pools PROJECT | desk PROJECT | "
+            + "webhook PROJECT [URL] | polling PROJECT [--confirm]",
         "agent": "agent list | show AGENT | create LOGIN NAME | set AGENT FIELD... | offline AGENT",
         "hook":
             "hook list PROJECT | show HOOK | create PROJECT URL EVENT... | set HOOK FIELD... | "
@@ -22,7 +23,7 @@ public struct AdminCommand {
             + "complete SESSION | reopen SESSION | send-file SESSION FILE",
         "customer": "customer show PROJECT USER | erase PROJECT USER | erasures PROJECT",
         "decision": "decision list SESSION | why SESSION",
-        "checkup": "checkup PROJECT",
+        "checkup": "checkup PROJECT [--fix]",
         "whatif": "whatif PROJECT --from TIME [--to TIME] [FIELD...]",
         "export": "export [--to FILE]",
         "import": "import FILE [--dry-run]",
@@ -34,7 +35,7 @@ public struct AdminCommand {
         "new-password-file", "remark", "code", "hand-over", "kind", "caption",
     ]
     /// The flags.
-    public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm"]
+    public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm", "fix"]
 
     let client: AdminClient
     let output: AdminOutput

@@ -115,7 +115,8 @@ extension Command {
             .revokeToken, .addNote, .addRemark, .setTags, .setDeskBook, .makeLink,
             .editLink, .tellURL, .pointWebhook, .setModeration, .moderatedReply, .refuseReply,
             .createHook, .updateHook, .removeHook, .pingHook, .passOverDelivery, .moveSignIn,
-            .eraseCustomer, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile:
+            .eraseCustomer, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile,
+            .reportIntake:
             false
         }
     }

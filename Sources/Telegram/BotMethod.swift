@@ -21,6 +21,8 @@ public enum BotMethod: Hashable, Sendable {
     case answerCallbackQuery(id: Text, text: Text? = nil, showsAlert: Bool = false)
     /// Prepares the download of a file of at most 20 MB.
     case getFile(id: Text)
+    /// Confirms the updates below `offset`, and waits for more of the needed kinds.
+    case getUpdates(offset: Int64?, limit: Int, timeoutSeconds: Int)
     /// Where and how updates are delivered.
     case setWebhook(WebhookSettings)
     /// What the webhook is and how it fares.
@@ -39,6 +41,7 @@ public enum BotMethod: Hashable, Sendable {
         case .sendChatAction: "sendChatAction"
         case .answerCallbackQuery: "answerCallbackQuery"
         case .getFile: "getFile"
+        case .getUpdates: "getUpdates"
         case .setWebhook: "setWebhook"
         case .getWebhookInfo: "getWebhookInfo"
         case .deleteWebhook: "deleteWebhook"
@@ -50,7 +53,8 @@ public enum BotMethod: Hashable, Sendable {
         switch self {
         case .sendMessage: false
         case .getMe, .editMessageText, .editMessageCaption, .deleteMessage, .sendChatAction,
-            .answerCallbackQuery, .getFile, .setWebhook, .getWebhookInfo, .deleteWebhook:
+            .answerCallbackQuery, .getFile, .setWebhook, .getWebhookInfo, .deleteWebhook,
+            .getUpdates:
             true
         }
     }
@@ -105,6 +109,14 @@ public enum BotMethod: Hashable, Sendable {
             if let text { json.field("text", text) }
             if showsAlert { json.field("show_alert", true) }
         case .getFile(let id): json.field("file_id", id)
+        case .getUpdates(let offset, let limit, let timeoutSeconds):
+            if let offset { json.field("offset", offset) }
+            json.field("limit", limit)
+            json.field("timeout", timeoutSeconds)
+            json.key("allowed_updates")
+            json.beginArray()
+            for kind in WebhookSettings.neededUpdates { json.text(kind) }
+            json.endArray()
         case .setWebhook(let settings): settings.write(into: &json)
         case .deleteWebhook(let dropsPending):
             if dropsPending { json.field("drop_pending_updates", true) }
@@ -163,7 +175,7 @@ public struct WebhookSettings: Hashable, Sendable {
 
     /// The kinds of updates that the desk understands.
     public static let neededUpdates: [Text] = [
-        "message", "edited_message", "callback_query", "my_chat_member",
+        "message", "edited_message", "callback_query", "my_chat_member", "message_reaction",
     ]
 
     /// Whether Telegram accepts this secret: 1 to 256 letters, digits, `_` and `-`.

@@ -43,8 +43,8 @@ import Wire
                     WebhookSettings(url: "https://a.example/telegram/1", secret: "s_-1")),
                 "setWebhook",
                 #"{"url":"https://a.example/telegram/1","max_connections":40,"allowed_updates":"#
-                    + #"["message","edited_message","callback_query","my_chat_member"],"#
-                    + #""secret_token":"s_-1"}"#
+                    + #"["message","edited_message","callback_query","my_chat_member","#
+                    + #""message_reaction"],"secret_token":"s_-1"}"#
             ),
             (
                 .setWebhook(

@@ -3,7 +3,14 @@ import Wire
 /// The checkup of a project: ten checks, what each found, what to do.
 extension AdminCommand {
     func checkup(_ project: String) throws {
-        let found = try client.get("/api/v1/projects/\(projectID(project))/checkup")
+        let path = "/api/v1/projects/\(try projectID(project))"
+        var found = try client.get("\(path)/checkup")
+        if arguments.flags.contains("fix"),
+            let url = found["checks"]?.elements?.compactMap({ $0["registerURL"] }).first
+        {
+            try client.send(.post, "\(path)/webhook", ["url": url])
+            found = try client.get("\(path)/checkup")
+        }
         if output.isJSON { return output.show(found) }
         let checks =
             (found["checks"]?.elements ?? []) + ["deliveries", "clocks"].map { found[$0] ?? .null }

@@ -22,7 +22,6 @@ extension AdminCommand {
             let fields = try AdminFields.document(words.dropFirst(3))
             let body: [JSONValue.Member] = [
                 .init("name", .text(Text(words[1]))), .init("botUsername", .text(Text(words[2]))),
-                .init("webhookSecret", .text(Text(Base64URL.string(SecureRandom.bytes(32))))),
             ]
             let made = try client.send(.post, path, .object(body + fields + secrets()))
             output.done("project \(made["id"]?.string ?? "") created", made)
@@ -54,6 +53,12 @@ extension AdminCommand {
             let set = try client.send(
                 .post, "\(path)/\(id)/webhook", ["url": .text(Text(words[2]))])
             output.done("Telegram now delivers updates to \(set["url"]?.string ?? "")", set)
+        case ("polling", 2):
+            let done = try client.send(
+                .post, "\(path)/\(projectID(words[1]))/polling",
+                ["confirm": .bool(arguments.flags.contains("confirm"))])
+            let removed = done["removed"]?.string.map { "; removed the webhook \($0)" } ?? ""
+            output.done("Roundhouse now polls Telegram for updates\(removed)", done)
         default: throw AdminCommand.wrong("project")
         }
     }

@@ -102,7 +102,7 @@ extension Command {
             .addRemark, .setTags, .tellURL, .moderatedReply, .refuseReply, .pingHook,
             .passOverDelivery, .finishDeliveries, .moveSignIn, .eraseSession, .finishErasure,
             .forgetClicks, .tellErased, .formattedReply, .answer, .revise, .reviseQueued,
-            .replyWithFile, .resetTime, .forgetFiles:
+            .replyWithFile, .resetTime, .forgetFiles, .reportIntake:
             nil
         }
     }

@@ -21,7 +21,8 @@ extension Command {
             audited?.by
         case .advance, .update, .clicks, .renewLeases, .closeConnections, .resolveHours,
             .beginEpoch, .startSending, .finishSending, .tellURL, .finishDeliveries, .moveSignIn,
-            .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles, .resetTime:
+            .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles, .resetTime,
+            .reportIntake:
             nil
         }
     }

@@ -75,6 +75,7 @@ enum CommandTag: UInt8, CaseIterable {
     case barSeen = 190
     case renewHiddenLeases = 191
     case resetTime = 210
+    case reportIntake = 211
 }
 
 extension ByteWriter {
@@ -176,6 +177,7 @@ extension Command {
         case .editLink(let id, let by, let version, let settings, let terms):
             writer.put(.editLink, id, by, version, settings, terms)
         case .tellURL(let node, let url): writer.put(.tellURL, node, url)
+        case .reportIntake(let id, let report): writer.put(.reportIntake, id, report)
         case .pointWebhook(let id, let point): writer.put(.pointWebhook, id, point)
         case .createHook(let by, let project, let settings, let secret):
             writer.put(.createHook, by, project, settings, Text(secret))
@@ -297,6 +299,7 @@ extension Command: Coded {
                 try r.take(), by: try r.take(), version: try r.take(), try r.take(), try r.take())
         case .clicksWithFingerprints: self = try Command(fingerprintedClicksFrom: &r)
         case .tellURL: self = .tellURL(node: try r.take(), try r.take())
+        case .reportIntake: self = .reportIntake(try r.take(), try r.take())
         case .pointWebhook: self = .pointWebhook(try r.take(), try r.take())
         case .createHook:
             self = .createHook(

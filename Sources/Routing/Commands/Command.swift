@@ -136,6 +136,8 @@ public enum Command: Hashable, Sendable {
     case tellURL(node: UInt64, Text)
     /// A project's webhook points somewhere else now, or is about to.
     case pointWebhook(ProjectID, WebhookPoint)
+    /// Records what a node has learned about a project's webhook or polling.
+    case reportIntake(ProjectID, IntakeReport)
     /// A new hook of a project, its secret encrypted by the ingress; the outcome has its id.
     case createHook(by: AgentID?, ProjectID, HookSettings, sealedSecret: [UInt8])
     /// Replaces a hook's settings, and its secret unless that is empty.

@@ -98,6 +98,8 @@ extension ProjectSettings: Coded {
         static let timers = More(rawValue: 1)
         static let hours = More(rawValue: 2)
         static let messages = More(rawValue: 4)
+        /// Of the third level. No field follows.
+        static let polling = More(rawValue: 8)
         static let clickRetention = More(rawValue: 16)
     }
 
@@ -107,6 +109,7 @@ extension ProjectSettings: Coded {
         if timers != Timers() { more.insert(.timers) }
         if hours != nil { more.insert(.hours) }
         if messagesPerMinute > 0 { more.insert(.messages) }
+        if intake == .polling { more.insert(.polling) }
         if clickRetentionDays > 0 { more.insert(.clickRetention) }
         return more
     }
@@ -125,6 +128,7 @@ extension ProjectSettings: Coded {
         if found.contains(.timers) { timers = try reader.take() }
         if found.contains(.hours) { hours = try Hours(from: &reader) }
         if found.contains(.messages) { messagesPerMinute = try reader.take() }
+        if found.contains(.polling) { intake = .polling }
         if found.contains(.clickRetention) { clickRetentionDays = try reader.take() }
         guard found == more, !found.isEmpty else {
             throw WireError(.badValue("settings"), offset: start)

@@ -96,6 +96,7 @@ extension Project {
         writer.put(settings)
         writer.put(members)
         writer.put(rosterVersion)
+        if intake != IntakeState() { writer.put(intake) }
         return writer.bytes
     }
 
@@ -104,6 +105,7 @@ extension Project {
         self.init(
             id: id, createdAt: try reader.take(), settings: try reader.take(),
             members: try reader.take(), rosterVersion: try reader.take())
+        if !reader.isAtEnd { intake = try reader.take() }
         try reader.expectEnd()
     }
 }

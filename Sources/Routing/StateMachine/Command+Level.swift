@@ -7,7 +7,7 @@ extension Command {
         switch self {
         // Raising is how a cluster gets there; at the first level already.
         case .raiseLevel(let to): max(to, .second)
-        case .resetTime: .third
+        case .resetTime, .reportIntake: .third
         case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar, .resolveHours,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
@@ -20,7 +20,7 @@ extension Command {
             change.handOver == nil && change.staying == nil
                 && (by != nil || change.passwordHash == nil) ? .first : .second
         case .createProject(_, let settings), .updateProject(_, _, let settings):
-            settings.more.isEmpty ? .first : .second
+            settings.intake == .polling ? .third : settings.more.isEmpty ? .first : .second
         case .createLink(_, let settings), .updateLink(_, _, let settings):
             settings.routes ? .second : .first
         case .update(let update):

@@ -200,6 +200,7 @@ public struct RoutingState: Sendable {
         case .editLink(let id, let by, let version, let settings, let terms):
             updateLink(id, by: by, version: version, settings, terms)
         case .tellURL(let node, let url): tellURL(node, url)
+        case .reportIntake(let id, let report): reportIntake(id, report)
         case .pointWebhook(let id, let point): pointWebhook(id, point)
         case .createHook(let by, let project, let settings, let secret):
             createHook(by: by, project, settings, secret)

@@ -84,7 +84,7 @@ extension Command {
         case .clicks, .createToken, .revokeToken, .addNote, .addRemark, .setTags, .tellURL,
             .pointWebhook, .setModeration, .refuseReply, .createHook, .updateHook, .removeHook,
             .pingHook, .passOverDelivery, .finishDeliveries, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased:
+            .forgetClicks, .tellErased, .reportIntake:
             .advance
         }
     }

@@ -106,7 +106,7 @@ extension Command {
             .reviseQueued, .replyWithFile, .forgetFiles, .refuseReply, .makeLink, .editLink,
             .tellURL, .pointWebhook, .createHook, .updateHook, .removeHook, .pingHook,
             .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn:
+            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn, .reportIntake:
             nil
         }
     }

@@ -39,6 +39,7 @@ public struct JournalBase: Sendable {
             let id = ProjectID(major)
             var project = try Project(id: id, value: value)
             project.settings = project.settings.forJournal
+            project.intake = IntakeState()
             reopening[id] = project.settings.reopenMilliseconds
             return project.encoded()
         case .agent:

@@ -38,6 +38,9 @@ extension APIServer {
         api(.post, "/api/v1/projects/*/webhook", &routes) { server, call throws(Problem) in
             try server.setWebhook(call)
         }
+        api(.post, "/api/v1/projects/*/polling", &routes) { server, call throws(Problem) in
+            try server.startPolling(call)
+        }
         api(.get, "/api/v1/cluster", &routes) { server, call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
             call.respond(server.node.statusView)
@@ -83,11 +86,10 @@ extension APIServer {
         var settings = ProjectSettings(name: Text(""), botUsername: Text(""))
         guard body.name != nil else { throw .invalid("The field name is missing.") }
         guard body.botUsername != nil else { throw .invalid("The field botUsername is missing.") }
-        guard body.webhookSecret != nil else {
-            throw .invalid(
-                "The field webhookSecret is missing.",
-                hint: "Choose 1 to 256 characters from A-Z a-z 0-9 _ - and pass the same value to "
-                    + "setWebhook.")
+        if body.webhookSecret == nil {
+            let secret = Text(Base64URL.string(SecureRandom.bytes(32)))
+            settings.sealedSecret = secrets.seal(secret, for: .webhookSecret)
+            if node.level >= .third { settings.intake = .polling }
         }
         try body.apply(to: &settings, secrets: secrets)
         call.submit(.createProject(by: call.caller.agent, settings)) { [self] id in
@@ -107,6 +109,10 @@ extension APIServer {
         let command = Command.updateProject(project.id, by: call.caller.agent, settings)
         call.submit(command) { [self] _ in
             if let project = state.project(project.id) { services.hours.resolve(project) }
+            // At level 3 the command itself starts the sync.
+            if node.level < .third, settings.needsSync(after: project.settings) {
+                services.intake.requestSync(project.id)
+            }
             respondProject(project.id, call)
         }
     }

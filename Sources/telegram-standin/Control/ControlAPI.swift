@@ -7,6 +7,8 @@ import Wire
 ///     GET    /standin/stats
 ///     GET    /standin/bots                              POST {token, username, name?}
 ///     POST   /standin/bots/B/revoke                     {token?}
+///     POST   /standin/bots/B/renumber                   {from}: restarts the update IDs
+///     POST   /standin/bots/B/refuse-webhook             the next webhook's host is unknown
 ///     POST   /standin/bots/B/updates                    {kind: value}: any update
 ///     GET    /standin/bots/B/deliveries?from=N&limit=N  attempts at the webhook
 ///     GET    /standin/bots/B/calls                      calls that name a chat: when each came

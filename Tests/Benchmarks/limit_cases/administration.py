@@ -53,6 +53,12 @@ def set_members(world: World, op: Operation) -> None:
             body=[{**first, "tags": [f"{n:x}" for n in range(30_000)]}])
 
 
+@case("startPolling")
+def start_polling(world: World, op: Operation) -> None:
+    op.worst("the largest project", world.project, body={"confirm": True})
+    world.call("POST", f"/projects/{world.project}/webhook", {"url": world.node.url})
+
+
 @case("setWebhook")
 def set_webhook(world: World, op: Operation) -> None:
     # Telegram accepts one setWebhook a second, and building the project has just sent one.

@@ -175,6 +175,8 @@ def projects(desk: Desk, agent, parts, body):
     if parts[2:] == ["webhook"]:
         return 200, {"url": "https://b.example" + desk.project_view(parts[1])["webhookPath"],
                      "nodes": [2], "pending": 3, "lastError": None, "lastErrorAt": None,
+                     "intake": "webhook", "foreign": False, "missingUpdates": [],
+                     "pollingError": None, "syncPending": False, "syncError": None,
                      "problem": None, "entrances": [], "pointed": {
                          "url": "", "node": 2, "gone": 1, "by": None, "confirmed": True,
                          "at": "2026-01-01T00:00:00.000Z"}}

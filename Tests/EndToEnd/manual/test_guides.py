@@ -7,7 +7,7 @@ import time
 
 import pytest
 from driver.api import request
-from driver.waiting import pause, wait_until
+from driver.waiting import wait_until
 from manual_pages import DOCS, code_blocks
 from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
 
@@ -50,8 +50,9 @@ def test_managers(reader):
         token = BOT_TOKEN + "2"
         reader.telegram.post(f"/standin/bots/{BOT}/revoke", {"token": token})
         (reader.directory / "bot.token").write_text(token)
-        pause(1)  # Telegram accepts one setWebhook per second, and the tutorial has just sent one.
-        page.run_through("project webhook")
+        page.run_through("--bot-token-file")
+        reader.customer_writes(DANIEL, "Daniel", "Are you still there?")
+        page.run_through("project polling")
         checks = reader.admin.get(f"/api/v1/projects/{project['id']}/checkup")["checks"]
         assert [check["verdict"] for check in checks[:2]] == ["ok", "ok"]
 

@@ -219,7 +219,7 @@ import Wire
             .pingHook, .passOverDelivery, .finishDeliveries, .moveSignIn, .eraseSession,
             .finishErasure, .forgetClicks, .tellErased, .formattedReply, .revise, .reviseQueued,
             .answer, .replyWithFile, .forgetFiles, .barSeen, .renewHiddenLeases,
-            .signInFromNetwork, .resetTime,
+            .signInFromNetwork, .resetTime, .reportIntake,
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [.bootstrap, .raiseLevel, .through, .ifUnchanged]

@@ -96,6 +96,7 @@ import Wire
     ) -> Bool {
         switch RowTable(rawValue: key.table) {
         case .agent: state.agent(AgentID(key.major))!.encoded(at: .first).count == count
+        case .project: state.project(ProjectID(key.major))!.withoutIntake.encoded().count == count
         case .link: state.link(LinkID(key.major))!.encoded(at: .first).count == count
         case .click: try! Click(value: value).encodedAlone().count == count
         case .outbox:
@@ -115,6 +116,14 @@ import Wire
             guard let decoded = try? Command.decode(&reader), reader.isAtEnd else { continue }
             #expect(bytes(decoded) == noise, "one encoding for each value")
         }
+    }
+}
+
+extension Project {
+    fileprivate var withoutIntake: Project {
+        var project = self
+        project.intake = IntakeState()
+        return project
     }
 }
 

@@ -96,8 +96,14 @@ enum Samples {
     static var commands: [Command] {
         office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
-            + files + unreachable + whole + seen + [signInFromNetwork, .resetTime]
+            + files + unreachable + whole + seen + [signInFromNetwork, .resetTime] + intake
     }
+
+    private static let intake: [Command] = [
+        .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),
+        .reportIntake(ProjectID(8), .syncFailed(9, IntakeFailure(.rejected, "no"))),
+        .reportIntake(ProjectID(8), .polled(nil)),
+    ]
 
     private static let signInFromNetwork = Command.signIn(
         AgentID(2), tokenHash: [9, 8, 7], idleMilliseconds: 1000, absoluteMilliseconds: 2000,
