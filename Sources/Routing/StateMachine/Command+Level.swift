@@ -7,7 +7,7 @@ extension Command {
         switch self {
         // Raising is how a cluster gets there; at the first level already.
         case .raiseLevel(let to): max(to, .second)
-        case .resetTime: .third
+        case .resetTime, .reportIntake: .third
         case .resolveHours(_, let hours, _): hours.level
         case .createProject(_, let settings) where settings.hours?.level == .third,
             .updateProject(_, _, let settings) where settings.hours?.level == .third:
@@ -24,7 +24,7 @@ extension Command {
             change.handOver == nil && change.staying == nil
                 && (by != nil || change.passwordHash == nil) ? .first : .second
         case .createProject(_, let settings), .updateProject(_, _, let settings):
-            settings.more.isEmpty ? .first : .second
+            settings.intake == .polling ? .third : settings.more.isEmpty ? .first : .second
         case .createLink(_, let settings), .updateLink(_, _, let settings):
             settings.routes ? .second : .first
         case .update(let update) where update.extras?.context != nil: .third
