@@ -19,6 +19,12 @@ struct ChunkedBody: Sendable {
     /// A body that may have this many bytes of data.
     init(maxBodyBytes: Int) { self.maxBodyBytes = maxBodyBytes }
 
+    /// Removes and returns the data so far, which then no longer counts against the bound.
+    mutating func takeBody() -> [UInt8] {
+        defer { body = [] }
+        return body
+    }
+
     /// Digits of a chunk's size, leading zeros included.
     private static let maxSizeDigits = 16
 

@@ -25,6 +25,8 @@ public struct HTTPClientConnection: Sendable {
     private var hasPeerClosed = false
     /// The head of the response whose body was begun last, also when the body can't be read.
     public private(set) var head: HTTPResponse?
+    /// Whether the caller drains bodies with `takeBody`, so that no memory is reserved for them.
+    public var streamsBody = false
 
     /// A fresh connection.
     public init(limits: HTTPLimits = HTTPLimits(maxBodyBytes: 1 << 20)) {
@@ -85,6 +87,23 @@ public struct HTTPClientConnection: Sendable {
         } catch {
             finish()
             throw error
+        }
+    }
+
+    /// After `nextResponse` returned nil: removes and returns the body received so far. The
+    /// response will contain only the rest. The caller must bound a body of unknown length.
+    public mutating func takeBody() -> [UInt8] {
+        guard case .body(let response, let reader, let keepAlive) = state else { return [] }
+        switch reader {
+        case .length(let count):
+            let taken = min(count, buffer.count)
+            state = .body(response, .length(count - taken), keepAlive: keepAlive)
+            return taken == 0 ? [] : buffer.take(taken)
+        case .chunked(var chunks):
+            let bytes = chunks.takeBody()
+            state = .body(response, .chunked(chunks), keepAlive: keepAlive)
+            return bytes
+        case .untilClose: return buffer.isEmpty ? [] : buffer.take(buffer.count)
         }
     }
 
@@ -167,7 +186,7 @@ public struct HTTPClientConnection: Sendable {
                 throw HTTPError(502, "the body is too large")
             }
             // Growing by doubling would copy a large file in single long steps.
-            buffer.reserve(count)
+            if !streamsBody { buffer.reserve(count) }
             reader = .length(count)
         case .chunked:
             reader = .chunked(ChunkedBody(maxBodyBytes: limits.maxBodyBytes))

@@ -13,6 +13,8 @@ public struct HTTPLimits: Sendable, Equatable {
     /// Whether the owner is asked before a larger body than that is refused; see
     /// `HTTPServerConnection.question`. A chunked body has no length to ask about.
     public var asksForLargeBodies = false
+    /// Requests about which the owner is asked even though their bodies are within the bound.
+    public var uploads: Uploads?
     /// Bytes of chunk extensions in one body, which nobody needs. Past it: 400.
     public var maxChunkExtensionBytes = 4 << 10
     /// Bytes that may wait behind an unanswered request before `wantsInput` turns false.
@@ -25,6 +27,26 @@ public struct HTTPLimits: Sendable, Equatable {
     public init(maxBodyBytes: Int, bodyLimits: [BodyLimit] = []) {
         self.maxBodyBytes = maxBodyBytes
         self.bodyLimits = bodyLimits
+    }
+
+    /// The requests that upload files.
+    public struct Uploads: Sendable, Equatable {
+        /// How their paths end.
+        public var pathSuffix: [UInt8]
+        /// The largest body that is read without asking.
+        public var maxUnaskedBytes: Int
+
+        /// Uploads to paths that end with `pathSuffix`.
+        public init(pathSuffix: String, maxUnaskedBytes: Int) {
+            self.pathSuffix = Array(pathSuffix.utf8)
+            self.maxUnaskedBytes = maxUnaskedBytes
+        }
+
+        /// Whether the owner is asked about this request's body.
+        func needsAsking(_ request: HTTPRequest, byteCount: Int) -> Bool {
+            byteCount > maxUnaskedBytes
+                && request.path.reversed().starts(with: pathSuffix.reversed())
+        }
     }
 
     /// A bound for the bodies of one part of the site.

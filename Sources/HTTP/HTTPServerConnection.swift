@@ -74,8 +74,8 @@ public struct HTTPServerConnection: Sendable {
         }
     }
 
-    /// A request whose body is larger than its path's bound, and the body's length: only with
-    /// `HTTPLimits.asksForLargeBodies`. Nothing of the body is read before `takeBody` or
+    /// A request whose body is an upload or above its path's bound, and the body's length: only
+    /// with `HTTPLimits.asksForLargeBodies`. Nothing of the body is read before `takeBody` or
     /// `refuseBody` says what becomes of it; look after `nextRequest` returned nil.
     public var question: (request: HTTPRequest, byteCount: Int)? {
         guard case .asking(let request, let byteCount, _) = state else { return nil }
@@ -303,7 +303,8 @@ public struct HTTPServerConnection: Sendable {
         let maxBytes = maxBodyBytes(of: head.request)
         switch head.body {
         case .length(let count):
-            guard count <= maxBytes else {
+            let isUpload = limits.uploads?.needsAsking(head.request, byteCount: count) ?? false
+            guard count <= maxBytes, !isUpload else {
                 guard limits.asksForLargeBodies else {
                     throw HTTPError(413, "the body is too large")
                 }

@@ -26,8 +26,6 @@ package final class HTTPFront {
     fileprivate static let maxHeldBytes = 256 << 20
     /// The same limit for the responses to one account.
     fileprivate static let maxHeldBytesPerAccount = 160 << 20
-    /// So fast a large body must come, beside the time of every request: 20 MB have 330 seconds.
-    fileprivate static let slowestBytesPerSecond = 64 << 10
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
     private static let maxRequestLineBytes = 14 << 10
     /// The answer to a body that is larger than anybody's may be here.
@@ -36,6 +34,7 @@ package final class HTTPFront {
     fileprivate let loop: EventLoop
     fileprivate let limits: HTTPLimits
     fileprivate let requestTime: Duration
+    fileprivate let idleTime: Duration
     fileprivate let trustedProxies: Set<String>
     fileprivate var date = Text("")
     /// The memory that unfinished responses hold.
@@ -57,10 +56,11 @@ package final class HTTPFront {
         self.loop = loop
         limits = HTTPFront.limits(bounds)
         requestTime = .seconds(bounds.requestSeconds)
+        idleTime = .seconds(bounds.idleSeconds)
         self.trustedProxies = trustedProxies
         var listening = ListenerLimits()
         listening.maxConnections = bounds.connections
-        listening.connection.idleTimeout = .seconds(bounds.idleSeconds)
+        listening.connection.idleTimeout = idleTime
         listening.connection.writeTimeout = .seconds(bounds.writeSeconds)
         listener = try Listener(
             loop: loop, host: listen.ip, port: listen.port, limits: listening, tls: tls)
@@ -96,6 +96,7 @@ package final class HTTPFront {
         limits.maxHeadBytes = bounds.headBytes
         limits.maxRequestLineBytes = min(HTTPFront.maxRequestLineBytes, bounds.headBytes)
         limits.asksForLargeBodies = true
+        limits.uploads = HTTPLimits.Uploads(pathSuffix: "/files", maxUnaskedBytes: bodyUnit)
         return limits
     }
 
@@ -151,11 +152,16 @@ package struct Exchange {
     package func respond(_ response: HTTPResponse) { session.respond(response) }
     /// Whether `begin` was called and the last part has not been sent.
     package var isStreaming: Bool { session.machine.isStreaming }
-    /// Starts a response of unknown length with its first part. `next` is called when the client
-    /// is ready for more, and never if the client has gone or asked for the head only.
-    package func begin(_ response: HTTPResponse, then next: @escaping () -> Void) {
-        session.begin(response, then: next)
+    /// Starts a response with its first part; `byteCount` is the whole body's length, if known.
+    /// `next` is called when the client is ready for more, and never if the client has gone or
+    /// asked for the head only.
+    package func begin(
+        _ response: HTTPResponse, byteCount: Int? = nil, then next: @escaping () -> Void
+    ) {
+        session.begin(response, byteCount: byteCount, then: next)
     }
+    /// Keeps a silent connection open until the response ends. The write timeout still applies.
+    package func suspendIdleTimeout() { session.suspendIdleTimeout() }
     /// Sends a further part after `begin`; without `next` it is the last.
     package func send(_ part: [UInt8], then next: (() -> Void)?) {
         session.send(part[...], then: next)
@@ -177,8 +183,8 @@ package struct LargeBody {
     package let byteCount: Int
 
     /// It is read, and the request comes to `onRequest` then. `room` is kept until that is answered
-    /// or the connection ends.
-    package func take(holding room: AnyObject) { head.session.take(byteCount, holding: room) }
+    /// or the connection ends. The body has no deadline: only the idle timeout applies.
+    package func take(holding room: AnyObject) { head.session.take(holding: room) }
     /// It is not read: this is the answer, and the connection ends.
     package func refuse(_ response: HTTPResponse) { head.session.refuseBody(response) }
 }
@@ -220,9 +226,9 @@ private final class HTTPSession {
     private var isPaused = false
     /// Whether somebody was asked about a large body.
     private var hasAsked = false
-    /// What was set aside for the large body that is being read, and how much longer it may take.
+    /// What was set aside for the large body that is being read.
     private var room: AnyObject?
-    private var extraTime: Duration = .zero
+    private var isIdleTimeoutSuspended = false
     /// The bytes received since the last response, and their share of `HTTPFront.bodyBytes`.
     private var received = 0
     private var bodyTickets: [Quota.Ticket] = []
@@ -259,7 +265,7 @@ private final class HTTPSession {
             repeat {
                 while let request = try machine.nextRequest() {
                     let exchange = Exchange(request: request, session: self, room: room)
-                    (room, extraTime) = (nil, .zero)
+                    room = nil
                     dispatch(exchange)
                 }
             } while ask()
@@ -310,11 +316,10 @@ private final class HTTPSession {
     }
 
     /// The large body is wanted, unless its sender has gone.
-    func take(_ byteCount: Int, holding room: AnyObject) {
+    func take(holding room: AnyObject) {
         guard connection.isOpen, machine.question != nil else { return }
         machine.takeBody()
         self.room = room
-        extraTime = .seconds(byteCount / HTTPFront.slowestBytesPerSecond)
         hasAsked = false
         liftDeadline()
         if !isPumping { pump() }
@@ -330,8 +335,9 @@ private final class HTTPSession {
     /// After every step: the deadline of a half-read request, backpressure, and the end.
     private func settle() {
         switch machine.phase {
+        case .readingBody where room != nil: liftDeadline()
         case .readingHead, .readingBody:
-            if !hasDeadline { connection.setDeadline(after: front.requestTime + extraTime) }
+            if !hasDeadline { connection.setDeadline(after: front.requestTime) }
             hasDeadline = true
         case .idle, .asking, .answering, .upgraded, .finished:
             liftDeadline()
@@ -351,6 +357,11 @@ private final class HTTPSession {
         hasDeadline = false
     }
 
+    func suspendIdleTimeout() {
+        isIdleTimeoutSuspended = true
+        connection.idleTimeout = nil
+    }
+
     func respond(_ response: HTTPResponse) {
         guard connection.isOpen else { return }
         guard !machine.isStreaming else { return connection.close(afterFlush: false) }
@@ -360,13 +371,13 @@ private final class HTTPSession {
     }
 
     /// Starts a response that is sent in parts; without `next` its body is complete.
-    func begin(_ response: HTTPResponse, then next: (() -> Void)?) {
+    func begin(_ response: HTTPResponse, byteCount: Int? = nil, then next: (() -> Void)?) {
         guard connection.isOpen else { return }
         let count = response.body.count
         heldBytes = next == nil ? count : heldBytes + count + HTTPFront.partBytes
         connection.write {
             machine.beginResponse(
-                response, byteCount: next == nil ? count : nil, date: front.date, into: &$0)
+                response, byteCount: next == nil ? count : byteCount, date: front.date, into: &$0)
         }
         if machine.isStreaming { send(response.body[...], then: next) } else { finishResponse() }
     }
@@ -389,6 +400,10 @@ private final class HTTPSession {
 
     private func finishResponse() {
         heldBytes = 0
+        if isIdleTimeoutSuspended {
+            isIdleTimeoutSuspended = false
+            connection.idleTimeout = front.idleTime
+        }
         releaseBody()
         // Inside `pump` the loop there goes on; an answer that comes later starts it again.
         if !isPumping { pump() }

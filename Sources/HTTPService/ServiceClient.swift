@@ -4,7 +4,7 @@ import Transport
 
 /// Requests to one server over a few kept connections, one at a time on each. Loop's thread only.
 ///
-/// With `https` the chain and the host's name are verified.
+/// With `https` the chain and the host's name are verified, also through a proxy.
 package final class ServiceClient {
     /// Bounds of a client.
     package struct Limits {
@@ -14,6 +14,9 @@ package final class ServiceClient {
         package var connect: Duration = .seconds(10)
         /// From a request to the end of its answer.
         package var answer: Duration = .seconds(30)
+        /// For file transfers: how long a body may make no progress, in either direction. `answer`
+        /// then covers only the wait between the delivered request and the response's first byte.
+        package var stall: Duration?
         /// An unused connection is closed after this.
         package var idle: Duration = .seconds(20)
         /// Bytes of an answer.
@@ -35,11 +38,15 @@ package final class ServiceClient {
     }
     /// Told once per request.
     package typealias Completion = (Result<HTTPResponse, Failure>) -> Void
+    /// Takes the head of a 200 response and the next bytes of its body. Returning false aborts the
+    /// request. The completion's response contains only the rest of the body.
+    package typealias BodyReceiver = (HTTPResponse, [UInt8]) -> Bool
 
     private struct Call {
         var request: HTTPRequest
         /// Asked when it has a connection and is about to be written: whether it is still wanted.
         var begin: (() -> Bool)?
+        var onBody: BodyReceiver?
         var completion: Completion
     }
 
@@ -48,6 +55,7 @@ package final class ServiceClient {
     /// What the server is called in messages.
     private let name: String
     private let tls: TLSClientContext?
+    private let proxy: ProxyURL?
     private let resolver: Resolver
     private let limits: Limits
     private let permits: (SocketAddress) -> Bool
@@ -56,16 +64,18 @@ package final class ServiceClient {
     private var waiting: [Call] = []
 
     /// A client of the server at `url`; `tls` is needed when it is `https`. It talks only to
-    /// addresses that `permits` says yes to.
+    /// addresses that `permits` says yes to. A proxy resolves names itself, so `permits` does not
+    /// apply with one.
     package init(
         loop: EventLoop, url: ServiceURL, name: String, tls: TLSClientContext?,
-        resolver: Resolver, limits: Limits,
+        proxy: ProxyURL? = nil, resolver: Resolver, limits: Limits,
         permits: @escaping (SocketAddress) -> Bool = { _ in true }
     ) {
         self.loop = loop
         self.url = url
         self.name = name
         self.tls = tls
+        self.proxy = proxy
         self.resolver = resolver
         self.limits = limits
         self.permits = permits
@@ -74,16 +84,17 @@ package final class ServiceClient {
     /// A client of the same server, with connections and limits of its own.
     package func sibling(limits: Limits) -> ServiceClient {
         ServiceClient(
-            loop: loop, url: url, name: name, tls: tls, resolver: resolver, limits: limits,
-            permits: permits)
+            loop: loop, url: url, name: name, tls: tls, proxy: proxy, resolver: resolver,
+            limits: limits, permits: permits)
     }
 
     /// Sends a request; the caller gives `Host`. `begin` is asked once it has a connection and is
     /// about to be written, which may be later, or never; after a no it is not sent.
     package func send(
-        _ request: HTTPRequest, begin: (() -> Bool)? = nil, completion: @escaping Completion
+        _ request: HTTPRequest, begin: (() -> Bool)? = nil, onBody: BodyReceiver? = nil,
+        completion: @escaping Completion
     ) {
-        let call = Call(request: request, begin: begin, completion: completion)
+        let call = Call(request: request, begin: begin, onBody: onBody, completion: completion)
         while let connection = idle.popLast() {
             if connection.isReady {
                 run(call, on: connection)
@@ -98,27 +109,39 @@ package final class ServiceClient {
         if connections < limits.connections { connect() }
     }
 
+    /// Names the proxy in messages.
+    private var route: String { proxy.map { " through the proxy \($0)" } ?? "" }
+
+    private func dial(_ completion: @escaping (Result<Connection, TransportError>) -> Void) {
+        let tls = url.isSecure ? tls : nil
+        guard let proxy else {
+            return loop.connect(
+                host: url.host, port: url.port, resolver: resolver, tls: tls,
+                timeout: limits.connect, permits: permits, completion: completion)
+        }
+        ProxyTunnel(
+            loop: loop, proxy: proxy, server: url, tls: tls, timeout: limits.connect,
+            completion: completion
+        ).open(resolver: resolver)
+    }
+
     private func connect() {
         connections += 1
-        loop.connect(
-            host: url.host, port: url.port, resolver: resolver, tls: url.isSecure ? tls : nil,
-            timeout: limits.connect, permits: permits
-        ) { [weak self] result in
+        dial { [weak self] result in
             guard let self else {
                 if case .success(let connection) = result { connection.close(afterFlush: false) }
                 return
             }
             switch result {
             case .success(let connection):
-                adopt(ServiceConnection(connection, limits))
+                adopt(ServiceConnection(connection, limits, route: route))
             case .failure(let error):
                 connections -= 1
                 // Every waiting call would meet the same; their owners decide when to try again.
                 let calls = waiting
                 waiting = []
-                for call in calls {
-                    call.completion(.failure(.notSent("\(name) can't be reached: \(error)")))
-                }
+                let reason = "\(name) can't be reached\(route): \(error)"
+                for call in calls { call.completion(.failure(.notSent(reason))) }
             }
         }
     }
@@ -147,7 +170,7 @@ package final class ServiceClient {
             call.completion(.failure(.notSent("the call is not wanted any more")))
             return release(connection)
         }
-        connection.send(call.request) { [weak self] result in
+        connection.send(call.request, onBody: call.onBody) { [weak self] result in
             call.completion(result)
             self?.release(connection)
         }
@@ -165,13 +188,25 @@ private final class ServiceConnection {
     private var unsent: ArraySlice<UInt8> = []
     /// A larger body is written in parts, so that copying and encrypting it never stalls the loop.
     private static let partBytes = 256 << 10
+    private var onBody: ServiceClient.BodyReceiver?
+    /// Runs while a transfer's request is on its way.
+    private var progressTimer: LoopTimer?
+    private static let progressInterval: Duration = .milliseconds(250)
+    /// A proxy or a self-hosted server can accept a request long before it has forwarded it, and
+    /// that progress is invisible. The wait for the response allows for forwarding at this rate.
+    private static let forwardedBytesPerSecond = 32 << 10
 
-    init(_ connection: Connection, _ limits: ServiceClient.Limits) {
+    init(_ connection: Connection, _ limits: ServiceClient.Limits, route: String) {
         self.connection = connection
         self.limits = limits
         machine = HTTPClientConnection(limits: HTTPLimits(maxBodyBytes: limits.answerBytes))
         connection.idleTimeout = limits.idle
+        if limits.stall != nil { connection.writeTimeout = nil }
         connection.onReceive = { bytes in
+            if let stall = limits.stall {
+                self.progressTimer?.cancel()
+                connection.setDeadline(after: stall)
+            }
             self.machine.receive(bytes)
             self.advance()
         }
@@ -182,25 +217,52 @@ private final class ServiceConnection {
         }
         connection.onClosed = { reason in
             let completion = self.completion
-            self.completion = nil
+            (self.completion, self.onBody) = (nil, nil)
+            self.progressTimer?.cancel()
             self.onClosed?()
             if limits.isHeadEnough, let head = self.machine.head {
                 completion?(.success(head))
             } else {
-                completion?(.failure(.lost("the connection ended before the answer: \(reason)")))
+                let text = "the connection\(route) ended before the answer: \(reason)"
+                completion?(.failure(.lost(text)))
             }
         }
     }
 
     var isReady: Bool { connection.isOpen && machine.canSend && completion == nil }
 
-    func send(_ request: HTTPRequest, _ completion: @escaping ServiceClient.Completion) {
+    func send(
+        _ request: HTTPRequest, onBody: ServiceClient.BodyReceiver?,
+        _ completion: @escaping ServiceClient.Completion
+    ) {
         self.completion = completion
+        self.onBody = onBody
+        machine.streamsBody = onBody != nil
         connection.idleTimeout = nil
         connection.setDeadline(after: limits.answer)
         connection.write { machine.sendHead(of: request, into: &$0) }
         unsent = request.body[...]
         sendPart()
+        if limits.stall != nil { watchProgress(bodyBytes: request.body.count, undelivered: nil) }
+    }
+
+    /// Moves the deadline whenever the peer has acknowledged more of the request. Writes are no
+    /// measure of that, because the kernel buffers megabytes.
+    private func watchProgress(bodyBytes: Int, undelivered before: Int?) {
+        let undelivered = unsent.count + connection.unacknowledgedBytes
+        guard undelivered > 0 else {
+            let forwarding = Duration.seconds(bodyBytes / Self.forwardedBytesPerSecond)
+            return connection.setDeadline(after: limits.answer + forwarding)
+        }
+        if undelivered != before { connection.setDeadline(after: limits.stall) }
+        progressTimer = connection.loop.schedule(after: Self.progressInterval) { [weak self] in
+            self?.watchProgress(bodyBytes: bodyBytes, undelivered: undelivered)
+        }
+    }
+
+    private func passOnBody() {
+        guard let onBody, let head = machine.head, head.status == 200 else { return }
+        if !onBody(head, machine.takeBody()) { connection.close(afterFlush: false) }
     }
 
     private func sendPart() {
@@ -211,11 +273,11 @@ private final class ServiceConnection {
 
     private func advance() {
         do {
-            guard let response = try machine.nextResponse() else { return }
+            guard let response = try machine.nextResponse() else { return passOnBody() }
             connection.setDeadline(after: nil)
             connection.idleTimeout = limits.idle
             let completion = self.completion
-            self.completion = nil
+            (self.completion, onBody) = (nil, nil)
             // After an early response the rest of the body would precede the next request.
             if machine.shouldClose || !unsent.isEmpty { connection.close(afterFlush: false) }
             completion?(.success(response))

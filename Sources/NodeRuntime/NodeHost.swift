@@ -56,6 +56,9 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private let hookNames: Resolver
     private let botTrust: TLSClientContext?
     private let hookTrust: TLSClientContext
+    private let botProxy: ProxyURL?
+    /// Nil unless `telegram.filesDirectory` is set.
+    let localBotFiles: LocalBotFiles?
     private let descriptors: DescriptorBudget
     private let connectionWatch: ConnectionWatch
     /// How many snapshots this process has installed, and sent.
@@ -85,12 +88,25 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         publicTLS = checked.publicTLS
         botTrust = checked.botTrust
         hookTrust = checked.hookTrust
+        botProxy = checked.botProxy?.url
+        if let proxy = checked.botProxy {
+            log.info(
+                "using a proxy for the Bot API",
+                ["proxy": .text("\(proxy.url)"), "source": .text(proxy.source)])
+        }
         descriptors = checked.descriptors
         loop = try EventLoop()
         stalls = StallWatch(loop: loop, log: log)
         worker = try WorkerPool(name: "starter", threads: 1, queueLimit: 16)
         botNames = try Resolver(loop: loop)
         hookNames = try Resolver(loop: loop)
+        if let path = configuration.telegram.filesDirectory {
+            let files = BotFilesDirectory(
+                path: path, serverPath: configuration.telegram.serverFilesDirectory)
+            localBotFiles = try LocalBotFiles(loop: loop, directory: files)
+        } else {
+            localBotFiles = nil
+        }
         var bounds = configuration.limits
         bounds.connections = descriptors.publicConnections
         publicFront = try HTTPFront(
@@ -223,7 +239,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
                 file: "configuration", path: "$.telegram.apiURL", detail: "is not a valid URL")
         }
         return BotClient(
-            loop: loop, url: url, tls: botTrust, resolver: botNames,
+            loop: loop, url: url, tls: botTrust, proxy: botProxy, resolver: botNames,
             maxConnections: configuration.limits.botConnections)
     }
 

@@ -26,7 +26,7 @@ public final class Connection {
     /// Whether the peer has said that it will send no more.
     public internal(set) var hasPeerFinished = false
 
-    /// How far its life has come. Each phase leads only to later ones.
+    /// How far its life has come. Each phase leads only to later ones, except in `startTLS`.
     enum Phase {
         case connecting
         case handshaking
@@ -98,6 +98,10 @@ public final class Connection {
     public var peerURI: String? { tls?.peerURI }
     /// Bytes written that the kernel has not taken.
     public var pendingWriteBytes: Int { output.count + records.count }
+    /// Bytes written that the peer has not acknowledged, including those in the kernel's buffer.
+    public var unacknowledgedBytes: Int {
+        phase == .closed ? 0 : pendingWriteBytes + sendQueueBytes(of: fd)
+    }
     /// This side's address.
     public var localAddress: SocketAddress? { phase == .closed ? nil : boundAddress(of: fd) }
 
@@ -106,6 +110,8 @@ public final class Connection {
         get { idleNanoseconds == 0 ? nil : .nanoseconds(idleNanoseconds) }
         set {
             loop.checkThread()
+            // Time without a timeout does not count as idle.
+            if idleNanoseconds == 0 { lastActivity = loop.now }
             idleNanoseconds = newValue?.nanosecondsClamped ?? 0
             guard idleNanoseconds > 0, phase != .closed else { return }
             arm(at: loop.now + idleNanoseconds)

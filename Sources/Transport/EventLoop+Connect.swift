@@ -14,9 +14,7 @@ extension EventLoop {
         let name = serverName ?? address.ip
         let session = tls?.session(serverName: name)
         guard tls == nil || session != nil else {
-            let failure = TLSFailure(
-                kind: .protocolError, description: "\"\(name)\" is not a valid TLS server name")
-            return later { completion(.failure(.tls(failure))) }
+            return later { completion(.failure(.tls(.invalidServerName(name)))) }
         }
         connect(
             to: address, session: session, timeout: timeout, limits: limits, completion: completion)

@@ -21,6 +21,12 @@ func pendingError(of fd: Int32) -> Int32 {
     return code
 }
 
+/// The bytes in the kernel's send queue: unsent, or sent and not acknowledged.
+func sendQueueBytes(of fd: Int32) -> Int {
+    var count: Int32 = 0
+    return ioctl(fd, UInt(TIOCOUTQ), &count) == 0 ? Int(count) : 0
+}
+
 /// This side's address.
 func boundAddress(of fd: Int32) -> SocketAddress? {
     var storage = sockaddr_storage()

@@ -18,6 +18,8 @@ public enum TransportError: Error, Equatable, Sendable, CustomStringConvertible 
     case overloaded(what: String)
     /// None of a host's addresses is one that the caller wants to talk to.
     case notPermitted(host: String)
+    /// A proxy did not open a tunnel.
+    case tunnel(detail: String)
     /// The peer hung up before the connection stood.
     case closed
 
@@ -34,6 +36,7 @@ public enum TransportError: Error, Equatable, Sendable, CustomStringConvertible 
         case .certificate(let file, let detail): "\(file): \(detail)"
         case .overloaded(let what): "\(what) is full"
         case .notPermitted(let host): "\(host) resolves to an address that is not allowed"
+        case .tunnel(let detail): "the proxy opened no tunnel: \(detail)"
         case .closed: "the peer closed the connection during setup"
         }
     }
@@ -64,6 +67,10 @@ public struct TLSFailure: Error, Equatable, Sendable, CustomStringConvertible {
     public let kind: Kind
     /// One sentence for the operator.
     public let description: String
+
+    static func invalidServerName(_ name: String) -> TLSFailure {
+        TLSFailure(kind: .protocolError, description: "\"\(name)\" is not a valid TLS server name")
+    }
 }
 
 /// Why a connection ended.

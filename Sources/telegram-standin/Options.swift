@@ -17,6 +17,10 @@ struct Options {
     var bots: [(token: Text, username: Text)] = []
     /// Whether webhooks may be plain HTTP and on any port, as with the real server's local mode.
     var allowsAnyWebhook = false
+    /// Local mode: `getFile` writes the file below this directory and returns its path.
+    var localDirectory: String?
+    /// The directory's path in `getFile` results, as if the server ran in a container.
+    var reportedDirectory: String?
     /// How long one of Telegram's seconds takes: retries, timeouts and lifetimes are multiplied.
     var timeScale = 1.0
     /// Messages to one chat.
@@ -39,6 +43,8 @@ struct Options {
           --webhook-ca FILE         PEM CA certificate to trust when calling webhooks
           --bot TOKEN:USERNAME      create this bot at startup; can be repeated
           --allow-http-webhooks     accept plain HTTP webhook URLs and any port
+          --local DIR               local mode: getFile stores files in DIR and returns their paths
+          --local-as DIR            report those paths under DIR, like a server in a container
           --time-scale FACTOR       multiply webhook retry delays, timeouts and lifetimes
           --chat-rate N[/BURST]     messages per second per chat (default 1/3); 0 means no limit
           --bot-rate N[/BURST]      messages per second per bot (default 30/30); 0 means no limit
@@ -69,6 +75,9 @@ struct Options {
         guard (options.certificateFile == nil) == (options.keyFile == nil) else {
             throw OptionError("--tls-cert and --tls-key must be used together")
         }
+        guard options.reportedDirectory == nil || options.localDirectory != nil else {
+            throw OptionError("--local-as needs --local")
+        }
         return options
     }
 
@@ -79,6 +88,8 @@ struct Options {
         case "--tls-cert": certificateFile = value
         case "--tls-key": keyFile = value
         case "--webhook-ca": webhookAuthorityFile = value
+        case "--local": localDirectory = try Self.directory(name, value)
+        case "--local-as": reportedDirectory = try Self.directory(name, value)
         case "--bot": bots.append(try Self.bot(value))
         case "--time-scale":
             guard let scale = Double(value), scale > 0, scale <= 1000 else {
@@ -104,6 +115,11 @@ struct Options {
             throw OptionError("\(name) must be an address and a port, such as 127.0.0.1:8443")
         }
         return address
+    }
+
+    private static func directory(_ name: String, _ value: String) throws(OptionError) -> String {
+        guard value.hasPrefix("/") else { throw OptionError("\(name) must be an absolute path") }
+        return value
     }
 
     /// `TOKEN:USERNAME`: the token has a colon itself, the username has none.

@@ -64,6 +64,21 @@ public struct NodeConfiguration: Sendable {
         public var apiURL = "https://api.telegram.org"
         /// A PEM file with authorities to trust beside the system's; nil: the system's only.
         public var caFile: String?
+        /// How connections to the Bot API are made.
+        public var proxy = ProxySetting.fromEnvironment
+        /// The working directory of a Bot API server in `--local` mode, as this node sees it.
+        public var filesDirectory: String?
+        /// The same directory as that server sees it; nil: the same path.
+        public var serverFilesDirectory: String?
+    }
+    /// The value of `telegram.proxy`.
+    public enum ProxySetting: Sendable {
+        /// Unset: `HTTPS_PROXY` and `NO_PROXY` decide.
+        case fromEnvironment
+        /// `"none"`.
+        case direct
+        /// A proxy URL.
+        case through(ProxyURL)
     }
     /// Posting events to hooks.
     public struct HookSettings: Sendable {
@@ -137,6 +152,8 @@ public struct NodeLimits: Sendable, Hashable {
     public var passwordCost = 17
     /// `botConnections`: connections to the Bot API.
     public var botConnections = 16
+    /// `transferStallSeconds`: a file transfer with the Bot API may make no progress this long.
+    public var transferStallSeconds = 30
     /// `trailingEntries`: so many entries stay in the log behind what every start needs.
     public var trailingEntries = 200_000
     /// `trailingMiB`: unless they are more than this.

@@ -20,22 +20,23 @@ package final class BotClient {
 
     /// A client of the server at `url`; `tls` is needed when it is `https`.
     convenience init(
-        loop: EventLoop, url: ServiceURL, tls: TLSClientContext?, resolver: Resolver,
-        maxConnections: Int
+        loop: EventLoop, url: ServiceURL, tls: TLSClientContext?, proxy: ProxyURL?,
+        resolver: Resolver, maxConnections: Int
     ) {
         self.init(
             ServiceClient(
-                loop: loop, url: url, name: "the Bot API", tls: tls, resolver: resolver,
-                limits: ServiceClient.Limits(connections: maxConnections)))
+                loop: loop, url: url, name: "the Bot API", tls: tls, proxy: proxy,
+                resolver: resolver, limits: ServiceClient.Limits(connections: maxConnections)))
     }
 
     /// A client of the same server with connections of its own, so that what it does holds up
-    /// nothing of this one's.
+    /// nothing of this one's. It uses the same proxy. For `stall`, see `ServiceClient.Limits`.
     func sibling(
-        maxConnections: Int, answerBytes: Int, answer: Duration = .seconds(30)
+        maxConnections: Int, answerBytes: Int, answer: Duration = .seconds(30),
+        stall: Duration? = nil
     ) -> BotClient {
         var limits = ServiceClient.Limits(connections: maxConnections)
-        (limits.answer, limits.answerBytes) = (answer, answerBytes)
+        (limits.answer, limits.answerBytes, limits.stall) = (answer, answerBytes, stall)
         return BotClient(service.sibling(limits: limits))
     }
 
@@ -69,13 +70,16 @@ package final class BotClient {
     }
 
     /// Downloads the file under a path that `getFile` told.
-    func download(_ path: Text, token: Text, completion: @escaping Completion) {
+    func download(
+        _ path: Text, token: Text, begin: @escaping () -> Bool,
+        onBody: @escaping ServiceClient.BodyReceiver, completion: @escaping Completion
+    ) {
         var headers = HTTPHeaders()
         headers.append("Host", service.url.authority)
         let target =
             Array(service.url.path.utf8) + BotMethod.fileTarget(token: token, path: path)
         service.send(
             HTTPRequest(method: .get, target: target, headers: headers, body: []),
-            completion: completion)
+            begin: begin, onBody: onBody, completion: completion)
     }
 }

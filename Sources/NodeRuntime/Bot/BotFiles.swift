@@ -1,5 +1,7 @@
+import Base
 import HTTP
 import HTTPService
+import Routing
 import Telegram
 import Wire
 
@@ -10,12 +12,20 @@ import Wire
 package final class BotFiles {
     /// Bounds of the work.
     enum Limits {
-        /// Bytes of a file: `getFile` of the Bot API gives bots no larger ones.
+        /// Bytes of a file that is downloaded over HTTP. Local files have no limit.
         static let bytes = 20 << 20
         /// Bytes of an answer: a little more, for `getFile` tells sizes as the sender's app did.
         static let answerBytes = bytes + (64 << 10)
         /// Connections for files; each may hold one whole file in memory.
-        static let connections = 4
+        static let connections = 8
+        /// Connections for `getFile`.
+        static let lookups = 8
+        /// Bytes of a `getFile` response.
+        static let lookupBytes = 64 << 10
+        /// The server fetches the whole file from Telegram before it responds to `getFile`.
+        static let lookup: Duration = .seconds(120)
+        /// The same in `--local` mode, where a file can have gigabytes.
+        static let localLookup: Duration = .seconds(1800)
         /// Files that are asked for at once; further ones are refused.
         static let files = 192
         /// Bytes of Telegram's words that are shown.
@@ -33,58 +43,76 @@ package final class BotFiles {
         case refused(String)
     }
     /// Told once per file, on a later turn or this one.
-    package typealias Completion = (Result<[UInt8], Failure>) -> Void
+    package typealias Completion = (Result<any FileSource, Failure>) -> Void
 
-    private let client: BotClient
-    private var underWay = 0
+    private let lookups: BotClient
+    private let downloads: BotClient
+    private let local: LocalBotFiles?
+    private let quota = Quota("files", each: Limits.files, total: Limits.files)
 
     /// Asks the server of this client.
-    init(client: BotClient) {
-        self.client = client.sibling(
-            maxConnections: Limits.connections, answerBytes: Limits.answerBytes)
+    init(client: BotClient, host: NodeHost) {
+        let stall = Duration.seconds(host.configuration.limits.transferStallSeconds)
+        local = host.localBotFiles
+        lookups = client.sibling(
+            maxConnections: Limits.lookups, answerBytes: Limits.lookupBytes,
+            answer: local == nil ? Limits.lookup : Limits.localLookup)
+        downloads = client.sibling(
+            maxConnections: Limits.connections, answerBytes: Limits.answerBytes, answer: stall,
+            stall: stall)
     }
 
-    /// Brings the file with this id of the bot with this token.
-    package func fetch(_ id: Text, token: Text, completion: @escaping Completion) {
-        guard underWay < Limits.files else { return completion(.failure(.busy)) }
-        underWay += 1
-        client.call(.getFile(id: id), token: token) { [weak self] result in
-            let told = BotFiles.told(result)
-            guard let self else {
-                return completion(.failure(.refused("the node is shutting down")))
-            }
-            switch told {
-            case .failure(let failure): finish(.failure(failure), completion)
-            case .success(let file): download(file, token, completion)
+    /// Opens the file with this id of the bot with this token. `isWanted` is asked before each
+    /// request that had to wait for a connection.
+    package func open(
+        _ id: Text, token: Text, for agent: AgentID, isWanted: @escaping () -> Bool,
+        completion: @escaping Completion
+    ) {
+        guard let ticket = quota.take(for: .account(agent)) else {
+            return completion(.failure(.busy))
+        }
+        lookups.call(.getFile(id: id), token: token, begin: isWanted) { [self] result in
+            switch BotFiles.told(result) {
+            case .failure(let failure): completion(.failure(failure))
+            case .success(let file):
+                if let local, file.isOnDisk {
+                    local.open(file.path, holding: ticket, completion: completion)
+                } else {
+                    download(file, token, FileDownload(holding: ticket), isWanted, completion)
+                }
             }
         }
     }
 
-    private func download(_ file: BotFile, _ token: Text, _ completion: @escaping Completion) {
+    private func download(
+        _ file: BotFile, _ token: Text, _ download: FileDownload,
+        _ isWanted: @escaping () -> Bool, _ completion: Completion
+    ) {
+        // A web server in front of a `--local` server may serve its paths, so try to download.
+        let needsDirectory: Failure? =
+            file.isOnDisk
+            ? .refused("the Bot API server runs in --local mode; set telegram.filesDirectory") : nil
         guard file.size ?? 0 <= Int64(Limits.bytes) else {
-            return finish(.failure(.tooLarge), completion)
+            return completion(.failure(needsDirectory ?? .tooLarge))
         }
         guard BotMethod.isPlainPath(file.path) else {
-            return finish(
-                .failure(.refused("the Bot API returned an invalid file path")), completion)
+            let invalid = Failure.refused("the Bot API returned an invalid file path")
+            return completion(.failure(needsDirectory ?? invalid))
         }
-        client.download(file.path, token: token) { [weak self] result in
-            let bytes: Result<[UInt8], Failure> =
-                switch result {
-                case .success(let response) where response.status == 200:
-                    .success(response.body)
-                case .success(let response):
-                    .failure(.refused("the download failed with HTTP status \(response.status)"))
-                case .failure(let failure): .failure(BotFiles.refused(failure))
-                }
-            guard let self else { return completion(bytes) }
-            finish(bytes, completion)
+        downloads.download(file.path, token: token, begin: isWanted) {
+            [weak download] head, bytes in
+            download?.receive(bytes, of: head) ?? false
+        } completion: { [weak download] result in
+            switch result {
+            case .success(let response) where response.status == 200:
+                download?.finish(.success(response.body))
+            case .success(let response):
+                let status = "the download failed with HTTP status \(response.status)"
+                download?.finish(.failure(needsDirectory ?? .refused(status)))
+            case .failure(let failure): download?.finish(.failure(BotFiles.refused(failure)))
+            }
         }
-    }
-
-    private func finish(_ result: Result<[UInt8], Failure>, _ completion: Completion) {
-        underWay -= 1
-        completion(result)
+        completion(.success(download))
     }
 
     private static func told(
@@ -120,4 +148,9 @@ package final class BotFiles {
     private static func shown(_ words: Text) -> String {
         Text(Array(BotToken.redacted(words).utf8.prefix(Limits.reasonBytes))).string
     }
+}
+
+extension BotFile {
+    /// Whether the path is absolute, as it is from a server in `--local` mode.
+    fileprivate var isOnDisk: Bool { path.utf8.first == UInt8(ascii: "/") }
 }

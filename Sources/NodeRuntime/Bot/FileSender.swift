@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Crypto
+import HTTP
 import Raft
 import Replica
 import Routing
@@ -16,7 +17,7 @@ package final class FileSender {
     enum Limits {
         /// Calls under way; each has a second copy of its file.
         static let calls = 4
-        /// From a call to the end of its answer: 20 MB at two megabits a second.
+        /// From the end of an upload to its response; see `ServiceClient.Limits.stall`.
         static let answer: Duration = .seconds(90)
         /// A call that can't begin so long after its turn waits for another one, lest the leader
         /// takes it for silence; see `FileTurns.Limits.report`.
@@ -43,6 +44,8 @@ package final class FileSender {
         var message: OutboxID?
         /// Since when it is unclaimed or its message is stuck; nil: it waits or is being sent.
         var idleSince: Int64?
+        /// Whether Telegram rejected it as a photo, so that further calls send a document.
+        var isRejectedAsPhoto = false
     }
     /// One attempt at a message.
     private struct Turn: Equatable {
@@ -63,7 +66,8 @@ package final class FileSender {
     private var underWay = 0
     private var isForgetting = false
     private lazy var client = node.delivery.client.sibling(
-        maxConnections: Limits.calls, answerBytes: Limits.answerBytes, answer: Limits.answer)
+        maxConnections: Limits.calls, answerBytes: Limits.answerBytes, answer: Limits.answer,
+        stall: .seconds(node.configuration.limits.transferStallSeconds))
 
     init(node: Node) { self.node = node }
 
@@ -113,6 +117,11 @@ package final class FileSender {
             guard now - since >= patience else { continue }
             held[key] = nil
             if let id = file.message { keys[id] = nil }
+        }
+        // Slow uploads can occupy every call for longer than the leader waits for a report.
+        while let first = waiting.first, now - first.since >= Limits.begin {
+            waiting.removeFirst()
+            requeue(first.turn)
         }
         let own = node.configuration.node.rawValue
         let others = node.state.outbox(heldBy: own).contains {
@@ -219,8 +228,13 @@ package final class FileSender {
 
     /// No call was made, and none will be for this turn.
     private func putOff(_ turn: Turn) {
-        record(turn, .retry(notBefore: node.logTime, reason: "the file's node is busy"))
+        requeue(turn)
         end()
+    }
+
+    private func requeue(_ turn: Turn) {
+        guard isWanted(turn) else { return }
+        record(turn, .retry(notBefore: node.logTime, reason: "the file's node is busy"))
     }
 
     private func call(_ turn: Turn) {
@@ -235,8 +249,9 @@ package final class FileSender {
         else {
             return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
+        let isPhoto = file.kind == .photo && held[file.key]?.isRejectedAsPhoto == false
         let upload = BotUpload(
-            chat: message.chat.rawValue, kind: file.kind == .photo ? .photo : .document,
+            chat: message.chat.rawValue, kind: isPhoto ? .photo : .document,
             fileName: file.name, mimeType: file.mimeType, caption: message.text,
             entities: message.entities.map(MessageEntity.init))
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
@@ -246,6 +261,10 @@ package final class FileSender {
             client.upload(upload, form: form, boundary: boundary, token: token) {
                 [weak self] answer in
                 guard let self else { return }
+                if isPhoto, Self.rejectsPhoto(answer) {
+                    held[file.key]?.isRejectedAsPhoto = true
+                    return confirm(turn, since: node.loop.now)
+                }
                 finish(turn, message, node.delivery.result(of: answer, for: message))
             }
         }
@@ -253,6 +272,21 @@ package final class FileSender {
         if !node.workers.queries.submit(on: node.loop, makeForm, completion: send) {
             send(makeForm())
         }
+    }
+
+    /// Parts of Telegram's errors about the image itself, such as `PHOTO_INVALID_DIMENSIONS`,
+    /// `IMAGE_PROCESS_FAILED`, "too big for a photo" and "not enough rights to send photos".
+    private static let photoErrors = ["photo", "image"]
+
+    /// Whether Telegram certainly sent nothing, and may accept the same file as a document.
+    private static func rejectsPhoto(_ answer: Result<HTTPResponse, BotClient.Failure>) -> Bool {
+        guard case .success(let response) = answer,
+            case .failed(let failure) = BotAnswer.classify(
+                status: response.status, body: response.body),
+            failure.code == 400
+        else { return false }
+        let description = failure.description.string.lowercased()
+        return photoErrors.contains { description.contains($0) }
     }
 
     private func finish(_ turn: Turn, _ message: OutboxMessage, _ result: DeliveryResult) {

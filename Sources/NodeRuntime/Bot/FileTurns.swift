@@ -16,6 +16,9 @@ final class FileTurns {
         /// So long it may take from the turn of a message to what became of it: a little longer
         /// than waiting for a place, connecting, and a call take.
         static let report: Int64 = 150_000_000_000
+        /// The leader cannot see an upload's progress, so it adds the time of a very slow upload to
+        /// `report`. The holder detects a stalled upload itself, much earlier.
+        static let perKiB: Int64 = 250_000_000
         /// Between two looks while there is something to look at.
         static let look: Int64 = 1_000_000_000
     }
@@ -74,7 +77,8 @@ final class FileTurns {
                 ended.append(turn.chat)
                 continue
             }
-            guard mayBegin(file), node.loop.now - turn.at >= Limits.report else { continue }
+            let timeout = Limits.report + (file.size >> 10) * Limits.perKiB
+            guard mayBegin(file), node.loop.now - turn.at >= timeout else { continue }
             // Not committed, it is tried again at the next look.
             node.submit(
                 .finishSending(id, epoch: turn.epoch, .uncertain(reason: Self.silent))

@@ -47,25 +47,58 @@ extension APIServer {
             let token = secrets.open(project.settings.sealedToken, for: .botToken)
         else { return call.respond(Problem.fileRefused(StoredReason.text(DeliveryWords.noToken))) }
         guard !call.exchange.isFrontFull else { return call.respond(Problem.overloaded) }
-        services.botFiles.fetch(wanted.id, token: token) { [weak self] result in
+        // The Bot API client has its own timeouts, and waiting for it is not idleness.
+        call.exchange.suspendIdleTimeout()
+        services.botFiles.open(
+            wanted.id, token: token, for: call.caller.agent, isWanted: { call.exchange.isOpen }
+        ) { [weak self] result in
             guard let self else { return call.respond(Problem.overloaded) }
-            // The session may have gone out of sight while the file was on its way.
-            guard state.canRead(call.caller.agent, session, from: from) else {
-                return call.respond(Problem.notFound)
-            }
             switch result {
-            case .success where call.exchange.isFrontFull: call.respond(Problem.overloaded)
-            case .success(let bytes): respond(bytes, named: wanted.name, call)
-            case .failure(.busy): call.respond(Problem.overloaded)
-            case .failure(.tooLarge): call.respond(Problem.fileTooLarge)
-            case .failure(.badToken(let reason)), .failure(.refused(let reason)):
-                call.respond(Problem.fileRefused(reason))
+            case .success(let source):
+                relay(Relay(source: source, name: wanted.name, session: session, from: from), call)
+            case .failure(let failure):
+                let isVisible = state.canRead(call.caller.agent, session, from: from)
+                call.respond(isVisible ? Problem.file(failure) : Problem.notFound)
             }
         }
     }
 
-    /// Answers with a customer's file: never shown as a page of this site, whatever is in it.
-    private func respond(_ bytes: [UInt8], named name: Text, _ call: APICall) {
+    /// A file on its way to a client.
+    private struct Relay {
+        var source: any FileSource
+        var name: Text
+        var session: SessionID
+        var from: SessionID
+    }
+
+    /// Sends the next part. After the first part, an error response aborts the connection.
+    private func relay(_ file: Relay, _ call: APICall) {
+        file.source.read { [weak self] result in
+            guard let self else { return call.respond(Problem.overloaded) }
+            // The caller may have lost access to the session since the previous part.
+            guard state.canRead(call.caller.agent, file.session, from: file.from) else {
+                return call.respond(Problem.notFound)
+            }
+            switch result {
+            case .failure(let failure): call.respond(Problem.file(failure))
+            case .success(let part): send(part, of: file, call)
+            }
+        }
+    }
+
+    private func send(_ part: FilePart, of file: Relay, _ call: APICall) {
+        let exchange = call.exchange
+        let next: () -> Void = { [self] in relay(file, call) }
+        if exchange.isStreaming { return exchange.send(part.bytes, then: part.isLast ? nil : next) }
+        guard !exchange.isFrontFull else { return call.respond(Problem.overloaded) }
+        let response = fileResponse(part.bytes, named: file.name)
+        if part.isLast { return exchange.respond(response) }
+        exchange.hold(bytes: file.source.bufferBytes)
+        exchange.begin(response, byteCount: file.source.byteCount, then: next)
+    }
+
+    /// A response with a customer's file: never shown as a page of this site, whatever is in it.
+    private func fileResponse(_ bytes: [UInt8], named name: Text) -> HTTPResponse {
         var response = HTTPResponse(
             status: 200, contentType: FileType.of(bytes), body: bytes)
         response.headers.append("Content-Disposition", FileName.attachment(name))
@@ -79,7 +112,7 @@ extension APIServer {
         if services.usesTLS {
             response.headers.append("Strict-Transport-Security", "max-age=31536000")
         }
-        call.exchange.respond(response)
+        return response
     }
 }
 
@@ -155,6 +188,14 @@ extension Problem {
         422, "file_too_large", "File too large",
         detail: "Telegram does not let bots download files larger than 20 MB.",
         hint: "Ask the customer for a smaller file, or for a link to it.")
+
+    fileprivate static func file(_ failure: BotFiles.Failure) -> Problem {
+        switch failure {
+        case .busy: .overloaded
+        case .tooLarge: .fileTooLarge
+        case .badToken(let reason), .refused(let reason): .fileRefused(reason)
+        }
+    }
 
     /// Telegram does not give the file.
     static func fileRefused(_ reason: String) -> Problem {

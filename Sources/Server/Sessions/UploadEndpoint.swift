@@ -123,7 +123,7 @@ extension APIServer {
         guard byteCount > 0 else {
             throw .invalid("The body is empty; send the file's contents as the body.")
         }
-        guard byteCount <= wanted.kind.maxBytes else { throw .tooLarge(wanted.kind) }
+        guard byteCount <= FileOffer.Kind.document.maxBytes else { throw .uploadTooLarge }
         guard let share = services.fileSender.room.share(of: byteCount, for: call.caller.agent)
         else {
             throw .noRoomForFiles
@@ -160,6 +160,10 @@ extension APIServer {
         guard wanted.kind == .document || FileType.of(bytes).hasPrefix("image/") else {
             throw .noPicture
         }
+        // With an unreadable header, Telegram decides; `FileSender` handles a rejection.
+        let isPhoto =
+            wanted.kind == .photo && bytes.count <= FileOffer.Kind.photo.maxBytes
+            && ImageSize(of: bytes)?.fitsTelegramPhoto != false
         let agent = call.caller.agent
         var kept: UInt64?
         struct Answer: Encodable { var outbox: String }
@@ -169,7 +173,7 @@ extension APIServer {
             let key = services.fileSender.keep(bytes, share)
             kept = key
             let offer = FileOffer(
-                kind: wanted.kind, name: wanted.name, mimeType: wanted.mimeType,
+                kind: isPhoto ? .photo : .document, name: wanted.name, mimeType: wanted.mimeType,
                 size: Int64(bytes.count), holder: configuration.node.rawValue,
                 incarnation: services.incarnation, key: key)
             return .replyWithFile(
@@ -185,16 +189,10 @@ extension APIServer {
 }
 
 extension Problem {
-    /// The file is larger than Telegram takes.
-    static func tooLarge(_ kind: FileOffer.Kind) -> Problem {
-        let isPhoto = kind == .photo
-        return Problem(
-            413, "too_large", "File too large",
-            detail: "A \(kind.word) can be at most \(kind.maxBytes >> 20) MB.",
-            hint: isPhoto
-                ? "Send it as a document (up to 20 MB), or make it smaller."
-                : "Make it smaller, or send a link to it.")
-    }
+    static let uploadTooLarge = Problem(
+        413, "too_large", "File too large",
+        detail: "A file can be at most \(FileOffer.Kind.document.maxBytes >> 20) MB.",
+        hint: "Make it smaller, or send a link to it.")
     static let noRoomForFiles = Problem(
         503, "overloaded", "Too many pending uploads",
         detail: "This node has reached its limit of unsent files, in total or for this account. "

@@ -1,3 +1,4 @@
+import Glibc
 import Wire
 
 /// A file that a bot can send again or download.
@@ -22,6 +23,20 @@ struct StoredFile {
 
     /// What `getFile` answers, but for the path.
     var json: JSONValue { .object(idMembers) }
+
+    /// Stores the file at a relative path unless it is there already, padded with zeros to `size`.
+    func write(to path: String, in directory: String) -> Bool {
+        var place = directory
+        for name in path.split(separator: "/") {
+            mkdir(place, 0o755)  // A failure shows when the file is opened.
+            place += "/\(name)"
+        }
+        let descriptor = open(place, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o644)
+        guard descriptor >= 0 else { return errno == EEXIST }
+        defer { close(descriptor) }
+        return Glibc.write(descriptor, bytes, bytes.count) == bytes.count
+            && ftruncate(descriptor, off_t(size)) == 0
+    }
 
     /// The fields of a message that hold files of this kind.
     static func members(kind: Text, files: [StoredFile]) -> [JSONValue.Member] {

@@ -1,0 +1,66 @@
+import HTTPService
+import Transport
+import Wire
+
+/// Reads the files of a Bot API server in `--local` mode. It has its own threads, so a slow network
+/// file system delays nothing else. Loop's thread only.
+final class LocalBotFiles {
+    private static let threads = 2
+
+    private let loop: EventLoop
+    private let directory: BotFilesDirectory
+    private let pool: WorkerPool
+
+    init(loop: EventLoop, directory: BotFilesDirectory) throws(TransportError) {
+        self.loop = loop
+        self.directory = directory
+        pool = try WorkerPool(
+            name: "bot-files", threads: Self.threads, queueLimit: BotFiles.Limits.files)
+    }
+
+    /// Opens the file at an absolute path that `getFile` returned.
+    func open(_ path: Text, holding ticket: Quota.Ticket, completion: @escaping BotFiles.Completion)
+    {
+        run { [directory] () throws(BotFiles.Failure) in
+            try directory.openFile(path.utf8)
+        } completion: { [self] result in
+            completion(result.map { Reader($0, files: self, ticket: ticket) })
+        }
+    }
+
+    private func run<Value: Sendable>(
+        _ work: @escaping @Sendable () throws(BotFiles.Failure) -> Value,
+        completion: @escaping (Result<Value, BotFiles.Failure>) -> Void
+    ) {
+        let isQueued = pool.submit(on: loop, { Result(catching: work) }, completion: completion)
+        if !isQueued { completion(.failure(.busy)) }
+    }
+
+    /// Reads one part at a time, so a file of any size needs little memory.
+    private final class Reader: FileSource {
+        var byteCount: Int? { file.byteCount }
+        var bufferBytes: Int { HTTPFront.partBytes }
+
+        private let file: BotFilesDirectory.File
+        private let files: LocalBotFiles
+        private let ticket: Quota.Ticket
+        private var offset = 0
+
+        init(_ file: BotFilesDirectory.File, files: LocalBotFiles, ticket: Quota.Ticket) {
+            self.file = file
+            self.files = files
+            self.ticket = ticket
+        }
+
+        func read(_ completion: @escaping (Result<FilePart, BotFiles.Failure>) -> Void) {
+            let (start, count) = (offset, min(HTTPFront.partBytes, file.byteCount - offset))
+            offset += count
+            files.run(
+                { [file] () throws(BotFiles.Failure) -> FilePart in
+                    FilePart(
+                        bytes: try file.read(count, at: start),
+                        isLast: start + count == file.byteCount)
+                }, completion: completion)
+        }
+    }
+}

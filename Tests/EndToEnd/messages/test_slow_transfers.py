@@ -1,0 +1,146 @@
+"""A file transfer runs as long as it makes progress, and ends when it stalls."""
+
+import http.client
+import http.server
+import json
+import os
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from desk import Desk, new_update_id, new_user
+from driver.api import request
+from proxies import SlowLink
+from test_agent_files import arrived, headers_of, sends, target, wait_delivery
+from test_edits import ALL, begin, fault, path
+
+LIMITS = {"transferStallSeconds": 2, "requestSeconds": 1, "idleSeconds": 2}
+
+
+@pytest.fixture(scope="module")
+def desk(module_cluster, standin):
+    """One node with short timeouts, and a slow link to the Bot API."""
+    with SlowLink(int(standin.url.rsplit(":", 1)[1])) as link:
+        cluster = module_cluster(1, telegram=link.url, changes={"limits": LIMITS})
+        desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
+        desk.link = link
+        yield desk
+
+
+@pytest.fixture
+def link(desk):
+    yield desk.link
+    desk.link.rate = desk.link.budget = float("inf")
+
+
+def stored(desk, data):
+    """Puts a file at Telegram; gives its path in the API."""
+    _, session = begin(desk)
+    shown = wait_delivery(desk, session, sends(desk, session, data), "sent")
+    return f"{path(session, shown['ordinal'])}/file"
+
+
+def download(desk, file):
+    """A response whose body has not been read."""
+    connection = http.client.HTTPConnection(desk.cluster[1].public, timeout=20)
+    connection.request("GET", file, headers=headers_of(desk))
+    return connection.getresponse()
+
+
+def test_19_mb_at_4_mbit_in_both_directions(desk, link):
+    whole = os.urandom(19_000_000)
+    file = stored(desk, whole)
+    user, session = begin(desk)
+    link.rate = 500_000
+    began = time.monotonic()
+    outbox = sends(desk, session, whole)
+    response = download(desk, file)
+    assert time.monotonic() - began < 15, "the response must start before the download ends"
+    assert response.headers["Content-Length"] == str(len(whole))
+    assert response.read() == whole
+    assert time.monotonic() - began > 30
+    wait_delivery(desk, session, outbox, "sent")
+    assert arrived(desk, user)[1] == whole
+
+
+def test_slow_clients_upload_small_and_large_files(desk):
+    def upload(size, user, session):
+        whole = os.urandom(size)
+        with SlowLink(int(desk.cluster[1].public.rsplit(":", 1)[1])) as slow:
+            slow.rate = 30_000 if size < 200_000 else 45_000
+            headers = headers_of(
+                desk, Host=desk.cluster[1].public, **{"Content-Type": "application/pdf"})
+            taken = request(slow.url, "POST", target(session), headers, whole)
+        assert taken.status == 201, taken.body
+        wait_delivery(desk, session, taken.json()["outbox"], "sent")
+        assert arrived(desk, user)[1] == whole
+
+    with ThreadPoolExecutor() as pool:
+        for done in [pool.submit(upload, size, *begin(desk)) for size in (100_000, 300_000)]:
+            done.result()
+
+
+def test_a_client_that_waits_for_telegram_is_not_idle(desk):
+    file = stored(desk, b"late")
+    fault(desk, "getFile", "delay", milliseconds=3000)
+    assert download(desk, file).read() == b"late"
+
+
+def test_a_stalled_download_is_visibly_incomplete(desk, link):
+    file = stored(desk, bytes(1 << 20))
+    link.budget = 300_000
+    with pytest.raises((http.client.IncompleteRead, ConnectionResetError)):
+        download(desk, file).read()
+    link.budget = float("inf")
+    assert download(desk, file).read() == bytes(1 << 20)
+
+
+def test_a_stalled_upload_ends(desk, link):
+    _, session = begin(desk)
+    link.budget = 300_000
+    shown = wait_delivery(desk, session, sends(desk, session, bytes(2 << 20)), "uncertain", 10)
+    assert "timed out" in shown["failure"]
+
+
+class UnsizedFiles(http.server.BaseHTTPRequestHandler):
+    """A Bot API that states no file lengths. A file's id is `FRAMING-KIBIBYTES`."""
+
+    protocol_version = "HTTP/1.1"
+    BLOCK = bytes(range(256)) * 4
+
+    def do_POST(self):
+        asked = json.loads(self.rfile.read(int(self.headers["Content-Length"])) or "{}")
+        body = json.dumps({"ok": True, "result": {"file_path": asked.get("file_id")}}).encode()
+        self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+
+    def do_GET(self):
+        framing, count = self.path.rsplit("/", 1)[1].split("-")
+        self.close_connection = True
+        if framing == "chunked":
+            body = (b"400\r\n" + self.BLOCK + b"\r\n") * int(count) + b"0\r\n\r\n"
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + body)
+        else:
+            self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n" + self.BLOCK * int(count))
+
+
+def test_files_of_unknown_length_are_streamed_and_bounded(new_cluster):
+    def fetch(file_id):
+        user = new_user()
+        desk.post_update(json.dumps({"update_id": new_update_id(), "message": {
+            "message_id": 1, "date": int(time.time()), "chat": {"id": user, "type": "private"},
+            "from": {"id": user, "first_name": "Kim"}, "document": {"file_id": file_id}}}).encode())
+        session = desk.session_of(user)
+        [item] = [i for i in desk.browser("Ana").history(session["id"]) if "file" in i]
+        return download(desk, f"{path(session, item['ordinal'])}/file").read()
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), UnsizedFiles) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        cluster = new_cluster(1, telegram=f"http://127.0.0.1:{server.server_port}")
+        desk = Desk(cluster, None, ["Ana"], permissions=ALL)
+        for framing in ("chunked", "closed"):
+            for count in (0, 1, 900):
+                assert fetch(f"{framing}-{count}") == UnsizedFiles.BLOCK * count
+            with pytest.raises((http.client.IncompleteRead, ConnectionResetError)):
+                fetch(f"{framing}-{21 << 10}")
+        server.shutdown()
