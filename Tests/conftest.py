@@ -1,9 +1,16 @@
-"""The only way to skip a test: it raises NeedsRoot while an ordinary user runs it."""
+"""The only way to skip a test: it raises NeedsRoot while an ordinary user runs it.
+
+Tests talk only to this machine, so the developer's proxy variables are removed.
+"""
 
 import os
 
 import pytest
 from driver.privileges import NeedsRoot
+
+for variable in ("http_proxy", "https_proxy", "all_proxy", "no_proxy"):
+    os.environ.pop(variable, None)
+    os.environ.pop(variable.upper(), None)
 
 
 @pytest.hookimpl(wrapper=True)

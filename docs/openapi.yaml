@@ -450,7 +450,8 @@ paths:
       description: >-
         Fetches the file from Telegram with the project's bot token. Nodes do not store files. A file sent by an agent
         is available once its `delivery` is `sent`. The Bot API limits downloads to 20 MB; a larger file fails with 422
-        `file_too_large`.
+        `file_too_large`. A node that reads from a Bot API server in local mode has no such limit. The file is streamed,
+        so a transfer that fails midway closes the connection before the body is complete.
       parameters:
         - name: size
           in: query
@@ -502,7 +503,7 @@ paths:
         The message can be edited, deleted and resent like a text message.
 
         Send the file as the raw request body with its own `Content-Type`. A body above 256 KiB requires
-        `Content-Length` and must arrive at 64 KiB per second or faster. The node checks permissions before it reads
+        `Content-Length` and can take any time while it makes progress. The node checks permissions before it reads
         such a body. The path and query together are limited to 14 KiB. To retry with an `Idempotency-Key`, send the
         same file and query.
 
@@ -515,8 +516,9 @@ paths:
           in: query
           required: true
           description: >-
-            A `photo` is a JPEG, PNG, GIF or WebP image of up to 10 MB, which Telegram compresses. A `document` is any
-            file of up to 20 MB and is sent unchanged.
+            A `photo` is a JPEG, PNG, GIF or WebP image, which Telegram compresses. It is sent as a document if it
+            exceeds 10 MB, 10,000 pixels in width plus height or an aspect ratio of 20, or if Telegram rejects the
+            image. A `document` is any file of up to 20 MB and is sent unchanged.
           schema: {type: string, enum: [photo, document]}
         - name: name
           in: query
@@ -3242,6 +3244,9 @@ components:
           description: The public URLs of all nodes, starting with the responding node.
         node: {type: string, description: The ID of the responding node.}
         index: {$ref: '#/components/schemas/Index'}
+        hasLocalFiles:
+          type: boolean
+          description: Whether the node reads files from a Bot API server in local mode, without the 20 MB limit.
 
     OwnProject:
       type: object
@@ -3580,7 +3585,7 @@ components:
           properties:
             name: {type: string}
             mimeType: {type: string, description: The media type declared by the sender. Roundhouse does not verify it.}
-            size: {type: integer, minimum: 1, description: The size in bytes. Files above 20 MB cannot be downloaded.}
+            size: {type: integer, minimum: 1, description: The size in bytes. Downloads above 20 MB need `hasLocalFiles`.}
             hasThumbnail: {type: boolean}
         opening:
           type: string

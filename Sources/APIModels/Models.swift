@@ -42,6 +42,8 @@ package enum API {
         var nodes: [String]
         var node: String
         var index: String
+        /// Whether this node reads files from a local Bot API server, without the 20 MB limit.
+        package var hasLocalFiles = false
         struct Own: Encodable {
             var id: String
             var login: String

@@ -15,8 +15,8 @@ final class AdminClient {
         static let answer: Duration = .seconds(60)
         /// The same for a what-if, which plays days of the log; another may be before it.
         static let whatIf: Duration = .seconds(600)
-        /// The same for a file: as slow as the node takes it, and a little more.
-        static let file: Duration = .seconds(400)
+        /// The same for a file: the connection's write and idle timeouts end a stalled upload.
+        static let file: Duration = .seconds(86_400)
         /// More than a head takes, and TLS adds to a body.
         static let overheadBytes = 1 << 20
         /// Bytes of an answer.

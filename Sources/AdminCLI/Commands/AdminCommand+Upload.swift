@@ -14,7 +14,9 @@ extension AdminCommand {
         let bytes = Array(data)
         let type = FileType.of(bytes)
         let isPhoto = type.hasPrefix("image/") && type != "image/gif"
-        let fits = Int64(bytes.count) <= FileOffer.Kind.photo.maxBytes
+        let fits =
+            Int64(bytes.count) <= FileOffer.Kind.photo.maxBytes
+            && ImageSize(of: bytes)?.fitsTelegramPhoto != false
         let kind = arguments.options["kind"] ?? (isPhoto && fits ? "photo" : "document")
         guard FileOffer.Kind(word: Text(kind)) != nil else {
             throw Arguments.Problem(description: "--kind must be photo or document")

@@ -70,6 +70,7 @@ extension NodeConfiguration {
                 telegram.apiURL = url
             }
             telegram.caFile = try section.text("caFile").map(absolute)
+            try telegram.readAccess(&section, absolute)
             try section.finish()
         }
         if var section = try top.object("hooks") {
@@ -161,6 +162,7 @@ extension NodeLimits {
         try set(\.passwordChecks, "passwordChecks", 1...64)
         try set(\.passwordCost, "passwordCost", 10...19)
         try set(\.botConnections, "botConnections", 1...1000)
+        try set(\.transferStallSeconds, "transferStallSeconds", 1...3600)
         try set(\.trailingEntries, "trailingEntries", 100...100_000_000)
         try set(\.trailingMiB, "trailingMiB", 1...65_536)
         try set(\.snapshotMiBPerSecond, "snapshotMiBPerSecond", 1...10_000)

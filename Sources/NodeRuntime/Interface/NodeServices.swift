@@ -65,7 +65,7 @@ package struct NodeServices {
         frontDoor = node.frontDoor
         webhooks = node.webhooks
         fileSender = node.fileSender
-        botFiles = BotFiles(client: client)
+        botFiles = BotFiles(client: client, host: node.host)
         botInquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(client: client)
         typingClient = client.sibling(maxConnections: 2, answerBytes: 64 << 10)

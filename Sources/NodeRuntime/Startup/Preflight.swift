@@ -15,6 +15,8 @@ package struct Preflight {
     let publicTLS: TLSServerContext?
     /// Nil when the Bot API is reached without TLS.
     let botTrust: TLSClientContext?
+    /// Nil when the Bot API is reached directly.
+    package let botProxy: NodeConfiguration.TelegramSettings.ChosenProxy?
     let hookTrust: TLSClientContext
     /// Problems that don't prevent a start.
     package private(set) var warnings: [String] = []
@@ -45,6 +47,9 @@ package struct Preflight {
         botTrust =
             ServiceURL(configuration.telegram.apiURL)?.isSecure == true
             ? try TLSClientContext(extraCAFile: configuration.telegram.caFile) : nil
+        botProxy = try configuration.telegram.chooseProxy(
+            environment: ProcessInfo.processInfo.environment)
+        try configuration.telegram.checkFilesDirectory()
         hookTrust = try TLSClientContext(extraCAFile: configuration.hooks.caFile)
         warnings = findWarnings()
     }

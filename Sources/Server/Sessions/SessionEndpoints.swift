@@ -85,12 +85,13 @@ extension APIServer {
 
     private func respondMe(_ call: APICall) {
         guard
-            let me = state.me(
+            var me = state.me(
                 call.caller.agent, node: "\(configuration.node)",
                 nodes: [configuration.publicListener.baseURL] + node.peerURLs,
                 index: "\(appliedIndex)",
                 at: logTime)
         else { return call.respond(Problem.notSignedIn) }
+        me.hasLocalFiles = configuration.telegram.filesDirectory != nil
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)
         call.respond(me, filling: "projects", with: projects) { [self] in

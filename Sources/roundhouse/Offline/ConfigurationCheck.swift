@@ -20,8 +20,12 @@ public enum ConfigurationCheck {
             let preflight = try Preflight(configuration, log)
             try checkData(configuration)
             try checkAddresses(configuration)
-            guard preflight.createsKey else { return preflight.warnings }
-            return preflight.warnings + [
+            var notes = preflight.warnings
+            if let proxy = preflight.botProxy {
+                notes.append("Bot API calls use the proxy \(proxy.url), set by \(proxy.source)")
+            }
+            guard preflight.createsKey else { return notes }
+            return notes + [
                 "\(configuration.clusterKeyFile) does not exist; the first start creates it"
             ]
         } catch {

@@ -68,7 +68,7 @@ struct MessageMethods {
                 "file of size \(upload.bytes.count) bytes is too big for a photo; "
                     + "the maximum size is \(Self.maxPhoto) bytes")
         }
-        if kind == "photo", let (width, height) = PictureSize.ofPNG(upload.bytes),
+        if kind == "photo", let (width, height) = PictureSize.of(upload.bytes),
             width + height > 10_000 || max(width, height) > 20 * max(1, min(width, height))
         {
             return .bad("PHOTO_INVALID_DIMENSIONS")
@@ -231,6 +231,14 @@ struct MessageMethods {
         let id = arguments["file_id"]
         if id.isEmpty { return .bad("file_id not specified") }
         guard let file = bot.files.file(id) else { return .bad("invalid file_id") }
+        if let directory = world.options.localDirectory {
+            let path = "\(bot.token)/\(file.path)"
+            guard file.write(to: path, in: directory) else {
+                return .error(500, "Internal Server Error: cannot write to the --local directory")
+            }
+            let reported = Text("\(world.options.reportedDirectory ?? directory)/\(path)")
+            return .ok(.object((file.json.members ?? []) + [.init("file_path", .text(reported))]))
+        }
         if file.size > Self.maxDownload { return .bad("file is too big") }
         bot.files.publish(file, until: world.clock.seconds + 3600)
         return .ok(

@@ -158,7 +158,7 @@ final class WebhookConnection {
         case .tls(let failure):
             "SSL error {error:0A000086:SSL routines::certificate verify failed}: "
                 + failure.description
-        case .system, .listen, .lookUp, .certificate, .overloaded, .notPermitted, .closed:
+        case .system, .listen, .lookUp, .certificate, .overloaded, .tunnel, .notPermitted, .closed:
             "\(error)"
         }
     }

@@ -2,8 +2,8 @@
 
 import { hasSeen, Problem, seenIndex, signedOut } from '../lib/api.js';
 
-/** Longer than the node waits for 20 MB, in milliseconds. */
-const PATIENCE = 400_000;
+/** An upload fails after this many milliseconds without progress or a response. */
+const STALL_TIMEOUT = 120_000;
 
 /**
  * Sends a file for a session's customer: { kind, caption, entities, confirm, key, etag }.
@@ -16,19 +16,27 @@ export function sendFile(session, file, wanted, onProgress) {
     if (wanted.confirm) query.set('confirm', 'true');
     const request = new XMLHttpRequest();
     request.open('POST', `/api/v1/sessions/${session}/files?${query}`);
-    request.timeout = PATIENCE;
     request.setRequestHeader('Accept', 'application/json');
     request.setRequestHeader('Content-Type', file.type || 'application/octet-stream');
     request.setRequestHeader('Idempotency-Key', wanted.key);
     if (wanted.etag) request.setRequestHeader('If-Match', `"${wanted.etag}"`);
     if (seenIndex() > 0) request.setRequestHeader('Roundhouse-At-Least', String(seenIndex()));
-    request.upload.onprogress = ({ loaded, total }) => onProgress(total ? loaded / total : 0);
+    let stallTimer;
+    const restartTimer = () => {
+        clearTimeout(stallTimer);
+        stallTimer = setTimeout(() => request.abort(), STALL_TIMEOUT);
+    };
+    request.upload.onprogress = ({ loaded, total }) => {
+        restartTimer();
+        onProgress(total ? loaded / total : 0);
+    };
+    request.onloadend = () => clearTimeout(stallTimer);
     return new Promise((resolve, reject) => {
         const broken = (title) => reject(new Problem(0, {
             code: 'unreachable', title, detail: 'The node did not answer.',
         }));
         request.onerror = () => broken('No connection');
-        request.ontimeout = () => broken('The node took too long');
+        request.onabort = () => broken('The node took too long');
         request.onload = () => {
             hasSeen(Number(request.getResponseHeader('Roundhouse-Index') ?? 0));
             const data = parse(request.responseText);
@@ -38,6 +46,7 @@ export function sendFile(session, file, wanted, onProgress) {
                 title: `The node answered ${request.status}`, ...data,
             }));
         };
+        restartTimer();
         request.send(file);
     });
 }

@@ -4,6 +4,7 @@
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { kindName } from '../../lib/words.js';
+import { state } from '../../state/store.js';
 
 /** What the Bot API gives to bots, in bytes. */
 const LIMIT = 20 * 1024 * 1024;
@@ -29,7 +30,7 @@ export function fileOf(item, session, isHidden) {
         const size = file.size ? ` (${sizeText(file.size)})` : '';
         return h('p.file', { dir: 'auto' }, name + size);
     }
-    if (file.size > LIMIT) {
+    if (file.size > LIMIT && !state.me?.hasLocalFiles) {
         return h('p.file', `${name}, ${sizeText(file.size)}: too large for a bot. `
             + 'Telegram gives bots files of 20 MB at most.');
     }
