@@ -68,7 +68,7 @@ package struct NodeServices {
         intake = node.intake
         webhooks = node.webhooks
         fileSender = node.fileSender
-        botFiles = BotFiles(client: client)
+        botFiles = BotFiles(client: client, host: node.host)
         botInquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(client: client)
         typingClient = client.sibling(maxConnections: 2, answerBytes: 64 << 10)
