@@ -117,8 +117,11 @@ extension API {
             let fields = try decoder.container(keyedBy: FieldKey.self)
             name = try fields.decodeIfPresent(String.self, forKey: "name")
             botUsername = try fields.decodeIfPresent(String.self, forKey: "botUsername")
-            token = try fields.decodeIfPresent(String.self, forKey: "token")
-            webhookSecret = try fields.decodeIfPresent(String.self, forKey: "webhookSecret")
+            token = try fields.decodeIfPresent(String.self, forKey: "token").map {
+                BotToken.extract(from: Text($0.unpadded))?.string ?? $0
+            }
+            webhookSecret = try fields.decodeIfPresent(String.self, forKey: "webhookSecret")?
+                .unpadded
             changes = try SettingChanges(ProjectSettings.fields, in: fields)
         }
 
@@ -174,6 +177,14 @@ extension API {
         package var newPerMinute: Int?
         /// With `isActive: false`: who gets the sessions.
         package var handOver: String?
+
+        /// The given fields that only a change of an existing account uses.
+        package var fieldsOfChange: [String] {
+            [
+                ("isActive", isActive == false), ("openLimit", openLimit != nil),
+                ("newPerMinute", newPerMinute != nil), ("handOver", handOver != nil),
+            ].filter { $0.1 }.map { $0.0 }
+        }
 
         package var touchesOnlyOwnFields: Bool {
             login == nil && isAdmin == nil && isActive == nil && openLimit == nil
@@ -294,6 +305,14 @@ extension API {
         }
         return Text(text)
     }
+    /// A new account's login, without surrounding whitespace.
+    package static func checkedLogin(_ text: String?) throws(Problem) -> Text {
+        let login = try checked(text?.unpadded, "login", 1...64)
+        guard !Login.key(login.string).isEmpty else {
+            throw .invalid("The field login must contain a visible character.")
+        }
+        return login
+    }
     package static func checkedPassword(_ text: String?) throws(Problem) -> [UInt8] {
         guard let text, (8...Agreed.maxPasswordBytes).contains(text.utf8.count) else {
             throw .invalid(
@@ -315,12 +334,13 @@ extension API {
         try checkedLimit(number, "newPerMinute", through: ProjectSettings.mostPerMinute)
     }
     static func checkedUsername(_ text: String) throws(Problem) -> Text {
-        let name = text.hasPrefix("@") ? String(text.dropFirst()) : text
+        let name = text.utf8.count <= Agreed.maxURLBytes ? BotName.extract(from: text) : ""
         guard (5...32).contains(name.utf8.count),
             name.utf8.allSatisfy({ isWordByte($0) && $0 != UInt8(ascii: "-") })
         else {
             throw .invalid(
-                "The field botUsername must be 5 to 32 characters from A-Z a-z 0-9 _.")
+                "The field botUsername must be 5 to 32 characters from A-Z a-z 0-9 _.",
+                hint: "Give the bot's username, such as @shop_bot or t.me/shop_bot.")
         }
         return Text(name)
     }

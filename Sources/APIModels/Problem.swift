@@ -128,15 +128,25 @@ extension JSON {
     package static func decode<Value: Decodable>(
         _ type: Value.Type, from body: [UInt8], maxValues: Int = JSON.maxValues
     ) throws(Problem) -> Value {
+        try decodeTracking(type, from: body, maxValues: maxValues).value
+    }
+
+    /// The same, with the fields that the type did not read.
+    package static func decodeTracking<Value: Decodable>(
+        _ type: Value.Type, from body: [UInt8], maxValues: Int = JSON.maxValues
+    ) throws(Problem) -> (value: Value, unknown: UnknownFields) {
         guard body.count <= maxValues || countValues(in: body) <= maxValues else {
             throw .invalid(
                 "The body has more than \(maxValues) JSON values.",
                 hint: "Send shorter lists and omit unknown fields.")
         }
+        let (decoder, log) = (JSONDecoder(), FieldLog())
+        decoder.userInfo[FieldLog.key] = log
         do {
-            return try JSONDecoder().decode(type, from: Data(body))
+            let value = try decoder.decode(Tracked<Value>.self, from: Data(body)).value
+            return (value, UnknownFields(log))
         } catch let error as DecodingError {
-            throw Problem.invalid(describe(error))
+            throw Problem.invalid(describe(error, log))
         } catch {
             throw Problem.invalid("The body is not valid JSON.")
         }
@@ -160,14 +170,13 @@ extension JSON {
         return count
     }
 
-    private static func describe(_ error: DecodingError) -> String {
-        func path(_ context: DecodingError.Context, _ last: String? = nil) -> String {
-            (context.codingPath.map(\.stringValue) + (last.map { [$0] } ?? []))
-                .joined(separator: ".")
-        }
+    private static func describe(_ error: DecodingError, _ log: FieldLog) -> String {
+        func path(_ context: DecodingError.Context) -> String { FieldLog.path(context.codingPath) }
         switch error {
         case .keyNotFound(let key, let context):
-            return "The field \(path(context, key.stringValue)) is missing."
+            let missing = "The field \(FieldLog.path(context.codingPath + [key])) is missing"
+            let typed = log.misspelling(of: key.stringValue, at: path(context))
+            return typed.map { "\(missing); correct the spelling of \($0)." } ?? "\(missing)."
         case .typeMismatch(_, let context), .valueNotFound(_, let context):
             return "The field \(path(context)) has the wrong type."
         case .dataCorrupted(let context):

@@ -1,3 +1,4 @@
+import Base
 import Routing
 
 /// The name of a JSON field that is known only at run time.
@@ -57,9 +58,11 @@ extension API {
             case .word(let words, _, let set):
                 let word = try body.decode(String.self, forKey: key)
                 return { settings throws(Problem) in
-                    guard let index = words.firstIndex(of: word) else {
+                    guard let index = words.firstIndex(of: word.unpadded) else {
+                        let suggestion = Spelling.suggestion(for: word, among: words)
                         throw .invalid(
-                            "The field \(field.name) does not accept the value \"\(word)\".",
+                            "The field \(field.name) does not accept the value \"\(word)\""
+                                + (suggestion.isEmpty ? "." : suggestion),
                             hint: "Use one of: \(words.joined(separator: ", ")).")
                     }
                     set(index, &settings)

@@ -56,11 +56,18 @@ final class AdminClient {
         switch settings.identity {
         case .token(let token): proof = ("Authorization", "Bearer \(token)")
         case .signIn(let login, let password):
-            let answer = try exchange(
-                .post, "/api/v1/sign-in",
-                [
-                    "login": .text(Text(login)), "password": .text(Text(password)),
-                ])
+            func signIn(_ password: String) throws -> HTTPResponse {
+                try exchange(
+                    .post, "/api/v1/sign-in",
+                    ["login": .text(Text(login)), "password": .text(Text(password))])
+            }
+            let answer: HTTPResponse
+            do {
+                answer = try signIn(password)
+            } catch let failure as AdminFailure where failure.code == EX_NOPERM {
+                guard let other = settings.otherPassword else { throw failure }
+                answer = try signIn(other)
+            }
             let cookie = answer.header("Set-Cookie")?.string.prefix { $0 != ";" }
             guard let cookie else {
                 throw AdminFailure("\(base) did not return a sign-in cookie", code: EX_PROTOCOL)
@@ -135,6 +142,7 @@ final class AdminClient {
         headers.append("Host", url.authority)
         headers.append("Accept", "application/json")
         if let type { headers.append("Content-Type", type) }
+        if type != nil { headers.append("Prefer", Agreed.strictHandling) }
         if let proof { headers.append(proof.name, proof.value) }
         if seen > 0 { headers.append(Agreed.atLeastHeader, "\(seen)") }
         let request = HTTPRequest(

@@ -45,6 +45,7 @@ public struct AdminCommand {
         _ command: String, _ arguments: Arguments, environment: [String: String]
     ) throws -> Int32 {
         if arguments.words.isEmpty, command != "export" { throw wrong(command) }
+        try checkSyntax(command, arguments)
         let settings = try AdminSettings(arguments.options, environment: environment)
         do {
             let client = try AdminClient(settings)
@@ -103,17 +104,24 @@ public struct AdminCommand {
     static func find(
         _ word: String, among items: [JSONValue], of path: String, by fields: [String]
     ) throws(AdminFailure) -> JSONValue {
-        let name = word.hasPrefix("@") ? String(word.dropFirst()) : word
-        let found = items.filter { item in
-            item["id"]?.string == word || fields.contains { item[$0]?.string == name }
+        var found = items.filter { $0["id"]?.string == word }
+        let names = items.flatMap { item in
+            fields.compactMap { item[$0]?.string }.map { ($0, item) }
         }
-        // An id that is also somebody's name means the id.
-        guard let thing = found.first(where: { $0["id"]?.string == word }) ?? found.first else {
+        let bare = word.hasPrefix("@") ? String(word.dropFirst()) : word
+        for spelling in [word, bare, BotName.extract(from: word)] where found.isEmpty {
+            for (_, item) in Login.matches(spelling, among: names, by: { $0.0 })
+            where !found.contains(item) {
+                found.append(item)
+            }
+        }
+        guard let thing = found.first else {
             throw AdminFailure(
-                "\(word) was not found in \(path), or you do not have permission to view it",
+                "\(word) was not found in \(path), or you do not have permission to view it"
+                    + Spelling.suggestion(for: word, among: names.map { $0.0 }),
                 code: EX_NOINPUT)
         }
-        guard found.count == 1 || thing["id"]?.string == word else {
+        guard found.count == 1 else {
             throw AdminFailure(
                 "\(word) is ambiguous (\(found.count) matches); use the ID", code: EX_DATAERR)
         }

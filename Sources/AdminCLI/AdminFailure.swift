@@ -8,6 +8,8 @@ struct AdminFailure: Error, CustomStringConvertible {
     var description: String
     /// Of sysexits.h.
     var code: Int32
+    /// A node's own words, without the request; nil for other failures.
+    var reason: String?
 
     /// A failure in these words.
     init(_ description: String, code: Int32) {
@@ -24,6 +26,7 @@ struct AdminFailure: Error, CustomStringConvertible {
             words.count == 3
             ? "\(words[0]): \(words[1]) \(words[2])" : "HTTP status \(response.status)"
         self.init("\(request): \(said)\(name)", code: AdminFailure.code(of: response.status))
+        reason = said + name
     }
 
     /// The exit code for a status.

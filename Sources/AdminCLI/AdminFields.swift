@@ -1,3 +1,4 @@
+import Base
 import Wire
 
 /// Words such as `name=Help` and `seats:=3`: the fields of a document, texts after `=`, JSON after
@@ -12,16 +13,20 @@ enum AdminFields {
             guard let sign = word.firstIndex(of: "="), sign != word.startIndex else {
                 throw Arguments.Problem(
                     description: "\(word) is not a field assignment; use name=TEXT, or name:=JSON "
-                        + "for numbers, true, false, null and lists")
+                        + "for numbers, true, false and lists")
             }
             var name = word[..<sign]
             let text = Array(word[word.index(after: sign)...].utf8)
             let isJSON = name.hasSuffix(":")
             if isJSON { name.removeLast() }
-            guard !secrets.contains(String(name)) else {
+            name = Substring(name.unpadded)
+            if let advice = secrets[name.lowercased()] {
                 throw Arguments.Problem(
                     description: "\(name) on the command line is visible to every user of this "
-                        + "machine; use --\(name == "token" ? "bot-token" : "secret")-file FILE")
+                        + "machine; use \(advice)")
+            }
+            guard !members.contains(where: { $0.name.string == name }) else {
+                throw Arguments.Problem(description: "the field \(name) is given twice")
             }
             guard isJSON else {
                 members.append(.init(Text(String(name)), .text(Text(text))))
@@ -33,9 +38,18 @@ enum AdminFields {
                 throw Arguments.Problem(
                     description: "\(word): the value after := is not valid JSON")
             }
+            guard members.last?.value.isNull == false else {
+                throw Arguments.Problem(
+                    description: "\(word) would change nothing; to clear a field, use its empty "
+                        + "value, such as \(name):=0 or \(name)=")
+            }
         }
         return members
     }
 
-    private static let secrets: Set<String> = ["token", "webhookSecret", "password"]
+    /// How to set each secret, by the field's name in lower case.
+    private static let secrets = [
+        "token": "--bot-token-file FILE", "webhooksecret": "--secret-file FILE",
+        "password": "`roundhouse password reset LOGIN --new-password-file FILE`",
+    ]
 }

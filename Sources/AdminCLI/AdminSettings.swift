@@ -21,6 +21,9 @@ public struct AdminSettings: Sendable {
     /// A node's public URL, without a final slash.
     let url: String
     let identity: Identity
+    /// The password before it was trimmed, or the reverse, to try if the first is refused. Release
+    /// 0.1.0 set passwords with the byte order mark and spaces of their files.
+    private(set) var otherPassword: String?
     /// A PEM file with authorities to trust beside the system's.
     let caFile: String?
 
@@ -34,22 +37,25 @@ public struct AdminSettings: Sendable {
                     + "replace the secret now, and pass the new one in "
                     + "ROUNDHOUSE_\(secret.uppercased()) or with --\(secret)-file")
         }
-        var url = options["url"] ?? environment["ROUNDHOUSE_URL"] ?? "http://127.0.0.1:8080"
-        while url.hasSuffix("/") { url.removeLast() }
-        guard ServiceURL(url) != nil else {
+        let typed = options["url"] ?? environment["ROUNDHOUSE_URL"] ?? "http://127.0.0.1:8080"
+        guard let url = ServiceURL.normalized(typed) else {
             throw Arguments.Problem(
-                description:
-                    "\(url) is not a valid URL; expected a URL such as https://support.example")
+                description: "\(typed) is not a valid URL; it \(ServiceURL.expectation)")
         }
         self.url = url
         caFile = options["ca-file"] ?? environment["ROUNDHOUSE_CA_FILE"]
         let login = options["login"] ?? environment["ROUNDHOUSE_LOGIN"]
         if let file = options["token-file"] {
-            identity = .token(try AdminSettings.firstLine(of: file))
+            identity = try AdminSettings.token(AdminSettings.firstLine(of: file), from: file)
         } else if let login {
-            let file = options["password-file"]
-            let password =
-                try file.map(AdminSettings.firstLine) ?? environment["ROUNDHOUSE_PASSWORD"]
+            var password = environment["ROUNDHOUSE_PASSWORD"]
+            var other = password?.unpadded
+            if let file = options["password-file"] {
+                let (saved, secret) = try AdminSettings.read(file)
+                let raw = String(decoding: saved.bytes, as: UTF8.self).prefix { !$0.isNewline }
+                (password, other) = (secret, String(raw))
+            }
+            otherPassword = other == password || other == "" ? nil : other
             guard let password, !password.isEmpty else {
                 throw Arguments.Problem(
                     description: "no password for \(login); set ROUNDHOUSE_PASSWORD or use "
@@ -57,7 +63,7 @@ public struct AdminSettings: Sendable {
             }
             identity = .signIn(login: login, password: password)
         } else if let token = environment["ROUNDHOUSE_TOKEN"], !token.isEmpty {
-            identity = .token(token)
+            identity = try AdminSettings.token(token, from: "ROUNDHOUSE_TOKEN")
         } else {
             throw Arguments.Problem(
                 description: "no credentials; pass an API token in ROUNDHOUSE_TOKEN or "
@@ -66,15 +72,33 @@ public struct AdminSettings: Sendable {
         }
     }
 
+    /// An API token, also as it is copied from an `Authorization` header.
+    private static func token(
+        _ text: String, from source: String
+    ) throws(Arguments.Problem) -> Identity {
+        var token = text.unpadded
+        if token.lowercased().hasPrefix("bearer ") { token = token.dropFirst(7).unpadded }
+        guard token.utf8.allSatisfy({ (0x21...0x7e).contains($0) }) else {
+            throw Arguments.Problem(
+                description: "\(source) must contain only the API token, which begins with rh_",
+                code: EX_DATAERR)
+        }
+        return .token(token)
+    }
+
     /// A secret's file: its first line.
     static func firstLine(of file: String) throws(Arguments.Problem) -> String {
-        guard let data = FileManager.default.contents(atPath: file) else {
-            throw Arguments.Problem(description: "cannot read \(file)", code: EX_NOINPUT)
+        try read(file).secret
+    }
+
+    private static func read(
+        _ file: String
+    ) throws(Arguments.Problem) -> (saved: TextFile, secret: String) {
+        do throws(TextFile.Failure) {
+            let saved = try TextFile(file)
+            return (saved, try saved.secret())
+        } catch {
+            throw Arguments.Problem(description: "\(error)", code: EX_NOINPUT)
         }
-        let line = String(decoding: data, as: UTF8.self).prefix { !$0.isNewline }
-        guard !line.isEmpty else {
-            throw Arguments.Problem(description: "\(file) is empty", code: EX_NOINPUT)
-        }
-        return String(line)
     }
 }

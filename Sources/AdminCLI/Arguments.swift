@@ -1,3 +1,4 @@
+import Base
 import Glibc
 
 /// The words of one command line: options with a value, flags, and the rest in order.
@@ -54,8 +55,21 @@ public struct Arguments {
                 }
                 all[name, default: []].append(value)
             } else {
-                throw Problem(description: "unknown option --\(name)")
+                let valid = known.union(knownFlags).map { "--\($0)" }
+                let suggestion = Spelling.suggestion(for: name, among: valid)
+                throw Problem(description: "unknown option --\(name)\(suggestion)")
             }
         }
+    }
+
+    /// The problem for words that do not fit a usage. It names a misspelled subcommand.
+    public func misuse(_ usage: String, subcommands: [String]) -> Problem {
+        guard let word = words.first, !subcommands.contains(word) else {
+            return Problem(description: "usage: roundhouse \(usage)")
+        }
+        let suggestion = Spelling.suggestion(for: word, among: subcommands)
+        return Problem(
+            description: "unknown command \(word)\(suggestion.isEmpty ? ";" : suggestion) "
+                + "usage: roundhouse \(usage)")
     }
 }

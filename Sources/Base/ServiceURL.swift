@@ -1,3 +1,5 @@
+import Transport
+
 /// The parts of an `http` or `https` base URL that a client needs.
 package struct ServiceURL: Hashable, Sendable {
     /// Whether it is `https`.
@@ -15,13 +17,35 @@ package struct ServiceURL: Hashable, Sendable {
         return port == (isSecure ? 443 : 80) ? name : "\(name):\(port)"
     }
 
+    /// Scheme, host and port, as a browser writes them in `Origin`.
+    package var webOrigin: String { (isSecure ? "https://" : "http://") + authority }
+
+    /// What `normalized` accepts, for error messages.
+    package static let expectation =
+        "must be an http or https URL such as https://support.example, without a user name, query "
+        + "or fragment; write an international host name in Punycode"
+
+    /// A typed URL without surrounding whitespace, default port and trailing slash, and with scheme
+    /// and host in lower case; nil if it is not a base URL.
+    package static func normalized(_ typed: String) -> String? {
+        guard var url = ServiceURL(typed.unpadded) else { return nil }
+        if url.host.contains(":") {
+            guard let address = SocketAddress(ip: url.host, port: url.port) else { return nil }
+            url.host = address.ip
+        }
+        let isPlain = url.host.allSatisfy {
+            $0.isASCII && ($0.isLetter || $0.isNumber || "-._:".contains($0))
+        }
+        return isPlain ? url.webOrigin + url.path : nil
+    }
+
     /// Reads `scheme://host[:port][/path]`; nil for anything else (userinfo, query, fragment).
     package init?(_ text: String) {
         var rest = Substring(text)
-        if rest.hasPrefix("https://") {
+        if rest.prefix(8).lowercased() == "https://" {
             isSecure = true
             rest = rest.dropFirst(8)
-        } else if rest.hasPrefix("http://") {
+        } else if rest.prefix(7).lowercased() == "http://" {
             isSecure = false
             rest = rest.dropFirst(7)
         } else {
@@ -51,5 +75,6 @@ package struct ServiceURL: Hashable, Sendable {
             port = number
         }
         guard !host.isEmpty else { return nil }
+        host = host.lowercased()
     }
 }

@@ -22,8 +22,8 @@ extension Program {
             return command.waitForVote(of: node, seconds: waitSeconds)
         case ("remove", 2): return try command.run(.remove(node: try number(words[1])))
         default:
-            throw Arguments.Problem(
-                description: "usage: roundhouse members list | add N ADDRESS | remove N")
+            throw arguments.misuse(
+                "members list | add N ADDRESS | remove N", subcommands: ["list", "add", "remove"])
         }
     }
 
@@ -44,15 +44,14 @@ extension Program {
         case ["raise"]:
             return try command(arguments).run(.raiseLevel(to: target.map { UInt32(clamping: $0) }))
         default:
-            throw Arguments.Problem(
-                description: "usage: roundhouse level [raise [--to N]] --config FILE")
+            throw arguments.misuse("level [raise [--to N]] --config FILE", subcommands: ["raise"])
         }
     }
 
     static func clock(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config", "operations"], flags: [])
         guard arguments.words == ["sync"] else {
-            throw Arguments.Problem(description: "usage: roundhouse clock sync --config FILE")
+            throw arguments.misuse("clock sync --config FILE", subcommands: ["sync"])
         }
         return try command(arguments).run(.syncClock)
     }
@@ -76,6 +75,7 @@ extension Program {
             throw Arguments.Problem(
                 description: "usage: roundhouse join --config FILE PEER_ADDRESS...")
         }
+        Allocator.tune()
         let configuration = try NodeConfiguration.read(file).joining(arguments.words)
         return try Roundhouse.serve(
             configuration, configurationFile: file, makeDelegate: APIServer.init)

@@ -51,6 +51,13 @@ enum Program {
 
         """
 
+    /// The commands that the usage text lists.
+    private static var commands: [String] {
+        let lines = usage.split(separator: "\n").dropFirst().filter { $0.hasPrefix("roundhouse ") }
+        let names = lines.map { String($0.split(separator: " ")[1].prefix { $0 != "|" }) }
+        return Set(names + ["help"]).union(AdminCommand.usages.keys).sorted()
+    }
+
     /// Runs one command; gives the exit code.
     static func run(_ words: [String]) -> Int32 {
         do {
@@ -79,13 +86,17 @@ enum Program {
             case "help", "--help", "-h":
                 print(usage, terminator: "")
             default:
-                throw Arguments.Problem(description: "unknown command \(command)")
+                let suggestion = Spelling.suggestion(for: command, among: commands)
+                throw Arguments.Problem(description: "unknown command \(command)\(suggestion)")
             }
             return 0
         } catch let problem as Arguments.Problem {
             let hint = problem.code == EX_USAGE ? " (see `roundhouse help`)" : ""
             complain("roundhouse: \(problem)\(hint)\n")
             return problem.code
+        } catch let failure as TextFile.Failure {
+            complain("roundhouse: \(failure)\n")
+            return failure.line == nil ? EX_NOINPUT : EX_DATAERR
         } catch let error as ConfigurationError {
             complain("roundhouse: \(error)\n")
             return EX_CONFIG
@@ -132,7 +143,7 @@ enum Program {
     private static func config(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: [], flags: [])
         guard arguments.words.count == 2, arguments.words[0] == "check" else {
-            throw Arguments.Problem(description: "usage: roundhouse config check FILE")
+            throw arguments.misuse("config check FILE", subcommands: ["check"])
         }
         let configuration = try NodeConfiguration.read(arguments.words[1])
         for note in try ConfigurationCheck.run(configuration) {
@@ -151,8 +162,8 @@ enum Program {
                 try NodeConfiguration.read(file), isForced: arguments.flags.contains("force"))
         }
         guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse key new | adopt --config FILE [--force]")
+            throw arguments.misuse(
+                "key new | adopt --config FILE [--force]", subcommands: ["new", "adopt"])
         }
         print(ClusterKey.make(), terminator: "")
         return 0

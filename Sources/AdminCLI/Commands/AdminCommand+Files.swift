@@ -1,3 +1,4 @@
+import Base
 import Foundation
 import Wire
 
@@ -21,20 +22,22 @@ extension AdminCommand {
     }
 
     func importFile(_ file: String) throws {
-        guard let data = FileManager.default.contents(atPath: file) else {
-            throw AdminFailure("cannot read \(file)", code: EX_NOINPUT)
-        }
-        let document: JSONValue
-        do {
-            document = try JSONValue.parse(Array(data))
-        } catch {
-            throw AdminFailure("\(file) is not valid JSON: \(error)", code: EX_DATAERR)
-        }
+        let source = try JSONFile(TextFile(file))
         let isDryRun = arguments.flags.contains("dry-run")
-        let work = try ConfigurationImport(client, isDryRun: isDryRun)
+        let current = try ConfigurationExport(client)
+        let document = try ImportDocument(source, for: current)
+        let trial = try ConfigurationImport(document, to: current, client, isDryRun: true)
+        if try trial.isSupported() {
+            try trial.apply()
+        } else if isDryRun {
+            throw AdminFailure(
+                "this node is too old to check an import; use an upgraded node", code: EX_PROTOCOL)
+        }
+        if isDryRun { return tell(trial.report, true) }
+        let work = try ConfigurationImport(document, to: current, client, isDryRun: false)
         // What was done before a failure is told, too: it stays done.
-        defer { tell(work.report, isDryRun) }
-        try work.apply(document)
+        defer { tell(work.report, false) }
+        try work.apply()
     }
 
     private func tell(_ report: [String], _ isDryRun: Bool) {

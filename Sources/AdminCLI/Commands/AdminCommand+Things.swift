@@ -24,7 +24,9 @@ extension AdminCommand {
                 .init("name", .text(Text(words[1]))), .init("botUsername", .text(Text(words[2]))),
                 .init("webhookSecret", .text(Text(Base64URL.string(SecureRandom.bytes(32))))),
             ]
-            let made = try client.send(.post, path, .object(body + fields + secrets()))
+            let given = try fields + secrets()
+            let rest = body.filter { field in !given.contains { $0.name == field.name } }
+            let made = try client.send(.post, path, .object(rest + given))
             output.done("project \(made["id"]?.string ?? "") created", made)
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2)) + secrets()
@@ -61,14 +63,17 @@ extension AdminCommand {
     /// The whole ordered list, from words such as `ana:reply,transfer`.
     private func setMembers(_ words: [String]) throws {
         let id = try projectID(words[1])
+        let before = try client.get("/api/v1/projects/\(id)/members").elements ?? []
         let members = try words.dropFirst(2).map { word -> JSONValue in
             let parts = word.split(separator: ":", maxSplits: 1).map(String.init)
             let permissions = parts.count == 2 ? parts[1] : "reply,transfer"
-            let agent = try agentID(parts[0])
+            let agent = try agentID(parts.first ?? word)
+            // The API takes a missing `inScope` for true.
+            let known = before.first { $0["agent"]?["id"]?.string == agent }
             return [
-                "agent": .text(Text(agent)),
+                "agent": .text(Text(agent)), "inScope": known?["inScope"] ?? true,
                 "permissions": .array(
-                    permissions.split(separator: ",").map { .text(Text(String($0))) }),
+                    permissions.split(separator: ",").map { .text(Text($0.unpadded)) }),
             ]
         }
         var path = "/api/v1/projects/\(id)/members"

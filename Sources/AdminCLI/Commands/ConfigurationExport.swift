@@ -13,7 +13,7 @@ struct ConfigurationExport {
     private(set) var projects: [JSONValue] = []
     private(set) var links: [JSONValue] = []
     /// Names by id, and ids by name.
-    private(set) var agentIDs: [String: String] = [:]
+    private(set) var agentIDs: [Text: String] = [:]
     private(set) var projectIDs: [String: String] = [:]
     /// By bot and name.
     private(set) var poolIDs: [String: [String: String]] = [:]
@@ -28,7 +28,7 @@ struct ConfigurationExport {
     init(_ client: AdminClient) throws {
         for agent in try client.items("/api/v1/agents") {
             let login = agent["login"]?.string ?? ""
-            agentIDs[login] = agent["id"]?.string
+            agentIDs[Text(login)] = agent["id"]?.string
             logins[agent["id"]?.string ?? ""] = login
             agents.append(.object(ConfigurationExport.agentFields.map { agent.member($0) }))
         }

@@ -1,3 +1,4 @@
+import Base
 import Crypto
 import Glibc
 import HTTP
@@ -5,8 +6,11 @@ import Wire
 
 /// Applies a document of `ConfigurationExport` to a cluster: makes what is missing, changes what is
 /// different, leaves alone what the document does not name. Done twice it does nothing the second
-/// time.
+/// time. A dry run has the node try each of the same requests.
 final class ConfigurationImport {
+    private typealias Item = ImportDocument.Item
+
+    private let document: ImportDocument
     private let client: AdminClient
     /// What there is, read anew after each step that makes something.
     private var current: ConfigurationExport
@@ -16,49 +20,64 @@ final class ConfigurationImport {
     /// What was done, or would be, as lines for people.
     private(set) var report: [String] = []
 
-    /// An import that asks a node, and only tells what it would do when it is a dry run.
-    init(_ client: AdminClient, isDryRun: Bool) throws {
+    /// The objects that a dry run would have created so far; pools and hooks by bot.
+    private var plannedLogins: Set<Text> = []
+    private var plannedBots: Set<String> = []
+    private var plannedPools: [String: [String]] = [:]
+    private var plannedHooks: [String: Int] = [:]
+    /// The planned objects that the next request refers to.
+    private var trial = DryRunRequest()
+
+    init(
+        _ document: ImportDocument, to current: ConfigurationExport, _ client: AdminClient,
+        isDryRun: Bool
+    ) throws {
+        self.document = document
+        self.current = current
         self.client = client
         self.isDryRun = isDryRun
         own = try client.get("/api/v1/me")["agent"]?["id"]?.string
-        current = try ConfigurationExport(client)
     }
 
-    /// Applies a document: agents, projects, then what names both.
-    func apply(_ document: JSONValue) throws {
-        guard document["roundhouse"]?.int == ConfigurationExport.version else {
-            throw AdminFailure(
-                "the document lacks \"roundhouse\": \(ConfigurationExport.version); import a file "
-                    + "written by `roundhouse export` of this release",
-                code: EX_DATAERR)
+    /// Whether the node can try requests. A node of release 0.1.0 cannot.
+    func isSupported() throws -> Bool {
+        do {
+            try client.send(.post, DryRunRequest.path, [:])
+            return true
+        } catch let failure as AdminFailure where failure.reason != nil {
+            return failure.code != EX_NOINPUT
         }
-        for agent in document["agents"]?.elements ?? [] { try applyAgent(agent) }
-        for project in document["projects"]?.elements ?? [] { try applySettings(project) }
-        if !isDryRun { current = try ConfigurationExport(client) }
-        for project in document["projects"]?.elements ?? [] { try applyParts(project) }
-        if !isDryRun { current = try ConfigurationExport(client) }
-        for link in document["links"]?.elements ?? [] { try applyLink(link) }
     }
 
-    private func applyAgent(_ wanted: JSONValue) throws {
-        let login = try name(wanted, "login", "agents")
-        let found = current.agents.first { $0["login"]?.string == login }
+    /// Applies the document: agents, projects, then what names both.
+    func apply() throws {
+        for agent in document.root.list("agents") { try applyAgent(agent) }
+        for project in document.root.list("projects") { try applySettings(project) }
+        if !isDryRun { current = try ConfigurationExport(client) }
+        for project in document.root.list("projects") { try applyParts(project) }
+        if !isDryRun { current = try ConfigurationExport(client) }
+        for link in document.root.list("links") { try applyLink(link) }
+    }
+
+    private func applyAgent(_ item: Item) throws {
+        let (wanted, login) = (item.value, item.text("login"))
+        let found = current.agents.first { $0["login"]?.text == Text(login) }
         if found?.says(wanted) == true { return note("agent", login, "unchanged") }
         var fields = (wanted.members ?? []).filter { $0.name != "login" }
-        if found == nil {
-            var id = ""
-            try step("agent", login, "created with a random password; reset the password") {
+        guard let id = current.agentIDs[Text(login)] else {
+            try step("agent", login, "created with a random password; reset the password", item) {
                 let password = Base64URL.string(SecureRandom.bytes(24))
                 let account: JSONValue = [
                     "login": .text(Text(login)), "name": wanted["name"] ?? .text(Text(login)),
                     "password": .text(Text(password)), "isAdmin": wanted["isAdmin"] ?? false,
                 ]
-                id = try client.send(.post, "/api/v1/agents", account)["id"]?.string ?? ""
+                let made = try send(.post, "/api/v1/agents", account)
+                if isDryRun { plannedLogins.insert(Text(login)) }
+                let id = made["id"]?.string ?? trial.agent(login)
+                try send(.put, "/api/v1/agents/\(id)", .object(fields))
             }
-            if !isDryRun { try client.send(.put, "/api/v1/agents/\(id)", .object(fields)) }
             return
         }
-        let id = current.agentIDs[login]
         if id == own {
             // It would end its own sign-in, and with it the import.
             fields.removeAll { ["isActive", "isAdmin"].contains($0.name) && $0.value == false }
@@ -68,181 +87,213 @@ final class ConfigurationImport {
                     "unchanged; the import cannot demote or deactivate its own account")
             }
         }
-        try step("agent", login, "changed") {
-            try client.send(.put, "/api/v1/agents/\(id ?? "")", .object(fields))
+        try step("agent", login, "changed", item) {
+            try send(.put, "/api/v1/agents/\(id)", .object(fields))
         }
     }
 
-    private static let parts: Set<Text> = ["members", "pools", "desk", "moderation", "hooks"]
-
-    private func applySettings(_ wanted: JSONValue) throws {
-        let bot = try name(wanted, "botUsername", "projects")
-        let fields = (wanted.members ?? []).filter { !ConfigurationImport.parts.contains($0.name) }
+    private func applySettings(_ item: Item) throws {
+        let bot = item.text("botUsername")
+        let fields = (item.value.members ?? []).filter {
+            !ImportDocument.parts.contains($0.name.string)
+        }
         guard let found = current.projects.first(where: { $0["botUsername"]?.string == bot })
         else {
-            try step("project", bot, "created without a bot token; set the token") {
+            try step("project", bot, "created without a bot token; set the token", item) {
                 let secret = Base64URL.string(SecureRandom.bytes(32))
                 let body = fields + [.init("webhookSecret", .text(Text(secret)))]
-                try client.send(.post, "/api/v1/projects", .object(body))
+                try send(.post, "/api/v1/projects", .object(body))
+                if isDryRun { plannedBots.insert(bot) }
             }
             return
         }
         if found.says(.object(fields)) { return note("project", bot, "unchanged") }
         let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")"
-        try step("project", bot, "changed") { try client.send(.put, path, .object(fields)) }
+        try step("project", bot, "changed", item) { try send(.put, path, .object(fields)) }
     }
 
     /// Members, pools, texts and hooks of a project.
-    private func applyParts(_ wanted: JSONValue) throws {
-        let bot = try name(wanted, "botUsername", "projects")
+    private func applyParts(_ wanted: Item) throws {
+        let bot = wanted.text("botUsername")
         let found = current.projects.first { $0["botUsername"]?.string == bot }
-        let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")"
-        if let members = wanted["members"], found?["members"]?.says(members) != true {
-            try step("members of", bot, "changed") {
-                let list = try (members.elements ?? []).map { try member($0) }
-                try client.send(.put, path + "/members", .array(list))
+        func path(_ part: String) throws -> String {
+            "/api/v1/projects/\(try projectID(bot, wanted))/\(part)"
+        }
+        if let members = wanted["members"], found?["members"]?.says(members.value) != true {
+            try step("members of", bot, "changed", members) {
+                let list = try wanted.list("members").map { try member($0, of: found) }
+                try send(.put, path("members"), .array(list))
             }
         }
-        for pool in wanted["pools"]?.elements ?? [] {
-            let poolName = try name(pool, "name", "pools")
-            let known = found?["pools"]?.elements?.first { $0["name"]?.string == poolName }
-            if known?.says(pool) == true { continue }
-            try step("pool of \(bot)", poolName, known == nil ? "created" : "changed") {
-                let body = try JSONValue.object(
-                    (pool.members ?? []).map { field in
-                        field.name == "only" ? .init("only", try rule(field.value)) : field
-                    })
-                if let id = current.poolIDs[bot]?[poolName] {
-                    try client.send(.put, "/api/v1/pools/\(id)", body)
-                } else {
-                    try client.send(.post, path + "/pools", body)
+        for pool in wanted.list("pools") {
+            let name = pool.text("name")
+            let known = found?["pools"]?.elements?.first { $0["name"]?.string == name }
+            if known?.says(pool.value) == true { continue }
+            try step("pool of \(bot)", name, known == nil ? "created" : "changed", pool) {
+                let body = try replacing(in: pool) { name, field in
+                    name == "only" ? try rule(field) : field.value
                 }
+                if let id = current.poolIDs[bot]?[name] {
+                    try send(.put, "/api/v1/pools/\(id)", body)
+                    return
+                }
+                for earlier in plannedPools[bot] ?? [] {
+                    let project = try projectID(bot, wanted)
+                    _ = trial.pool(earlier, of: project)
+                }
+                try send(.post, path("pools"), body)
+                if isDryRun { plannedPools[bot, default: []].append(name) }
             }
         }
-        for (part, what) in [
+        for (name, what) in [
             ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
         ] {
-            guard let document = wanted[part], found?[part]?.says(document) != true else {
-                continue
-            }
-            try step(what, bot, "changed") { try client.send(.put, "\(path)/\(part)", document) }
+            guard let part = wanted[name], found?[name]?.says(part.value) != true else { continue }
+            try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
-        for hook in wanted["hooks"]?.elements ?? [] { try applyHook(hook, of: bot, path) }
+        for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
     }
 
-    private func applyHook(
-        _ wanted: JSONValue, of bot: String, _ path: String
-    ) throws {
-        let url = try name(wanted, "url", "hooks")
+    private func applyHook(_ wanted: Item, of bot: String) throws {
+        let url = wanted.text("url")
         let hooks = current.projects.first { $0["botUsername"]?.string == bot }?["hooks"]
         let found = hooks?.elements?.first { $0["url"]?.string == url }
-        if found?.says(wanted) == true { return }
+        if found?.says(wanted.value) == true { return }
         let made = "created with a random secret; renew it with `roundhouse hook secret`"
-        try step("outgoing webhook of \(bot)", url, found == nil ? made : "changed") {
+        try step("outgoing webhook of \(bot)", url, found == nil ? made : "changed", wanted) {
             if let id = current.hookIDs[bot]?[url] {
-                try client.send(.put, "/api/v1/hooks/\(id)", wanted)
-            } else {
-                try client.send(.post, path + "/hooks", wanted)
+                try send(.put, "/api/v1/hooks/\(id)", wanted.value)
+                return
             }
+            let project = try projectID(bot, wanted)
+            for _ in 0..<plannedHooks[bot, default: 0] { trial.addHook(of: project) }
+            try send(.post, "/api/v1/projects/\(project)/hooks", wanted.value)
+            if isDryRun { plannedHooks[bot, default: 0] += 1 }
         }
     }
 
-    private func applyLink(_ wanted: JSONValue) throws {
-        let code = try name(wanted, "code", "links")
+    private func applyLink(_ wanted: Item) throws {
+        let code = wanted.text("code")
         let found = current.links.first { $0["code"]?.string == code }
-        if found?.says(wanted) == true { return note("link", code, "unchanged") }
-        try step("link", code, found == nil ? "created" : "changed") {
-            let bot = (wanted["project"] ?? found?["project"])?.string ?? ""
-            let body = try JSONValue.object(
-                (wanted.members ?? []).map { field in
-                    switch field.name {
-                    case "project": .init("project", try project(field.value))
-                    case "prefer": .init("prefer", try rule(field.value))
-                    case "pool": .init("pool", try pool(field.value, of: bot))
-                    case "rules":
-                        .init(
-                            "rules", .array(try (field.value.elements ?? []).map { try target($0) })
-                        )
-                    default: field
-                    }
-                })
+        if found?.says(wanted.value) == true { return note("link", code, "unchanged") }
+        try step("link", code, found == nil ? "created" : "changed", wanted) {
+            let bot = (wanted["project"]?.value ?? found?["project"])?.string ?? ""
+            let body = try replacing(in: wanted) { name, field in
+                switch name {
+                case "prefer": try rule(field)
+                case "rules":
+                    .array(
+                        try wanted.list("rules").map { target in
+                            try replacing(in: target) {
+                                try destination($0, $1, bot: target.text("project"))
+                            }
+                        })
+                default: try destination(name, field, bot: bot)
+                }
+            }
             if let id = current.linkIDs[code] {
-                try client.send(.put, "/api/v1/links/\(id)", body)
+                try send(.put, "/api/v1/links/\(id)", body)
             } else {
-                try client.send(.post, "/api/v1/links", body)
+                try send(.post, "/api/v1/links", body)
             }
         }
     }
 
     // MARK: Names
 
-    private func name(_ value: JSONValue, _ field: String, _ list: String) throws -> String {
-        guard let name = value[field]?.string, !name.isEmpty else {
-            throw AdminFailure(
-                "an element of \"\(list)\" has no \"\(field)\"", code: EX_DATAERR)
+    /// An object with other values for its fields. Null fields are omitted.
+    private func replacing(
+        in item: Item, _ value: (_ name: String, _ field: Item) throws -> JSONValue
+    ) rethrows -> JSONValue {
+        .object(
+            try (item.value.members ?? []).compactMap { member in
+                guard let field = item[member.name.string] else { return nil }
+                return JSONValue.Member(member.name, try value(member.name.string, field))
+            })
+    }
+
+    /// The error for a name that is neither in the cluster nor in the document.
+    private func unknown(_ text: String, _ item: Item, among valid: [String]) -> AdminFailure {
+        let suggestion = Spelling.suggestion(for: item.value.string ?? "", among: valid)
+        return document.failure(at: item.path, text + suggestion)
+    }
+
+    private func agent(_ item: Item) throws -> JSONValue {
+        let login = item.value.text ?? ""
+        if let id = current.agentIDs[login] { return .text(Text(id)) }
+        guard plannedLogins.contains(login) else {
+            throw unknown(
+                "agent \(TextTable.cell(item.value)) not found", item,
+                among: plannedLogins.union(current.agentIDs.keys).map(\.string))
         }
-        return name
+        return .text(Text(trial.agent(login.string)))
     }
 
-    private func agent(_ login: JSONValue?) throws -> JSONValue {
-        guard let login = login?.string, let id = current.agentIDs[login] else {
-            throw AdminFailure(
-                "agent \(TextTable.cell(login)) not found; the item that refers to this agent was "
-                    + "not changed",
-                code: EX_DATAERR)
+    private func projectID(_ bot: String, _ item: Item) throws -> String {
+        if let id = current.projectIDs[bot] { return id }
+        guard plannedBots.contains(bot) else {
+            throw unknown(
+                "no project uses the bot \(TextTable.cell(.text(Text(bot))))", item,
+                among: Array(plannedBots.union(current.projectIDs.keys)))
         }
-        return .text(Text(id))
+        return trial.project(bot)
     }
 
-    private func project(_ bot: JSONValue?) throws -> JSONValue {
-        guard let bot = bot?.string, let id = current.projectIDs[bot] else {
-            throw AdminFailure(
-                "no project uses the bot \(TextTable.cell(bot))", code: EX_DATAERR)
-        }
-        return .text(Text(id))
+    private func member(_ item: Item, of project: JSONValue?) throws -> JSONValue {
+        var fields = (item.value.members ?? []).filter { $0.name != "login" && !$0.value.isNull }
+        // The API takes a missing `inScope` for true.
+        let known = project?["members"]?.elements?.first { $0["login"] == item.value["login"] }
+        if item["inScope"] == nil, let known { fields.append(known.member("inScope")) }
+        return .object([.init("agent", try agent(item["login"] ?? item))] + fields)
     }
 
-    private func member(_ value: JSONValue) throws -> JSONValue {
-        let others = (value.members ?? []).filter { $0.name != "login" }
-        return .object([.init("agent", try agent(value["login"]))] + others)
+    private func rule(_ item: Item) throws -> JSONValue {
+        let agents = try item.list("logins").map { try agent($0) }
+        return ["agents": .array(agents), "tags": item.value["tags"] ?? []]
     }
 
-    private func rule(_ value: JSONValue) throws -> JSONValue {
-        let agents = try (value["logins"]?.elements ?? []).map { try agent($0) }
-        return ["agents": .array(agents), "tags": value["tags"] ?? []]
-    }
-
-    private func target(_ value: JSONValue) throws -> JSONValue {
-        let others = (value.members ?? []).filter { $0.name != "project" && $0.name != "pool" }
-        let pool = try pool(value["pool"], of: value["project"]?.string ?? "")
-        return .object(
-            others + [.init("project", try project(value["project"])), .init("pool", pool)])
-    }
-
-    /// A pool of a bot's project; no name is no pool.
-    private func pool(_ name: JSONValue?, of bot: String) throws -> JSONValue {
-        guard let name = name?.string, !name.isEmpty else { return "" }
-        guard let id = current.poolIDs[bot]?[name] else {
-            throw AdminFailure(
+    /// A field of a link or of a link's rule, with an ID for the name of a project or pool.
+    private func destination(_ name: String, _ field: Item, bot: String) throws -> JSONValue {
+        if name == "project" { return .text(Text(try projectID(bot, field))) }
+        guard name == "pool", field.value != "" else { return field.value }
+        let pool = field.value.string ?? ""
+        if let id = current.poolIDs[bot]?[pool] { return .text(Text(id)) }
+        let planned = plannedPools[bot] ?? []
+        guard planned.contains(pool) else {
+            throw unknown(
                 "the project with the bot \(TextTable.cell(.text(Text(bot)))) has no pool "
-                    + "\(TextTable.cell(.text(Text(name))))", code: EX_DATAERR)
+                    + TextTable.cell(field.value), field,
+                among: planned + (current.poolIDs[bot] ?? [:]).keys)
         }
-        return .text(Text(id))
+        let project = try projectID(bot, field)
+        return .text(Text(trial.pool(pool, of: project)))
     }
+
+    // MARK: Steps
 
     private func note(_ kind: String, _ name: String, _ what: String) {
         report.append("\(kind) \(name): \(what)")
     }
 
-    /// Makes a change, unless this is a dry run, and reports it once the cluster has taken it.
+    /// Sends a change. In a dry run the node only tries it, and the result is null.
+    @discardableResult
+    private func send(_ method: HTTPMethod, _ path: String, _ body: JSONValue) throws -> JSONValue {
+        guard isDryRun else { return try client.send(method, path, body) }
+        defer { trial = DryRunRequest() }
+        return try client.send(.post, trial.target(method, path), body)
+    }
+
+    /// Makes or tries a change, and reports it once the cluster has taken it.
     private func step(
-        _ kind: String, _ name: String, _ what: String, _ change: () throws -> Void
+        _ kind: String, _ name: String, _ what: String, _ item: Item, _ change: () throws -> Void
     ) throws {
         do {
-            if !isDryRun { try change() }
-        } catch {
+            try change()
+        } catch let refusal as AdminFailure {
             note(kind, name, "failed; import stopped")
-            throw error
+            var failure = document.failure(refusal, of: item)
+            if isDryRun { failure.description += " (nothing was changed)" }
+            throw failure
         }
         note(kind, name, what)
     }

@@ -32,7 +32,7 @@ extension NodeConfiguration {
             join.append(address)
         }
         guard join.isEmpty || peerListen != nil else {
-            throw top.problem("peer", "is missing; other nodes need an address to connect to")
+            throw top.missing("peer", advice: "other nodes need an address to connect to")
         }
         guard members.count <= Self.maxMembers else {
             throw top.problem("members", "has more than \(Self.maxMembers) nodes")
@@ -41,7 +41,7 @@ extension NodeConfiguration {
             throw top.problem("members", "does not list this node, \(node)")
         }
         if members.count > 1 && peerListen == nil {
-            throw top.problem("peer", "is missing; other nodes need an address to connect to")
+            throw top.missing("peer", advice: "other nodes need an address to connect to")
         }
     }
 
@@ -50,7 +50,7 @@ extension NodeConfiguration {
         var result = self
         result.join = []
         for text in addresses {
-            guard let address = SocketAddress(text) else {
+            guard let address = SocketAddress(text.unpadded) else {
                 throw ConfigurationError(
                     file: text, path: "",
                     detail: "is not a valid address; use IP:PORT, such as 10.0.0.1:7081")
@@ -82,9 +82,9 @@ extension NodeConfiguration {
         guard isInsecure != (peerTLS != nil) else {
             throw isInsecure
                 ? peer.problem("insecure", "conflicts with `tls`; remove one of them")
-                : peer.problem(
+                : peer.missing(
                     "tls",
-                    "is missing; create certificates with `cluster/certs`, or set `\"insecure\": "
+                    advice: "create certificates with `cluster/certs`, or set `\"insecure\": "
                         + "true` next to `listen` if all nodes are on one machine")
         }
         if let peerListen { try refuseBeyondLoopback(peerListen, "listen", peer) }

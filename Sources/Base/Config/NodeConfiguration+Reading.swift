@@ -6,25 +6,30 @@ import Wire
 extension NodeConfiguration {
     /// Reads and checks a file. Relative paths in it are relative to the file's directory.
     public static func read(_ file: String) throws(ConfigurationError) -> NodeConfiguration {
-        guard let data = FileManager.default.contents(atPath: file) else {
-            throw ConfigurationError(
-                file: file, path: "",
-                detail: "cannot be read; check that the file exists and is readable")
-        }
-        let value: JSONValue
+        let document: JSONFile
         do {
-            value = try JSONValue.parse(Array(data))
+            document = try JSONFile(TextFile(file))
         } catch {
-            throw ConfigurationError(file: file, path: "", detail: "is not valid JSON: \(error)")
+            throw ConfigurationError(error)
         }
         let directory = URL(fileURLWithPath: file).deletingLastPathComponent().path
-        return try NodeConfiguration(value, file: file, directory: directory)
+        do {
+            return try NodeConfiguration(document.value, file: file, directory: directory)
+        } catch {
+            throw ConfigurationError(
+                file: document.place(of: error.path), path: error.path, detail: error.detail)
+        }
     }
 
     /// Checks a configuration that was parsed already.
     init(_ value: JSONValue, file: String, directory: String) throws(ConfigurationError) {
-        func absolute(_ path: String) -> String {
+        func resolved(_ path: String) -> String {
             path.hasPrefix("/") ? path : directory + "/" + path
+        }
+        func absolute(_ path: String) -> String {
+            let (exact, trimmed) = (resolved(path), resolved(path.unpadded))
+            // Whitespace around a path is a slip, unless a file of that very name exists.
+            return path.unpadded.isEmpty || access(exact, F_OK) == 0 ? exact : trimmed
         }
         var top = try SettingsReader(value, path: "$", file: file)
         clusterKeyFile = absolute(
@@ -34,12 +39,12 @@ extension NodeConfiguration {
             UInt64(try top.required(try top.number("node", in: 1...65_535), "node")))
         publicListener = try PublicListener(&top, absolute)
         guard var operations = try top.object("operations") else {
-            throw top.problem("operations", "is missing")
+            throw top.missing("operations")
         }
         operationsListen = try operations.required(try operations.address("listen"), "listen")
         try operations.finish()
         members = [:]
-        if let name = try top.text("cluster") {
+        if let name = try top.word("cluster") {
             guard name.utf8.count <= 64, name.utf8.allSatisfy(Self.isNameByte) else {
                 throw top.problem("cluster", "must be 1 to 64 characters from A-Z a-z 0-9 _ -")
             }
@@ -63,12 +68,7 @@ extension NodeConfiguration {
         _ top: inout SettingsReader, _ absolute: (String) -> String
     ) throws(ConfigurationError) {
         if var section = try top.object("telegram") {
-            if let url = try section.text("apiURL") {
-                guard ServiceURL(url) != nil else {
-                    throw section.problem("apiURL", "must be an http or https URL")
-                }
-                telegram.apiURL = url
-            }
+            telegram.apiURL = try section.url("apiURL") ?? telegram.apiURL
             telegram.caFile = try section.text("caFile").map(absolute)
             try section.finish()
         }
@@ -83,8 +83,8 @@ extension NodeConfiguration {
             }
             trustedProxies.insert(address.ip)
         }
-        if let name = try top.text("logLevel") {
-            guard let level = LogLevel(name: name) else {
+        if let name = try top.word("logLevel") {
+            guard let level = LogLevel(name: name.lowercased()) else {
                 throw top.problem(
                     "logLevel",
                     "must be one of \(LogLevel.allCases.map(\.name).joined(separator: ", "))")
@@ -96,7 +96,7 @@ extension NodeConfiguration {
             newestLevel = FeatureLevel(UInt32(level))
         }
         if var section = try top.object("bootstrap") {
-            let login = try section.required(try section.text("login"), "login")
+            let login = try section.required(try section.word("login"), "login")
             bootstrap = Bootstrap(
                 login: Text(login), passwordFile: try section.text("passwordFile").map(absolute))
             try section.finish()
@@ -113,24 +113,19 @@ extension NodeConfiguration.PublicListener {
         _ top: inout SettingsReader, _ absolute: (String) -> String
     ) throws(ConfigurationError) {
         guard var section = try top.object("public") else {
-            throw top.problem("public", "is missing")
+            throw top.missing("public")
         }
         listen = try section.required(try section.address("listen"), "listen")
-        url = try section.text("url")
-        if let url {
-            guard ServiceURL(url) != nil, !url.hasSuffix("/"),
-                url.utf8.count <= Agreed.maxURLBytes
-            else {
-                throw section.problem(
-                    "url", "must be an http or https URL without a trailing slash")
-            }
+        url = try section.url("url")
+        if let url, url.utf8.count > Agreed.maxURLBytes {
+            throw section.problem("url", "must be at most \(Agreed.maxURLBytes) bytes long")
         }
         certificateFile = try section.text("certificateFile").map(absolute)
         keyFile = try section.text("keyFile").map(absolute)
         guard (certificateFile == nil) == (keyFile == nil) else {
-            throw section.problem(
+            throw section.missing(
                 certificateFile == nil ? "certificateFile" : "keyFile",
-                "is missing; HTTPS needs both certificateFile and keyFile")
+                advice: "HTTPS needs both certificateFile and keyFile")
         }
         try section.finish()
     }

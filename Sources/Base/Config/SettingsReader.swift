@@ -29,6 +29,16 @@ struct SettingsReader {
         ConfigurationError(file: file, path: "\(path).\(key)", detail: detail)
     }
 
+    /// The error for a required key: about its misspelling, if the object has one.
+    func missing(_ key: String, advice: String? = nil) -> ConfigurationError {
+        let others = members.filter { $0.name != Text(key) && !taken.contains($0.name) }
+            .map(\.name.string)
+        guard let typed = Spelling.nearest(to: key, among: others) else {
+            return problem(key, advice.map { "is missing; \($0)" } ?? "is missing")
+        }
+        return problem(typed, "is not a known setting; did you mean \(key)?")
+    }
+
     /// The value of a key, unless it is missing or null.
     mutating func value(_ key: String) -> JSONValue? {
         taken.insert(Text(key))
@@ -64,6 +74,22 @@ struct SettingsReader {
         return text
     }
 
+    /// A text without surrounding whitespace, for values in which it has no meaning.
+    mutating func word(_ key: String) throws(ConfigurationError) -> String? {
+        guard let word = try text(key)?.unpadded else { return nil }
+        guard !word.isEmpty else { throw problem(key, "must be a non-empty string") }
+        return word
+    }
+
+    /// An http or https base URL, normalised.
+    mutating func url(_ key: String) throws(ConfigurationError) -> String? {
+        guard let text = try text(key) else { return nil }
+        guard let url = ServiceURL.normalized(text) else {
+            throw problem(key, ServiceURL.expectation)
+        }
+        return url
+    }
+
     /// A list of texts.
     mutating func texts(_ key: String) throws(ConfigurationError) -> [String]? {
         guard let value = value(key) else { return nil }
@@ -73,7 +99,7 @@ struct SettingsReader {
             guard let text = element.string else {
                 throw problem("\(key)[\(place)]", "must be a string")
             }
-            texts.append(text)
+            texts.append(text.unpadded)
         }
         return texts
     }
@@ -83,6 +109,9 @@ struct SettingsReader {
         -> Int?
     {
         guard let value = value(key) else { return nil }
+        if let digits = value.string?.unpadded, Int(digits) != nil {
+            throw problem(key, "must be an integer; write \(digits) without quotes")
+        }
         guard let number = value.int, range.contains(Int(number)) else {
             throw problem(
                 key, "must be an integer from \(range.lowerBound) to \(range.upperBound)")
@@ -99,7 +128,7 @@ struct SettingsReader {
 
     /// An address and port such as `127.0.0.1:8081`.
     mutating func address(_ key: String) throws(ConfigurationError) -> SocketAddress? {
-        guard let text = try text(key) else { return nil }
+        guard let text = try word(key) else { return nil }
         guard let address = SocketAddress(text) else {
             throw problem(
                 key, "must be an IP address and a port such as 127.0.0.1:8081, not \"\(text)\"")
@@ -109,16 +138,19 @@ struct SettingsReader {
 
     /// Says that a setting is missing when it is.
     func required<Value>(_ value: Value?, _ key: String) throws(ConfigurationError) -> Value {
-        guard let value else { throw problem(key, "is missing") }
+        guard let value else { throw missing(key) }
         return value
     }
 
     /// Throws when the object has a key that nobody took.
     func finish() throws(ConfigurationError) {
         if let unknown = members.first(where: { !taken.contains($0.name) }) {
-            let known = taken.map(\.string).sorted().joined(separator: ", ")
+            let known = taken.map(\.string).sorted()
+            let suggestion = Spelling.suggestion(for: unknown.name.string, among: known)
+            let list = "; valid settings here are \(known.joined(separator: ", "))"
             throw problem(
-                unknown.name.string, "is not a known setting; valid settings here are \(known)")
+                unknown.name.string,
+                "is not a known setting\(suggestion.isEmpty ? list : suggestion)")
         }
     }
 }

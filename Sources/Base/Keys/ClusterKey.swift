@@ -14,8 +14,7 @@ public enum ClusterKey {
             ConfigurationError(file: file, path: "", detail: detail)
         }
         var status = stat()
-        guard stat(file, &status) == 0, let data = FileManager.default.contents(atPath: file)
-        else {
+        guard stat(file, &status) == 0, let bytes = try? TextFile.bytes(of: file) else {
             throw problem(
                 "cannot be read; create a key with `roundhouse key new > \(file)` and copy it to "
                     + "every node")
@@ -23,11 +22,16 @@ public enum ClusterKey {
         guard status.st_mode & 0o077 == 0 else {
             throw problem("is readable by others; run `chmod 600 \(file)`")
         }
-        let text = String(decoding: data, as: UTF8.self)
-            .trimmingCharacters(in: .whitespacesAndNewlines)
-        guard let key = Hex.decode(text), key.count == Secrets.keyBytes else {
+        let saved: TextFile
+        do {
+            saved = try TextFile(file, bytes: bytes)
+        } catch {
+            throw ConfigurationError(error)
+        }
+        guard let key = Hex.decode(saved.text.unpadded), key.count == Secrets.keyBytes else {
             throw problem(
-                "must contain 64 hexadecimal characters; create a key with `roundhouse key new`")
+                "line \(saved.firstLine): must contain 64 hexadecimal characters and nothing else; "
+                    + "copy the key from another node, or create one with `roundhouse key new`")
         }
         return key
     }

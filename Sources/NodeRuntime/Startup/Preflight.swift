@@ -32,6 +32,7 @@ package struct Preflight {
         try Self.checkDirectory(configuration)
         evidence = KeyEvidence(directory: configuration.dataDirectory)
         secrets = try Self.readKey(configuration, evidence)
+        try Self.checkPEMEncodings(configuration)
         certificates = try configuration.peerTLS.map { files in
             try PeerCertificates(
                 files, cluster: configuration.cluster, node: configuration.node, log: log)
@@ -82,6 +83,24 @@ package struct Preflight {
         }
         guard state.level <= configuration.newestLevel else {
             throw NewerLevel(file: file, level: state.level, newest: configuration.newestLevel)
+        }
+    }
+
+    /// OpenSSL reads PEM files itself, and would only report that a UTF-16 file has no PEM data.
+    private static func checkPEMEncodings(
+        _ configuration: NodeConfiguration
+    ) throws(ConfigurationError) {
+        let (listener, peer) = (configuration.publicListener, configuration.peerTLS)
+        let files = [
+            listener.certificateFile, listener.keyFile, peer?.authority, peer?.certificate,
+            peer?.key, configuration.telegram.caFile, configuration.hooks.caFile,
+        ]
+        for case let file? in files {
+            // OpenSSL reports a file that cannot be read.
+            guard let bytes = try? TextFile.bytes(of: file), TextFile.codeUnit(of: bytes).width > 1
+            else { continue }
+            throw ConfigurationError(
+                file: file, path: "", detail: "line 1: is not UTF-8; save the PEM file as UTF-8")
         }
     }
 

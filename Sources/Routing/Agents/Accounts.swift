@@ -19,6 +19,11 @@ enum FieldLimits {
 }
 
 extension RoutingState {
+    /// The logins in order of creation, without the first `count`.
+    public func logins(droppingFirst count: Int) -> [Text] {
+        desks.dropFirst(count).map(\.account.login)
+    }
+
     /// The first administrator of a new installation.
     mutating func bootstrap(_ login: Text, _ name: Text, _ passwordHash: Text) -> Outcome {
         guard desks.isEmpty else { return .refused(.alreadyExists) }
@@ -27,7 +32,8 @@ extension RoutingState {
 
     /// A new account. Only administrators, or the node itself (nil), make one.
     mutating func createAgent(
-        by: AgentID?, _ login: Text, _ name: Text, _ passwordHash: Text, isAdmin: Bool
+        by: AgentID?, _ login: Text, _ name: Text, _ passwordHash: Text, isAdmin: Bool,
+        loginKey: UInt64? = nil
     ) -> Outcome {
         guard isAdministrator(by) else { return .refused(.forbidden) }
         guard !login.isEmpty, login.utf8.count <= FieldLimits.login else {
@@ -38,15 +44,17 @@ extension RoutingState {
             return .refused(.invalid("password"))
         }
         guard logins[login] == nil else { return .refused(.alreadyExists) }
+        if let loginKey, desks.contains(where: { $0.account.loginKey == loginKey }) {
+            return .refused(.alreadyExists)
+        }
         let id = AgentID(now.index)
         logins[login] = id
         deskSlots[id] = desks.count
         draft.desks.note(desks.count)
-        desks.append(
-            AgentDesk(
-                account: Agent(
-                    id: id, login: login, name: name, passwordHash: passwordHash,
-                    isAdmin: isAdmin)))
+        var account = Agent(
+            id: id, login: login, name: name, passwordHash: passwordHash, isAdmin: isAdmin)
+        account.loginKey = loginKey
+        desks.append(AgentDesk(account: account))
         return .done(id: id.rawValue)
     }
 

@@ -30,6 +30,9 @@ public struct Agent: Hashable, Sendable {
     public internal(set) var onlineMilliseconds: Int64 = 0
     /// The client networks of the latest sign-ins; empty before level 3.
     public internal(set) var networks = KnownNetworks()
+    /// A hash that look-alike logins share; nil for accounts from before level 3 and for the first.
+    /// The proposing node computes it, so that `apply` does not depend on Unicode tables.
+    var loginKey: UInt64?
 
     /// Open sessions of a new account.
     public static let defaultOpenLimit: UInt32 = 20

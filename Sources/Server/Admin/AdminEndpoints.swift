@@ -38,6 +38,9 @@ extension APIServer {
         api(.post, "/api/v1/projects/*/webhook", &routes) { server, call throws(Problem) in
             try server.setWebhook(call)
         }
+        api(.post, "/api/v1/dry-run", &routes) { server, call throws(Problem) in
+            try server.dryRun(call)
+        }
         api(.get, "/api/v1/cluster", &routes) { server, call throws(Problem) in
             guard call.caller.isAdmin else { throw .forbidden }
             call.respond(server.node.statusView)
@@ -169,13 +172,16 @@ extension APIServer {
     private func createAgent(_ call: APICall) throws(Problem) {
         guard call.caller.isAdmin else { throw .forbidden }
         let body = try call.body(API.AgentBody.self)
-        let login = try API.checked(body.login, "login", 1...64)
+        try call.exchange.report(UnknownFields(ignored: body.fieldsOfChange))
+        let login = try API.checkedLogin(body.login)
         let name = try API.checked(body.name, "name", 1...100)
         let password = try API.checkedPassword(body.password)
         hashPassword(password, call) { [self] hash in
+            if let problem = lookAlikeProblem(login) { return call.respond(problem) }
             let command = Command.createAgent(
                 by: call.caller.agent, login: login, name: name, passwordHash: hash,
-                isAdmin: body.isAdmin ?? false)
+                isAdmin: body.isAdmin ?? false,
+                loginKey: node.level >= .third ? key(of: login) : nil)
             call.submit(command) { id in
                 guard let agent = self.state.agent(AgentID(id)) else {
                     return call.respond(Problem.notFound)
@@ -186,13 +192,31 @@ extension APIServer {
         }
     }
 
+    /// Refuses a look-alike of an account that this node knows. The cluster judges an exact match,
+    /// which may be a retry, and from level 3 on also accounts that are created concurrently.
+    private func lookAlikeProblem(_ login: Text) -> Problem? {
+        let existing = loginIndex.lookAlikes(of: login.string, in: node.state)
+        guard let other = existing.first, !existing.contains(login) else { return nil }
+        return Problem(
+            409, "already_exists", "Already exists",
+            detail: "The login \"\(login)\" is too similar to the existing login \"\(other)\".",
+            hint: "Choose a login that differs in more than case, spaces or Unicode form.")
+    }
+
+    private func key(of login: Text) -> UInt64 {
+        SHA256.hash(Login.key(login.string).utf8).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
+
     private func updateAgent(_ call: APICall) throws(Problem) {
         let id = try call.id(0, as: AgentID.self)
         guard call.caller.isAdmin || id == call.caller.agent else { throw .forbidden }
-        guard state.agent(id) != nil else { throw .notFound }
+        guard let agent = state.agent(id) else { throw .notFound }
         let body = try call.body(API.AgentBody.self)
         // Agents may change their own password and name; the rest is an administrator's.
         guard call.caller.isAdmin || body.touchesOnlyOwnFields else { throw .forbidden }
+        if let login = body.login, Text(login) != agent.login {
+            try call.exchange.report(UnknownFields(ignored: ["login"]))
+        }
         var change = AgentChange()
         if body.name != nil { change.name = try API.checked(body.name, "name", 1...100) }
         change.isAdmin = body.isAdmin
@@ -216,7 +240,8 @@ extension APIServer {
             return send(change)
         }
         let password = try API.checkedPassword(body.password)
-        guard id != call.caller.agent || quotas.allowsPasswordChange(of: id, now: loop.now) else {
+        let isCounted = id == call.caller.agent && call.dryRun == nil
+        guard !isCounted || quotas.allowsPasswordChange(of: id, now: loop.now) else {
             throw .accountLimit(
                 "An account can change its password at most \(Quotas.passwordChangesPerMinute) "
                     + "times per minute. Nothing was changed.",
@@ -240,6 +265,7 @@ extension APIServer {
     private func hashPassword(
         _ password: [UInt8], _ call: APICall, completion: @escaping (Text) -> Void
     ) {
+        guard call.dryRun == nil else { return completion("") }
         let scrypt = configuration.limits.scrypt
         let job = PasswordQueue.Job(run: { [self] finished in
             let started = workers.passwords.submit(on: loop) { () -> Text in

@@ -57,7 +57,7 @@ extension APIServer {
     /// browser go on with somebody else's sign-in.
     private func takeTicket(_ exchange: Exchange) throws(Problem) {
         try refuseCrossSite(exchange)
-        let body = try JSON.decode(API.MoveBody.self, from: exchange.request.body)
+        let body = try exchange.body(API.MoveBody.self)
         guard let ticket = MoveTicket(body.ticket, key: HMACKey(secrets.moveKey)),
             // The upper bound ends tickets from before log time was set back.
             ticket.ends > logTime,
@@ -100,7 +100,6 @@ extension ServiceURL {
     fileprivate var origin: ServiceURL {
         var origin = self
         origin.path = ""
-        origin.host = host.lowercased()
         if origin.host == "localhost" { origin.host = "127.0.0.1" }
         return origin
     }

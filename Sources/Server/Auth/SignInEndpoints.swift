@@ -24,7 +24,7 @@ extension APIServer {
         let body: API.SignIn
         do {
             try refuseCrossSite(exchange)
-            body = try JSON.decode(API.SignIn.self, from: exchange.request.body)
+            body = try exchange.body(API.SignIn.self)
         } catch {
             return refuse(exchange, error)
         }
@@ -42,11 +42,15 @@ extension APIServer {
     }
 
     private func queuePasswordCheck(_ body: API.SignIn, _ exchange: Exchange) {
+        let agent = account(typed: body.login)
+        let key = Login.key(body.login).prefix(bytes: APIServer.maxLoginBytes)
+        // All spellings of a login share one limit, whether or not the account exists.
         var attempt = PasswordGate.Attempt(
-            login: Text(body.login), network: ClientNetwork(exchange.clientAddress))
+            login: agent?.login ?? key,
+            network: ClientNetwork(exchange.clientAddress))
         var requester = Requester.client(at: exchange.clientAddress)
         let hash = networkHash(of: attempt)
-        if let agent = state.agent(login: attempt.login),
+        if let agent,
             agent.networks.contains(hash)
                 || passwordGate.localNetworks[agent.id]?.contains(hash) == true
         {
@@ -60,7 +64,7 @@ extension APIServer {
             run: { [self, attempt] finished in
                 // Other attempts may have failed while this one waited.
                 guard passesGate(attempt, exchange) else { return finished() }
-                check(Array(body.password.utf8), of: attempt, exchange, finished)
+                check(body, of: attempt, for: agent?.id, exchange, finished)
             })
         if !quotas.passwords.add(job, for: requester) { refuse(exchange, .overloaded) }
     }
@@ -83,16 +87,24 @@ extension APIServer {
     }
 
     private func check(
-        _ password: [UInt8], of attempt: PasswordGate.Attempt, _ exchange: Exchange,
-        _ finished: @escaping () -> Void
+        _ body: API.SignIn, of attempt: PasswordGate.Attempt, for account: AgentID?,
+        _ exchange: Exchange, _ finished: @escaping () -> Void
     ) {
         passwordGate.begin(attempt)
-        let agent = state.agent(login: attempt.login)
+        let password = Array(body.password.utf8)
+        let agent = account.flatMap { state.agent($0) }
+        let first = configuration.bootstrap
+        let isFirst = first.map { Login.key($0.login.string) } == Login.key(attempt.login.string)
+        let passwordFile = isFirst ? first?.passwordFile : nil
         // An unknown login costs the same time as a wrong password.
         let encoded = agent?.passwordHash.string ?? services.decoyHash
         let started = workers.passwords.submit(on: loop) { () -> Bool in
-            password.count <= Agreed.maxPasswordBytes
-                && Scrypt.verify(password: password, encoded: encoded)
+            guard password.count <= Agreed.maxPasswordBytes else { return false }
+            if Scrypt.verify(password: password, encoded: encoded) { return true }
+            guard let passwordFile else { return false }
+            return Bootstrap.otherReadings(of: password, inFile: passwordFile).contains {
+                Scrypt.verify(password: $0, encoded: encoded)
+            }
         } completion: { [self] isRight in
             defer { finished() }
             // The state of a retired node is empty: it would call every password wrong.
@@ -106,7 +118,7 @@ extension APIServer {
                 log.info(
                     "sign-in rejected",
                     [
-                        "login": .text(attempt.login.string),
+                        "login": .text(body.login),
                         "address": .text(exchange.clientAddress.string),
                     ])
                 return refuse(exchange, APIServer.wrongPassword)
@@ -194,9 +206,12 @@ extension APIServer {
 
     /// Whether an `Origin` is this site: the host asked for, or the node's public URL.
     func isOwnOrigin(_ origin: Text, _ exchange: Exchange) -> Bool {
-        if origin.string == configuration.publicListener.baseURL { return true }
-        guard let host = exchange.request.header("Host") else { return false }
-        return origin.string == (exchange.isSecure ? "https://" : "http://") + host.string
+        guard let asked = ServiceURL(origin.string), asked.path.isEmpty else { return false }
+        let scheme = exchange.isSecure ? "https://" : "http://"
+        let requested = exchange.request.header("Host").map { scheme + $0.string }
+        return [configuration.publicListener.baseURL, requested].contains {
+            $0.flatMap { ServiceURL($0) }?.webOrigin == asked.webOrigin
+        }
     }
 
     private static let wrongPassword = Problem(

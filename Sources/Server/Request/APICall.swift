@@ -15,11 +15,13 @@ struct APICall {
     let exchange: Exchange
     let caller: Caller
     /// What the route's `*` stood for.
-    let parts: [Text]
+    var parts: [Text]
     /// What the request holds of its account's quotas.
     let held = HeldTickets()
     /// The SHA-256 of a large body, if it was computed off the loop.
     var bodyHash: [UInt8]?
+    /// Set for a dry run: `submit` then only tries the command, and responds with 204 on success.
+    var dryRun: PlannedObjects?
 
     /// An identifier in the path.
     func id<ID: Identifier>(_ place: Int, as type: ID.Type) throws(Problem) -> ID {
@@ -29,7 +31,7 @@ struct APICall {
 
     /// The body as a value.
     func body<Value: Decodable>(_ type: Value.Type) throws(Problem) -> Value {
-        try JSON.decode(type, from: exchange.request.body)
+        try exchange.body(type)
     }
 
     /// A parameter of the query.
@@ -105,6 +107,13 @@ struct APICall {
             asked = try conditional(command)
         } catch {
             return refuse(error)
+        }
+        if let dryRun {
+            guard
+                case .refused(let refusal) = server.node.state.outcome(
+                    of: command, assuming: dryRun)
+            else { return respondNothing() }
+            return refuse(refused(refusal) ?? problem(refusal, of: command))
         }
         let given = server.node.level < .second ? asked : asked.given(by: caller.token)
         server.node.submit(given, key: key) { answer in

@@ -29,13 +29,18 @@ extension APICall {
         completion: @escaping (Value) throws(Problem) -> Void
     ) {
         let bytes = exchange.request.body
-        offLoop { () -> Result<Value, Problem> in
+        offLoop { () -> (Result<Value, Problem>, UnknownFields?) in
+            var unknown: UnknownFields?
             do throws(Problem) {
-                return .success(try check(JSON.decode(type, from: bytes, maxValues: .max)))
+                let decoded = try JSON.decodeTracking(type, from: bytes, maxValues: .max)
+                unknown = decoded.unknown
+                return (.success(try check(decoded.value)), unknown)
             } catch {
-                return .failure(error)
+                return (.failure(error), unknown)
             }
-        } completion: { result throws(Problem) in
+        } completion: { outcome throws(Problem) in
+            let (result, unknown) = outcome
+            if let unknown { try exchange.report(unknown) }
             try completion(result.get())
         }
     }

@@ -289,8 +289,8 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     document["links"] = [{"code": "nowhere", "project": desk.bot, "pool": "none of its"}]
     file.write_text(json.dumps(document))
     told = other("import", file, code=EX_DATAERR)
-    assert f"project {desk.bot}: changed" in told, "what was done stays done, and is told"
-    assert "link nowhere: failed" in told and "link nowhere: created" not in told
+    assert "$.links[0].pool" in told and "has no pool" in told
+    assert other.json("project", "show", desk.bot)["seats"] == 4, "nothing was changed"
     file.write_text("{}")
     assert "the document lacks" in other("import", file, code=EX_DATAERR)
 

@@ -27,6 +27,19 @@ import Wire
                 == .refused(.invalid("login")))
     }
 
+    @Test func `A login key belongs to one agent and is stored with the account`() throws {
+        var world = World()
+        _ = world.apply(.raiseLevel(to: .third))
+        func create(_ login: Text) -> Command {
+            .createAgent(
+                by: nil, login: login, name: "", passwordHash: "", isAdmin: false, loginKey: 7)
+        }
+        _ = world.apply(create("ann"))
+        #expect(world.apply(create("Ann")) == .refused(.alreadyExists))
+        let ann = try #require(world.state.agent(login: "ann"))
+        #expect(try Agent(id: ann.id, value: ann.encoded(at: .third)).loginKey == 7)
+    }
+
     @Test func `Only administrators make accounts and projects; agents change their own name`() {
         var world = World()
         let ana = world.agent("ana")

@@ -1,0 +1,174 @@
+import Base
+import Glibc
+import Routing
+import Wire
+
+/// An import file whose structure is checked, with logins and bot names spelled as the cluster has
+/// them. The node checks the other fields and values.
+struct ImportDocument {
+    /// A value and its JSON path in the file.
+    struct Item {
+        var value: JSONValue
+        var path: String
+
+        /// A field; nil if it is absent or null.
+        subscript(name: String) -> Item? {
+            guard let field = value[name], !field.isNull else { return nil }
+            return Item(value: field, path: "\(path).\(name)")
+        }
+
+        /// The elements of a list field.
+        func list(_ name: String) -> [Item] {
+            (value[name]?.elements ?? []).enumerated().map {
+                Item(value: $1, path: "\(path).\(name)[\($0)]")
+            }
+        }
+
+        /// A text field; empty if it is absent.
+        func text(_ name: String) -> String { value[name]?.string ?? "" }
+    }
+
+    /// The fields of a project that have operations of their own.
+    static let parts = ["members", "pools", "desk", "moderation", "hooks"]
+
+    private let file: JSONFile
+    private(set) var root: Item
+
+    init(_ file: JSONFile, for current: ConfigurationExport) throws(AdminFailure) {
+        self.file = file
+        root = Item(value: file.value, path: "$")
+        guard file.value["roundhouse"]?.int == ConfigurationExport.version else {
+            throw failure(
+                at: "$.roundhouse",
+                "the document lacks \"roundhouse\": \(ConfigurationExport.version); import a file "
+                    + "written by `roundhouse export` of this release")
+        }
+        let logins = Self.spellings(current.agents, root.list("agents"), "login") { $0.unpadded }
+        let bots = Self.spellings(
+            current.projects, root.list("projects"), "botUsername", BotName.extract)
+        root.value = Self.respelled(file.value, in: "", logins: logins, bots: bots)
+        try checkFields(of: root, among: (current.document.members ?? []).map(\.name.string))
+        try checkList("agents", of: root, namedBy: "login")
+        try checkList("projects", of: root, namedBy: "botUsername")
+        try checkList("links", of: root, namedBy: "code")
+        for project in root.list("projects") { try checkProject(project) }
+        for link in root.list("links") {
+            try checkRule(link["prefer"])
+            try checkList("rules", of: link, namedBy: "project", isUnique: false)
+        }
+    }
+
+    /// An error at a JSON path, with the file and line.
+    func failure(at path: String, _ text: String, code: Int32 = EX_DATAERR) -> AdminFailure {
+        AdminFailure("\(file.place(of: path)): \(path): \(text)", code: code)
+    }
+
+    /// A node's refusal of an item, at the field that the refusal names.
+    func failure(_ refusal: AdminFailure, of item: Item) -> AdminFailure {
+        guard let reason = refusal.reason else { return refusal }
+        let field = reason.split(separator: "The field ").dropFirst().first?.prefix { $0 != " " }
+        let path = field.map { item.path + ($0.hasPrefix("[") ? "" : ".") + $0 }
+        let place = path.flatMap { file.contains($0) ? $0 : nil } ?? item.path
+        return failure(at: place, reason, code: refusal.code)
+    }
+
+    // MARK: Structure
+
+    private func checkProject(_ project: Item) throws(AdminFailure) {
+        let settings = ProjectSettings.fields.map(\.name)
+        for name in (project.value.members ?? []).map(\.name.string)
+        where !Self.parts.contains(name) && !settings.contains(name) {
+            guard let part = Spelling.nearest(to: name, among: Self.parts) else { continue }
+            throw failure(at: "\(project.path).\(name)", "unknown field; did you mean \(part)?")
+        }
+        try checkList("members", of: project, namedBy: "login")
+        try checkList("pools", of: project, namedBy: "name")
+        try checkList("hooks", of: project, namedBy: "url", isUnique: false)
+        for pool in project.list("pools") { try checkRule(pool["only"]) }
+    }
+
+    private func checkRule(_ rule: Item?) throws(AdminFailure) {
+        guard let rule else { return }
+        try checkFields(of: rule, among: ["logins", "tags"])
+        if let logins = rule["logins"], logins.value.elements == nil {
+            throw failure(at: logins.path, "must be an array")
+        }
+    }
+
+    private func checkFields(of item: Item, among valid: [String]) throws(AdminFailure) {
+        guard let members = item.value.members else {
+            throw failure(at: item.path, "must be an object")
+        }
+        guard let name = members.map(\.name.string).first(where: { !valid.contains($0) }) else {
+            return
+        }
+        let suggestion = Spelling.suggestion(for: name, among: valid)
+        let list = "; valid fields here are \(valid.joined(separator: ", "))"
+        throw failure(
+            at: "\(item.path).\(name)", "unknown field\(suggestion.isEmpty ? list : suggestion)")
+    }
+
+    private func checkList(
+        _ name: String, of parent: Item, namedBy field: String, isUnique: Bool = true
+    ) throws(AdminFailure) {
+        if let list = parent[name], list.value.elements == nil {
+            throw failure(at: list.path, "must be an array")
+        }
+        var seen: Set<Text> = []
+        for item in parent.list(name) {
+            guard !item.text(field).isEmpty else {
+                let present = (item.value.members ?? []).map(\.name.string).filter { $0 != field }
+                if let typed = Spelling.nearest(to: field, among: present) {
+                    throw failure(
+                        at: "\(item.path).\(typed)", "unknown field; did you mean \(field)?")
+                }
+                throw failure(at: item.path, "an element of \"\(name)\" has no \"\(field)\"")
+            }
+            guard seen.insert(Text(item.text(field))).inserted || !isUnique else {
+                throw failure(
+                    at: "\(item.path).\(field)",
+                    "\(item.text(field)) is listed twice; remove or rename one of the two")
+            }
+        }
+    }
+
+    // MARK: Spelling
+
+    /// The names that exist or will be created, by `Login.key`.
+    private static func spellings(
+        _ existing: [JSONValue], _ declared: [Item], _ field: String, _ clean: (String) -> String
+    ) -> [Text: [String]] {
+        var names = Dictionary(grouping: existing.compactMap { $0[field]?.string }, by: Login.key)
+        for name in declared.map({ clean($0.text(field)) }) where names[Login.key(name)] == nil {
+            names[Login.key(name)] = [name]
+        }
+        return names
+    }
+
+    private static func respelled(
+        _ value: JSONValue, in field: String, logins: [Text: [String]], bots: [Text: [String]]
+    ) -> JSONValue {
+        if let members = value.members {
+            return .object(
+                members.map {
+                    .init(
+                        $0.name, respelled($0.value, in: $0.name.string, logins: logins, bots: bots)
+                    )
+                })
+        }
+        if let elements = value.elements {
+            return .array(elements.map { respelled($0, in: field, logins: logins, bots: bots) })
+        }
+        guard let text = value.string else { return value }
+        func match(_ typed: String, _ names: [Text: [String]]) -> JSONValue {
+            let found = Login.matches(typed, among: names[Login.key(typed)] ?? []) { $0 }
+            return .text(Text(found.count == 1 ? found[0] : typed))
+        }
+        switch field {
+        case "login", "logins": return match(text, logins)
+        case "botUsername", "project": return match(BotName.extract(from: text), bots)
+        case "code", "url": return .text(Text(text.unpadded))
+        default: return value
+        }
+    }
+}
