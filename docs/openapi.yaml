@@ -5,7 +5,9 @@ info:
   summary: Routes Telegram conversations to support agents.
   description: |
     Every node serves the same API. IDs are strings of digits. Times are RFC 3339 timestamps in UTC with milliseconds.
-    Later releases may add fields to responses, so clients must ignore unknown fields.
+    Later releases may add fields to responses, so clients must ignore unknown fields. Unknown fields in a request body
+    are ignored and named in the `Roundhouse-Unknown-Fields` response header. With `Prefer: handling=strict`, they fail
+    with 422.
 
     A *manager* is a project member with the `manage` permission. Administrators have the `view` and `manage`
     permissions in every project.
@@ -2084,6 +2086,49 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/dry-run:
+    post:
+      operationId: dryRun
+      tags: [administration]
+      summary: Check a change without making it
+      description: >-
+        Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
+        outgoing webhook or link, and fails as that request would. The request may refer to planned objects that do not
+        exist yet. The IDs of each kind of planned object count up from 9000000000000001.
+      parameters:
+        - {name: method, in: query, required: true, description: The request's method., schema: {type: string, enum: [POST, PUT]}}
+        - {name: path, in: query, required: true, description: The request's path., schema: {type: string}}
+        - {name: agents, in: query, description: The number of planned agents., schema: {type: integer, minimum: 0, maximum: 1000}}
+        - {name: projects, in: query, description: The number of planned projects., schema: {type: integer, minimum: 0, maximum: 100}}
+        - name: pools
+          in: query
+          description: The project ID of each planned pool, separated by commas. At most 100.
+          schema: {type: string}
+        - name: hooks
+          in: query
+          description: The project ID of each planned outgoing webhook, separated by commas. At most 100.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        description: The request's body.
+        content: {application/json: {schema: {type: [object, array]}}}
+      responses:
+        '204':
+          description: The request would succeed. Nothing was changed.
+          headers:
+            Roundhouse-Index: {$ref: '#/components/headers/Index'}
+            Roundhouse-Unknown-Fields: {$ref: '#/components/headers/UnknownFields'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/cluster:
     get:
       operationId: cluster
@@ -2738,6 +2783,9 @@ components:
         The resource's version, a hyphen and a digest of the response body. `If-Match` compares only the version. Absent
         below feature level 2.
       schema: {type: string, pattern: '^"[0-9]+-[0-9a-f]+"$'}
+    UnknownFields:
+      description: The percent-encoded paths of up to ten fields of the request body that were ignored.
+      schema: {type: string}
     Index:
       description: The last log index that the responding node had applied.
       schema: {type: string, pattern: '^[0-9]+$'}
@@ -3894,11 +3942,11 @@ components:
         name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
         botUsername:
           type: string
-          pattern: '^@?[A-Za-z0-9_]{5,32}$'
+          examples: [shop_bot, '@shop_bot', 'https://t.me/shop_bot']
           description: The bot's Telegram username. Each project needs its own bot.
         token:
           type: string
-          pattern: '^[1-9][0-9]{0,15}:[A-Za-z0-9_-]{1,63}$'
+          examples: ['123456:ABC-DEF', 'bot123456:ABC-DEF']
           description: >-
             The bot token from BotFather. The token is stored encrypted and is never returned. A replacement token must
             belong to the same bot, or the request fails with 409 `other_bot`.

@@ -148,13 +148,23 @@ package struct Exchange {
     package func hold(bytes: Int) { session.heldBytes = max(session.heldBytes, bytes) }
     /// Answers. Exactly once. After `begin` this aborts the connection, so that the client cannot
     /// mistake a partial body for a complete one.
-    package func respond(_ response: HTTPResponse) { session.respond(response) }
+    package func respond(_ response: HTTPResponse) { session.respond(withAddedHeaders(response)) }
+    /// Adds a header to the response that is given to `respond` or `begin`.
+    package func addHeader(_ name: String, _ value: String) {
+        session.addedHeaders.append((name, value))
+    }
+    private func withAddedHeaders(_ response: consuming HTTPResponse) -> HTTPResponse {
+        guard !session.addedHeaders.isEmpty else { return response }
+        for (name, value) in session.addedHeaders { response.headers.append(name, value) }
+        session.addedHeaders = []
+        return response
+    }
     /// Whether `begin` was called and the last part has not been sent.
     package var isStreaming: Bool { session.machine.isStreaming }
     /// Starts a response of unknown length with its first part. `next` is called when the client
     /// is ready for more, and never if the client has gone or asked for the head only.
     package func begin(_ response: HTTPResponse, then next: @escaping () -> Void) {
-        session.begin(response, then: next)
+        session.begin(withAddedHeaders(response), then: next)
     }
     /// Sends a further part after `begin`; without `next` it is the last.
     package func send(_ part: [UInt8], then next: (() -> Void)?) {
@@ -203,6 +213,8 @@ private final class HTTPSession {
     let peerAddress: Text
     /// Whether the peer may say for whom it asks.
     let isPeerTrusted: Bool
+    /// Headers for the response to the current request.
+    var addedHeaders: [(name: String, value: String)] = []
     /// The protocol's state, lent and not copied to whoever asks it something.
     private(set) var machine: HTTPServerConnection {
         _read { yield core }

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Crypto
 import HTTPService
@@ -31,6 +32,11 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     var preparedLinks: [[UInt8]: PreparedLink] = [:]
     var typing = TypingPace()
     var routes = Router()
+    var loginIndex = LoginIndex()
+    /// The handlers of `dryRunOperations`.
+    var dryRunHandlers: [String: (APIServer, APICall) throws(Problem) -> Void] = [:]
+    /// Replaces `state` while a handler is called for a dry run.
+    var dryRunState: RoutingState?
 
     /// The handlers of a node that is starting.
     package init(node: NodeHandle, services: NodeServices) {
@@ -47,7 +53,11 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
 
     // MARK: Short names for what most handlers use
 
-    var state: RoutingState { _read { yield node.state } }
+    var state: RoutingState {
+        _read {
+            if let dryRunState { yield dryRunState } else { yield node.state }
+        }
+    }
     var appliedIndex: LogIndex { node.appliedIndex }
     var logTime: LogTime { node.logTime }
     var metrics: Metrics {

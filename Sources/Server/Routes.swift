@@ -62,6 +62,8 @@ extension APIServer {
         takes type: BodyType = .json,
         _ body: @escaping (APIServer, APICall) throws(Problem) -> Void
     ) {
+        let operation = "\(String(decoding: method.bytes, as: UTF8.self)) \(pattern)"
+        if APIServer.dryRunOperations.contains(operation) { dryRunHandlers[operation] = body }
         routes.add(method, pattern) { [unowned self] exchange, parts in
             whenNewEnough(exchange, about: parts.first) { [unowned self] result in
                 if case .failure(let problem) = result { return refuse(exchange, problem) }

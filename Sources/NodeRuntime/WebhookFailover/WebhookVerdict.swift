@@ -1,3 +1,4 @@
+import Base
 import Raft
 import Routing
 import Wire
@@ -34,7 +35,9 @@ package struct FrontDoorView {
     /// The nodes whose own URL this is; several behind one balancer have the same.
     package func owners(of url: Text, project: ProjectID) -> [NodeID] {
         let path = FrontDoorView.path(of: project)
-        return entrances.filter { $0.url.string + path == url.string }.map(\.node)
+        // The webhook may have been registered under another spelling of the same URL.
+        guard url.string.hasSuffix(path), let wanted = ServiceURL(url.string) else { return [] }
+        return entrances.filter { ServiceURL($0.url.string + path) == wanted }.map(\.node)
     }
 
     /// What to do about a project's webhook that Telegram tells to be at `url`; `point` is what the

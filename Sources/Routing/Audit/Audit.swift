@@ -54,7 +54,7 @@ extension Command {
     var audited: Audited? {
         switch self {
         case .bootstrap: Audited(by: nil, act: .createdAgent, subject: .agent(nil))
-        case .createAgent(let by, _, _, _, _):
+        case .createAgent(let by, _, _, _, _, _):
             Audited(by: by, act: .createdAgent, subject: .agent(nil))
         case .updateAgent(let id, let by, _):
             Audited(by: by, act: .changedAgent, subject: .agent(id))

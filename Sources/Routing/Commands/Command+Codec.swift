@@ -69,6 +69,7 @@ enum CommandTag: UInt8, CaseIterable {
     case ifUnchanged = 130
     case moveSignIn = 131
     case signInFromNetwork = 132
+    case createAgentWithKey = 133
     case replyWithFile = 140
     case forgetFiles = 141
     case answer = 150
@@ -93,8 +94,10 @@ extension Command {
         case .advance: writer.put(.advance)
         case .resetTime: writer.put(.resetTime)
         case .bootstrap(let login, let name, let hash): writer.put(.bootstrap, login, name, hash)
-        case .createAgent(let by, let login, let name, let hash, let isAdmin):
-            writer.put(.createAgent, by, login, name, hash, isAdmin)
+        case .createAgent(let by, let login, let name, let hash, let isAdmin, let key):
+            let tag: CommandTag = key == nil ? .createAgent : .createAgentWithKey
+            writer.put(tag, by, login, name, hash, isAdmin)
+            if let key { writer.put(key) }
         case .updateAgent(let id, let by, let change): writer.put(.updateAgent, id, by, change)
         case .signIn(let id, let hash, let idle, let end, let network):
             writer.put(network == nil ? .signIn : .signInFromNetwork, id, Text(hash), idle, end)
@@ -218,10 +221,11 @@ extension Command: Coded {
         case .resetTime: self = .resetTime
         case .bootstrap:
             self = .bootstrap(login: try r.take(), name: try r.take(), passwordHash: try r.take())
-        case .createAgent:
+        case .createAgent, .createAgentWithKey:
             self = .createAgent(
                 by: try r.take(), login: try r.take(), name: try r.take(),
-                passwordHash: try r.take(), isAdmin: try r.take())
+                passwordHash: try r.take(), isAdmin: try r.take(),
+                loginKey: tag == .createAgent ? nil : try UInt64(from: &r))
         case .updateAgent: self = .updateAgent(try r.take(), by: try r.take(), try r.take())
         case .signIn, .signInFromNetwork: self = try Command(signIn: tag, from: &r)
         case .signOut: self = .signOut(try r.take(), tokenHash: try r.blob())

@@ -8,8 +8,10 @@ public enum Command: Hashable, Sendable {
     /// The first administrator; refused as `alreadyExists` once any agent exists.
     case bootstrap(login: Text, name: Text, passwordHash: Text)
 
-    /// A new agent; the outcome carries its id.
-    case createAgent(by: AgentID?, login: Text, name: Text, passwordHash: Text, isAdmin: Bool)
+    /// A new agent; the outcome carries its id. For `loginKey`, see `Agent.loginKey`.
+    case createAgent(
+        by: AgentID?, login: Text, name: Text, passwordHash: Text, isAdmin: Bool,
+        loginKey: UInt64? = nil)
     /// Changes the given fields of an agent; nil leaves a field.
     case updateAgent(AgentID, by: AgentID?, AgentChange)
     /// A browser signed in: `tokenHash` is SHA-256 of its cookie. From level 3 on, `network` is a

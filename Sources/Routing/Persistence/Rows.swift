@@ -20,7 +20,10 @@ extension Agent {
             writer.put(onlineSince)
             writer.put(onlineMilliseconds)
         }
-        if level >= .third, !networks.hashes.isEmpty { writer.put(networks.hashes) }
+        if level >= .third, !networks.hashes.isEmpty || loginKey != nil {
+            writer.put(networks.hashes)
+            if let loginKey { writer.put(loginKey) }
+        }
         return writer.bytes
     }
 
@@ -40,6 +43,7 @@ extension Agent {
             onlineMilliseconds = try reader.take()
         }
         if !reader.isAtEnd { networks.hashes = try reader.take() }
+        if !reader.isAtEnd { loginKey = try UInt64(from: &reader) }
         try reader.expectEnd()
     }
 }

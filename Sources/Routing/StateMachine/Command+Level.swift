@@ -12,6 +12,7 @@ extension Command {
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
         case .signIn(_, _, _, _, let network): network == nil ? .first : .third
+        case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first
         case .renewLeases(_, _, let leases): leases.tellHiddenTimes ? .second : .first
         case .setMembers(_, _, let members, let successor):
@@ -35,7 +36,7 @@ extension Command {
             .revise, .reviseQueued, .replyWithFile, .forgetFiles, .finishSending(_, _, .sentFile):
             .second
         case .through(_, let command), .ifUnchanged(_, let command): max(command.level, .second)
-        case .advance, .bootstrap, .createAgent, .signOut, .closeConnections,
+        case .advance, .bootstrap, .signOut, .closeConnections,
             .setAway, .reply, .claim, .transfer, .giveBack, .complete, .reopen,
             .beginEpoch, .startSending, .finishSending, .resend:
             .first

@@ -129,8 +129,8 @@ public struct RoutingState: Sendable {
         return switch command {
         case .advance: .done(id: 0)
         case .bootstrap(let login, let name, let hash): bootstrap(login, name, hash)
-        case .createAgent(let by, let login, let name, let hash, let isAdmin):
-            createAgent(by: by, login, name, hash, isAdmin: isAdmin)
+        case .createAgent(let by, let login, let name, let hash, let isAdmin, let key):
+            createAgent(by: by, login, name, hash, isAdmin: isAdmin, loginKey: key)
         case .updateAgent(let id, let by, let change): updateAgent(id, by: by, change)
         case .signIn(let id, let hash, let idle, let absolute, let network):
             signIn(id, Text(hash), idle: idle, absolute: absolute, network: network)

@@ -13,7 +13,7 @@ extension Command {
             self
         case .bootstrap(let login, _, _):
             .bootstrap(login: login.masked, name: "", passwordHash: "")
-        case .createAgent(let by, let login, _, _, let isAdmin):
+        case .createAgent(let by, let login, _, _, let isAdmin, _):
             .createAgent(
                 by: by, login: login.masked, name: "", passwordHash: "", isAdmin: isAdmin)
         case .updateAgent(let id, let by, let change):

@@ -44,7 +44,7 @@ public struct JournalBase: Sendable {
         case .agent:
             var agent = try Agent(id: AgentID(major), value: value)
             (agent.login, agent.name, agent.passwordHash) = (agent.login.masked, "", "")
-            agent.networks = KnownNetworks()
+            (agent.networks, agent.loginKey) = (KnownNetworks(), nil)
             return agent.encoded(at: .newest)
         case .signIn:
             let known = try SignIn(agent: AgentID(major), id: minor, value: value)

@@ -115,7 +115,7 @@ extension APIServer {
     private func apply(
         _ body: API.HookBody, to settings: inout HookSettings
     ) throws(Problem) {
-        if let text = body.url {
+        if let text = body.url?.unpadded {
             settings.url = try API.checked(text, "url", 1...Hook.Limits.url)
             guard let url = HookURL(text) else {
                 throw .invalid(

@@ -72,6 +72,9 @@ extension APIServer {
         let link = try managedLink(call)
         let body = try call.body(API.LinkBody.self)
         var settings = link.settings
+        if let project = body.project, project != "\(settings.project)" {
+            try call.exchange.report(UnknownFields(ignored: ["project"]))
+        }
         if let code = body.code, Text(code) != settings.code {
             settings.code = try API.checkedCode(code)
         }

@@ -18,15 +18,13 @@ extension APIServer {
     /// Calls setWebhook with the project's secret, for the URL given or this node's own address.
     func setWebhook(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        var base = try call.body(Body.self).url ?? configuration.publicListener.baseURL
-        guard base.utf8.count <= APIServer.maxWebhookURLBytes else {
+        let typed = try call.body(Body.self).url ?? configuration.publicListener.baseURL
+        guard typed.utf8.count <= APIServer.maxWebhookURLBytes else {
             throw .invalid(
                 "The field url must be at most \(APIServer.maxWebhookURLBytes) bytes long.")
         }
-        // Browsers copy an address with a slash at its end.
-        while base.hasSuffix("/") { base.removeLast() }
-        guard ServiceURL(base) != nil else {
-            throw .invalid("The field url must be an http or https URL.")
+        guard let base = ServiceURL.normalized(typed) else {
+            throw .invalid("The field url \(ServiceURL.expectation).")
         }
         let path = FrontDoorView.path(of: project.id)
         let url = Text(base.hasSuffix(path) ? base : base + path)

@@ -129,7 +129,7 @@ extension APIServer {
         guard Scrypt.isEncoded(body.passwordHash) else {
             throw .invalid("The field passwordHash is not a scrypt hash in this release's format.")
         }
-        guard let agent = state.agent(login: Text(body.login)) else { throw .unknownLogin }
+        guard let agent = account(typed: body.login) else { throw .unknownLogin }
         if let problem = node.outOfRoom { throw problem }
         log.info("password reset requested by an operator", ["login": .text(body.login)])
         var change = AgentChange()

@@ -53,6 +53,14 @@ def set_members(world: World, op: Operation) -> None:
             body=[{**first, "tags": [f"{n:x}" for n in range(30_000)]}])
 
 
+@case("dryRun")
+def dry_run(world: World, op: Operation) -> None:
+    query = {"method": "PUT", "path": f"/api/v1/projects/{world.project}/members", "agents": 1000,
+             "projects": 100, "pools": ",".join([str(world.project)] * 100)}
+    op.worst("1,000 members and the most planned objects", query=query, body=world.members[::-1])
+    op.over("1,001 planned agents", query={**query, "agents": 1001}, body=[])
+
+
 @case("setWebhook")
 def set_webhook(world: World, op: Operation) -> None:
     # Telegram accepts one setWebhook a second, and building the project has just sent one.

@@ -222,7 +222,9 @@ import Wire
             .signInFromNetwork, .resetTime,
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
-        let apart: Set<CommandTag> = [.bootstrap, .raiseLevel, .through, .ifUnchanged]
+        let apart: Set<CommandTag> = [
+            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey,
+        ]
         let inTable = Set(Self.kinds.map(\.tag))
         #expect(others.isDisjoint(with: inTable))
         #expect(others.union(apart).union(inTable) == Set(CommandTag.allCases))

@@ -96,8 +96,13 @@ enum Samples {
     static var commands: [Command] {
         office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
-            + files + unreachable + whole + seen + [signInFromNetwork, .resetTime]
+            + files + unreachable + whole + seen + [
+                createAgentWithKey, signInFromNetwork, .resetTime,
+            ]
     }
+
+    private static let createAgentWithKey = Command.createAgent(
+        by: nil, login: "k", name: "", passwordHash: "", isAdmin: false, loginKey: 5)
 
     private static let signInFromNetwork = Command.signIn(
         AgentID(2), tokenHash: [9, 8, 7], idleMilliseconds: 1000, absoluteMilliseconds: 2000,

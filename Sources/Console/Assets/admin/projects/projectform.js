@@ -74,7 +74,7 @@ function basicInputs(id, found) {
     return {
         name: h('input', { value: found.name, required: true, maxlength: 100 }),
         botUsername: h('input', {
-            value: found.botUsername, required: true, pattern: '@?[A-Za-z0-9_]{5,32}',
+            value: found.botUsername, required: true,
             autocapitalize: 'none', spellcheck: 'false',
         }),
         token: h('input', {
