@@ -46,7 +46,7 @@ package enum RFC3339 {
     package static func milliseconds(_ text: String) -> Int64? {
         let bytes = Array(text.utf8)
         guard bytes.count >= 20, let day = day(String(decoding: bytes[..<10], as: UTF8.self)),
-            "Tt".utf8.contains(bytes[10]), let minutes = minutes(bytes[11..<16]),
+            "Tt ".utf8.contains(bytes[10]), let minutes = minutes(bytes[11..<16]),
             bytes[16] == UInt8(ascii: ":"), let second = number(bytes[17..<19]), second <= 60
         else { return nil }
         var rest = bytes[19...]

@@ -96,8 +96,13 @@ enum Samples {
     static var commands: [Command] {
         office + accounts + configuration + traffic + desk + levels + pools + paperwork + links
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
-            + files + unreachable + whole + seen + [signInFromNetwork, .resetTime] + intake
+            + files + unreachable + whole + seen + [
+                createAgentWithKey, signInFromNetwork, .resetTime,
+            ] + intake
     }
+
+    private static let createAgentWithKey = Command.createAgent(
+        by: nil, login: "k", name: "", passwordHash: "", isAdmin: false, loginKey: 5)
 
     private static let intake: [Command] = [
         .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),
