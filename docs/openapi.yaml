@@ -2147,7 +2147,8 @@ paths:
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
         outgoing webhook or link, and fails as that request would. The request may refer to planned objects that do not
-        exist yet. The IDs of each kind of planned object count up from 9000000000000001.
+        exist yet. The IDs of each kind of planned object count up from 9000000000000001. An API token needs the `read`
+        or the `manage` scope.
       parameters:
         - {name: method, in: query, required: true, description: The request's method., schema: {type: string, enum: [POST, PUT]}}
         - {name: path, in: query, required: true, description: The request's path., schema: {type: string}}

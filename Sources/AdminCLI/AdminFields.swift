@@ -4,9 +4,9 @@ import Wire
 /// Words such as `name=Help` and `seats:=3`: the fields of a document, texts after `=`, JSON after
 /// `:=`.
 enum AdminFields {
-    /// The document that words say.
+    /// The document that words say. Null means absent, which is a mistake in a change.
     static func document(
-        _ words: some Sequence<String>
+        _ words: some Sequence<String>, isChange: Bool = true
     ) throws(Arguments.Problem) -> [JSONValue.Member] {
         var members: [JSONValue.Member] = []
         for word in words {
@@ -38,7 +38,7 @@ enum AdminFields {
                 throw Arguments.Problem(
                     description: "\(word): the value after := is not valid JSON")
             }
-            guard members.last?.value.isNull == false else {
+            guard !isChange || members.last?.value.isNull == false else {
                 throw Arguments.Problem(
                     description: "\(word) would change nothing; to clear a field, use its empty "
                         + "value, such as \(name):=0 or \(name)=")

@@ -23,7 +23,7 @@ package struct ServiceURL: Hashable, Sendable {
     /// What `normalized` accepts, for error messages.
     package static let expectation =
         "must be an http or https URL such as https://support.example, without a user name, query "
-        + "or fragment; write an international host name in Punycode"
+        + "or fragment"
 
     /// A typed URL without surrounding whitespace, default port and trailing slash, and with scheme
     /// and host in lower case; nil if it is not a base URL.
@@ -33,9 +33,7 @@ package struct ServiceURL: Hashable, Sendable {
             guard let address = SocketAddress(ip: url.host, port: url.port) else { return nil }
             url.host = address.ip
         }
-        let isPlain = url.host.allSatisfy {
-            $0.isASCII && ($0.isLetter || $0.isNumber || "-._:".contains($0))
-        }
+        let isPlain = url.host.allSatisfy { $0.isLetter || $0.isNumber || "-._:".contains($0) }
         return isPlain ? url.webOrigin + url.path : nil
     }
 

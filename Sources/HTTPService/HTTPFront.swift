@@ -327,13 +327,18 @@ private final class HTTPSession {
         return machine.question == nil
     }
 
+    private static let slowestUploadBytesPerSecond = 4 << 10
+
     /// The large body is wanted, unless its sender has gone.
     func take(holding room: AnyObject) {
-        guard connection.isOpen, machine.question != nil else { return }
+        guard connection.isOpen, let (_, byteCount) = machine.question else { return }
         machine.takeBody()
         self.room = room
         hasAsked = false
-        liftDeadline()
+        // The body holds reserved memory, so a client must not trickle it for ever.
+        let allowance = Duration.seconds(byteCount / Self.slowestUploadBytesPerSecond)
+        connection.setDeadline(after: front.requestTime + allowance)
+        hasDeadline = true
         if !isPumping { pump() }
     }
 
@@ -347,7 +352,6 @@ private final class HTTPSession {
     /// After every step: the deadline of a half-read request, backpressure, and the end.
     private func settle() {
         switch machine.phase {
-        case .readingBody where room != nil: liftDeadline()
         case .readingHead, .readingBody:
             if !hasDeadline { connection.setDeadline(after: front.requestTime) }
             hasDeadline = true

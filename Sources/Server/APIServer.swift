@@ -26,6 +26,8 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     var clickFlags = ClickFlags()
     /// Unsealed webhook secrets, by project; dropped when the project changes.
     var webhookSecrets: [ProjectID: Text] = [:]
+    /// The `pendingSync` of projects whose new secret the cluster cannot register itself.
+    var unconfirmedSyncs: [ProjectID: UInt64] = [:]
     /// The rules about texts, by project; dropped when the project changes.
     var moderators: [ProjectID: Moderator] = [:]
     /// Links clicked lately, by path; all dropped when a link or a project changes.

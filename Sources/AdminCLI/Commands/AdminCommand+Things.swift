@@ -19,7 +19,7 @@ extension AdminCommand {
                 ])
         case ("show", 2): output.show(try client.get("\(path)/\(projectID(words[1]))"))
         case ("create", 3...):
-            let fields = try AdminFields.document(words.dropFirst(3))
+            let fields = try AdminFields.document(words.dropFirst(3), isChange: false)
             let body: [JSONValue.Member] = [
                 .init("name", .text(Text(words[1]))), .init("botUsername", .text(Text(words[2]))),
             ]
@@ -170,7 +170,7 @@ extension AdminCommand {
                 ])
         case ("show", 2): output.show(try find(words[1], in: path, by: ["code"]))
         case ("create", 3...):
-            let fields = try AdminFields.document(words.dropFirst(3))
+            let fields = try AdminFields.document(words.dropFirst(3), isChange: false)
             var body: [JSONValue.Member] = [
                 .init("project", .text(Text(try projectID(words[1])))),
                 .init("name", .text(Text(words[2]))),

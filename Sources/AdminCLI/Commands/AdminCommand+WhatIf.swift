@@ -15,7 +15,7 @@ extension AdminCommand {
         let now = WallClock.now()
         var body: [JSONValue.Member] = [
             .init("from", .text(Text(try AdminCommand.moment(from, before: now)))),
-            .init("changes", .object(try AdminFields.document(words.dropFirst()))),
+            .init("changes", .object(try AdminFields.document(words.dropFirst(), isChange: false))),
         ]
         if let to = arguments.options["to"] {
             body.append(.init("to", .text(Text(try AdminCommand.moment(to, before: now)))))

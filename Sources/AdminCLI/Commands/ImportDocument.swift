@@ -127,7 +127,8 @@ struct ImportDocument {
             guard seen.insert(Text(item.text(field))).inserted || !isUnique else {
                 throw failure(
                     at: "\(item.path).\(field)",
-                    "\(item.text(field)) is listed twice; remove or rename one of the two")
+                    "\(item.text(field)) is listed twice, possibly in different case or spacing; "
+                        + "remove or rename one of the two")
             }
         }
     }

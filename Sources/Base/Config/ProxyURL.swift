@@ -38,7 +38,7 @@ public struct ProxyURL: Hashable, Sendable, CustomStringConvertible {
         if let separator = rest.range(of: "://") {
             switch rest[..<separator.lowerBound].lowercased() {
             case "http": break
-            case "socks5", "socks5h": scheme = .socks5
+            case "socks", "socks5", "socks5h": scheme = .socks5
             default:
                 throw Invalid(detail: "has an unsupported scheme; use http:// or socks5://")
             }

@@ -16,15 +16,15 @@ extension NodeConfiguration.TelegramSettings {
     mutating func readAccess(
         _ section: inout SettingsReader, _ absolute: (String) -> String
     ) throws(ConfigurationError) {
-        if let text = try section.text("proxy") {
+        if let text = try section.word("proxy") {
             do {
                 proxy = text.lowercased() == "none" ? .direct : .through(try ProxyURL(text))
             } catch {
                 throw section.problem("proxy", error.detail)
             }
         }
-        filesDirectory = try section.text("filesDirectory").map(absolute)
-        serverFilesDirectory = try section.text("serverFilesDirectory")
+        filesDirectory = try section.word("filesDirectory").map(absolute)
+        serverFilesDirectory = try section.word("serverFilesDirectory")
         guard let serverFilesDirectory else { return }
         guard filesDirectory != nil else {
             throw section.problem("filesDirectory", "is missing; serverFilesDirectory needs it")
@@ -35,7 +35,8 @@ extension NodeConfiguration.TelegramSettings {
     }
 
     /// The proxy in force; nil for direct connections. The environment applies only to an `https`
-    /// Bot API, so that a variable never sends unencrypted bot tokens to a proxy.
+    /// Bot API, so that a variable never sends unencrypted bot tokens to a proxy. Throws if the
+    /// variable that applies is not a usable proxy URL.
     package func chooseProxy(
         environment: [String: String]
     ) throws(ConfigurationError) -> ChosenProxy? {
@@ -62,7 +63,7 @@ extension NodeConfiguration.TelegramSettings {
         } catch {
             throw ConfigurationError(
                 file: "the environment", path: variable.name,
-                detail: "\(error.detail). To ignore the variable, set telegram.proxy to \"none\"")
+                detail: "\(error.detail). The node connects to the Bot API without a proxy")
         }
     }
 

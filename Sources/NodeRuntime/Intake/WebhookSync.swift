@@ -44,9 +44,13 @@ final class WebhookSync {
         guard let project else { return }
         switch (project.settings.intake, node.frontDoor.owner(of: url, project: id)) {
         case (.polling, .cluster): node.webhooks.remove(project, completion: finish)
-        case (.polling, _), (.webhook, .otherProgram): succeeded()
+        case (.polling, _): succeeded()
         case (.webhook, .cluster): register(at: url)
-        case (.webhook, .unknown):
+        case (.webhook, .otherProgram)
+        where project.intake.oldSecrets.isEmpty || !node.state.hasReceivedUpdates(id):
+            succeeded()
+        case (.webhook, .unknown), (.webhook, .otherProgram):
+            // A proxy may forward any URL to this cluster, so the old secret must stay valid.
             failed(BotCallFailure(.noURL, Text("\(url) is not known as a URL of this cluster")))
         case (.webhook, .nobody):
             if let url = lastURL(of: project) { return register(at: url) }

@@ -32,6 +32,7 @@ package struct Caller {
     package func mayAsk(_ method: HTTPMethod, _ pattern: String) -> Bool {
         guard let scopes else { return true }
         if method == .get { return scopes.contains(.read) }
+        if pattern == "/api/v1/dry-run", scopes.contains(.read) { return true }
         let isOfSessions = ["/api/v1/sessions/", "/api/v1/outbox/", "/api/v1/me/"]
             .contains { pattern.hasPrefix($0) }
         return scopes.contains(isOfSessions ? .sessions : .manage)

@@ -48,11 +48,19 @@ package struct Preflight {
         botTrust =
             ServiceURL(configuration.telegram.apiURL)?.isSecure == true
             ? try TLSClientContext(extraCAFile: configuration.telegram.caFile) : nil
-        botProxy = try configuration.telegram.chooseProxy(
-            environment: ProcessInfo.processInfo.environment)
+        // A variable may be meant for other programs, so an unusable one does not stop the node.
+        var proxyWarnings: [String] = []
+        var proxy: NodeConfiguration.TelegramSettings.ChosenProxy?
+        do {
+            proxy = try configuration.telegram.chooseProxy(
+                environment: ProcessInfo.processInfo.environment)
+        } catch {
+            proxyWarnings = [error.description]
+        }
+        botProxy = proxy
         try configuration.telegram.checkFilesDirectory()
         hookTrust = try TLSClientContext(extraCAFile: configuration.hooks.caFile)
-        warnings = findWarnings()
+        warnings = findWarnings() + proxyWarnings
     }
 
     /// Whether `commitKey` will create the key file.

@@ -44,7 +44,7 @@ extension APIServer {
                 case .success(let said):
                     record(url, of: project, call) { [self] in
                         // A sync that is backing off can finish now.
-                        if project.intake.syncFailure != nil {
+                        if project.intake.syncFailure != nil || hasNewSecret(since: project) {
                             services.intake.requestSync(project.id)
                         }
                         setIntake(.webhook, of: project.id, call) {
@@ -54,6 +54,11 @@ extension APIServer {
                 }
             }
         }
+    }
+
+    /// Whether the secret changed while Telegram was called with the one in `project`.
+    private func hasNewSecret(since project: Project) -> Bool {
+        state.project(project.id)?.settings.sealedSecret != project.settings.sealedSecret
     }
 
     /// Calls getWebhookInfo. A failure is sent to the caller.
@@ -100,14 +105,22 @@ extension APIServer {
             if case .success(let info) = result, info.url == previous.url {
                 return respond("is unchanged")
             }
-            if services.frontDoor.owner(of: previous.url, project: project.id) == .otherProgram {
+            let owner = services.frontDoor.owner(of: previous.url, project: project.id)
+            if owner == .otherProgram {
                 return services.webhooks.restoreForeign(previous, of: project) { result in
                     guard case .success = result else { return respond("could not be restored") }
                     respond("was restored, but without any secret or certificate that it had")
                 }
             }
             services.webhooks.register(project, at: previous.url, waits: true) { [self] result in
-                if case .success = result { return respond("was restored") }
+                if case .success = result {
+                    if hasNewSecret(since: project) { services.intake.requestSync(project.id) }
+                    return respond(
+                        owner == .cluster
+                            ? "was restored" : "was restored with this project's secret")
+                }
+                // Recording the URL would make it the cluster's own.
+                guard owner == .cluster else { return respond("could not be restored") }
                 record(previous.url, of: project, call) { [self] in
                     services.intake.requestSync(project.id)
                     respond("is not restored yet; Roundhouse keeps trying")

@@ -38,7 +38,7 @@ enum AutomatedAgents {
     /// Marks of browsers inside apps.
     private static let apps = [
         "; wv)", "fban/", "fbav/", "instagram ", "micromessenger/", " line/", "telegram-",
-        "musical_ly", "bytelocale/", "snapchat/", "[pinterest/",
+        "musical_ly", "bytelocale/", "snapchat/", "[pinterest/", "(ecosia ",
     ]
 
     /// Words for automated work, parts of an operator's address, and tools that drive a browser.

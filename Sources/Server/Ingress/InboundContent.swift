@@ -14,7 +14,7 @@ extension APIServer {
             .message(inbound(message, in: project))
         case .editedMessage(let message) where message.from.id > 0:
             .edit(inbound(message, in: project))
-        case .reaction(let reaction) where reaction.user > 0 && node.level >= .second:
+        case .reaction(let reaction) where reaction.user > 0 && node.level >= .third:
             .edit(inbound(reaction))
         case .reaction: .unsupported(kind: "message_reaction")
         case .callbackQuery(let query) where query.from.id > 0:

@@ -143,11 +143,22 @@ extension APIServer {
             throw .init(404, "project not found\n")
         }
         let given = request.headers.first("X-Telegram-Bot-Api-Secret-Token") ?? []
-        guard !secret.isEmpty, constantTimeEqual(given, secret.utf8) || isOldSecret(given, of: id)
-        else {
+        if !secret.isEmpty, constantTimeEqual(given, secret.utf8) {
+            if !unconfirmedSyncs.isEmpty { confirmSync(of: id) }
+        } else if secret.isEmpty || !isOldSecret(given, of: id) {
             throw .init(401, "the secret token is missing or wrong\n")
         }
         return id
+    }
+
+    /// An update with the new secret proves that somebody else has registered it, so the replaced
+    /// secrets can expire.
+    private func confirmSync(of id: ProjectID) {
+        guard let index = unconfirmedSyncs.removeValue(forKey: id) else { return }
+        node.submit(.reportIntake(id, .synced(index))) { [self] _ in
+            // If the report was not committed, the next update repeats it.
+            webhookSecrets[id] = nil
+        }
     }
 
     /// Whether this is a replaced secret that Telegram may send until the new one is registered.
@@ -168,6 +179,10 @@ extension APIServer {
                 "cannot decrypt the webhook secret with this node's cluster key",
                 ["project": .count(id.rawValue)])
         }
+        let intake = project.intake
+        let isLeftToOperator =
+            intake.syncFailure?.cause == .noURL && !intake.oldSecrets.isEmpty && !project.isPolled
+        unconfirmedSyncs[id] = isLeftToOperator ? intake.pendingSync : nil
         webhookSecrets[id] = secret ?? ""
         return secret ?? ""
     }

@@ -94,7 +94,7 @@ def test_the_public_url_is_the_origin_that_browsers_send(windows):
     assert link == "https://desk.example/flyer\n"
 
 
-@pytest.mark.parametrize("url", ["desk.example", "https://büro.example", "https://a@desk.example"])
+@pytest.mark.parametrize("url", ["desk.example", "https://desk,example", "https://a@desk.example"])
 def test_an_unusable_public_url_is_refused(windows, tmp_path, url):
     configuration = json.loads(windows.path.read_text("utf-16"))
     configuration["public"]["url"] = url

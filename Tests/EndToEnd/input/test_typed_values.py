@@ -198,3 +198,13 @@ def test_only_changes_of_the_configuration_can_be_tried(api):
     target = f"/api/v1/dry-run?method=POST&path=/api/v1/agents/{me}/offline"
     assert api.attempt("POST", target).status == 422
     assert api.get("/api/v1/me")["agent"]["id"] == me
+
+
+def test_a_read_only_token_can_try_a_change(api):
+    me = api.get("/api/v1/me")["agent"]["id"]
+    token = api.post("/api/v1/tokens", {"name": "drift", "agent": me, "scopes": ["read"]})["token"]
+    target, reader = f"/api/v1/agents/{me}", Api(api.url)
+    request = ({"openLimit": 3}, {"Authorization": f"Bearer {token}"})
+    tried = reader.attempt("POST", f"/api/v1/dry-run?method=PUT&path={target}", *request)
+    assert tried.status == 204
+    assert reader.attempt("PUT", target, *request).status == 403

@@ -22,7 +22,7 @@ def android(model):
 
 WEBVIEW = android("Pixel 7 Build/TQ3A.230901.001; wv")
 PEOPLE = [
-    IPHONE, WINDOWS, WEBVIEW,
+    IPHONE, WINDOWS, WEBVIEW, f"{IPHONE} (Ecosia ios@11.5.2.2615)",
     *(android(model) for model in (
         "K", "CUBOT KingKong 9", "CUBOT_X30", "M bot 60", "POWER BOT Build/NRD90M", "moto g(30)")),
     *(f"{WEBVIEW} {app}" for app in (

@@ -201,7 +201,7 @@ def test_which_setting_wins(check):
 @pytest.mark.parametrize("url", [
     "https://ana:s3cret@proxy.invalid", "http://ana:s3cret@", "http://ana:s3cret%@proxy.invalid",
     "proxy.invalid:99999", "http://proxy.invalid/proxy.pac", f"socks5://a:{'x' * 256}@p.invalid"])
-def test_an_invalid_proxy_is_refused_by_name(check, url):
-    for done, name in [(check({}, proxy=url), "$.telegram.proxy"),
-                       (check({"HTTPS_PROXY": url}), "HTTPS_PROXY")]:
-        assert done.returncode == os.EX_CONFIG and name in done.stderr
+def test_an_invalid_proxy_is_reported_by_name(check, url):
+    for done, code, name in [(check({}, proxy=url), os.EX_CONFIG, "$.telegram.proxy"),
+                             (check({"HTTPS_PROXY": url}), 0, "HTTPS_PROXY")]:
+        assert done.returncode == code and name in done.stderr

@@ -122,6 +122,25 @@ def test_an_unknown_load_balancer_keeps_the_old_secret_until_it_is_registered(bo
     assert status_with(bot, SECRET) == 401
 
 
+@pytest.mark.parametrize("path", ["/rewritten", "{}"])
+def test_the_old_secret_ends_when_telegram_sends_the_new_one(bot, path):
+    assert status_with(bot, SECRET) == 200
+    bot.telegram("setWebhook", url="http://127.0.0.1:9" + path.format(bot.desk.path))
+    bot.admin.put(bot.path, {"webhookSecret": "second"})
+    wait_until("the sync has failed", lambda: bot.admin.get(f"{bot.path}/webhook")["syncError"])
+    assert [status_with(bot, each) for each in (SECRET, "second")] == [200, 200]
+    bot.wait_synced()
+    assert status_with(bot, SECRET) == 401
+
+
+def test_a_refused_url_does_not_adopt_a_webhook_on_an_unknown_host(bot):
+    bot.telegram("setWebhook", url=f"http://127.0.0.1:9{bot.desk.path}")
+    bot.control("faults", method="setWebhook", effect="delay", milliseconds=1100)
+    bot.fail("setWebhook", 500, count=1)
+    assert "could not be restored" in refuse_once(bot)
+    assert bot.admin.get(f"{bot.path}/webhook")["pointed"] is None
+
+
 def test_level_2_registers_a_new_secret_and_refuses_polling(new_cluster, standin):
     cluster = new_cluster(nodes=1, telegram=standin.url, changes={"newestLevel": 2})
     bot = Intake(cluster, standin, webhookSecret=None)
