@@ -4104,7 +4104,7 @@ components:
           description: >-
             The secret that authenticates Telegram's webhook requests. The secret is stored encrypted and is never
             returned. It is generated if a new project omits it. A replaced secret stays valid until the leader has
-            registered the new one.
+            registered the new one, or an update has arrived with it.
         intake: {$ref: '#/components/schemas/Intake'}
         mode: {$ref: '#/components/schemas/Mode'}
         balance: {$ref: '#/components/schemas/Balance'}
