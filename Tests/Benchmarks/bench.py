@@ -139,7 +139,8 @@ class Bench:
         limit = STATE_DATABASE_SECONDS
         verdict = "" if behind < limit else f" (OVER THE {limit:g} s LIMIT)"
         self.remarks.append(
-            f"After the {connections}-connection webhook load, state.db caught up in"
+            f"After the webhook benchmark with {connections} connections, state.db held all"
+            " committed changes within"
             f" {behind * 1000:.0f} ms{verdict}.")
 
     def _wait_for_search(self, cluster, admin):

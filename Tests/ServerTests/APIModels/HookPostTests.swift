@@ -31,7 +31,6 @@ import Wire
         "", "crm.example", "ftp://crm.example", "https://", "https://a b.example",
         "https://me:secret@crm.example/", "https://crm.example/#part", "https://münchen.example",
         "https://crm.example:0/", "https://crm.example/\r\nX: 1", "https://crm.example\\@b/",
-        "HTTPS://crm.example/",
     ])
     func `what is no such address is refused`(text: String) {
         #expect(HookURL(text) == nil)

@@ -106,11 +106,12 @@ import Wire
     func `RFC 3339 both ways`(milliseconds: Int64, text: String) {
         #expect(RFC3339.text(milliseconds: milliseconds) == text)
         #expect(RFC3339.milliseconds(text) == milliseconds)
+        #expect(RFC3339.milliseconds(text.replacing("T", with: " ")) == milliseconds)
     }
 
     @Test(arguments: [
         "", "2026-11-21", "2026-11-21T00:00:00", "2026-13-01T00:00:00Z", "2026-02-30T00:00:00Z",
-        "2026-11-21T24:00:00Z", "2026-11-21T00:00:00.Z", "2026-11-21 00:00:00Z",
+        "2026-11-21T24:00:00Z", "2026-11-21T00:00:00.Z", "2026-11-21_00:00:00Z",
         "2026-11-21T00:00:00+01:00Z",
     ])
     func `what is no time is refused`(text: String) {
