@@ -50,7 +50,7 @@ def webhook(world: World, op: Operation) -> None:
         "30,000 rich spans": structured(
             rich_message={"blocks": [{"text": [{"type": "bold", "text": "a"}] * 30_000}]}),
         "50,000 poll options": structured(poll={"options": [{"text": "a"}] * 50_000}),
-        "50,000 values in each origin and quote": message(**{
+        "50,000 values in each origin and quote": message("Hello", **{
             field: {"x": [0] * 50_000}
             for field in ["forward_origin", "external_reply", "reply_to_story", "quote"]}),
         "95,000 fractions where an integer belongs": repeated('"date":0.1,'),

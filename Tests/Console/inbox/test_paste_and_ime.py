@@ -26,8 +26,8 @@ FILE_PASTES = [
     ({"html": "<img src=x>"}, *PICTURE),
     ({"plain": "https://a.example/cat", "html": "<img src=x>"}, *PICTURE),
     ({"plain": "cat.png"}, "cat.png", "image/png"),
-    ({"plain": "/home/ana/cat.png\n"}, "cat.png", "image/png"),
-    ({"plain": "file:///home/ana/my%20cat.png"}, "my cat.png", "image/png"),
+    ({"plain": "/media/ana/cat.png\n"}, "cat.png", "image/png"),
+    ({"plain": "file:///media/ana/my%20cat.png"}, "my cat.png", "image/png"),
     ({"plain": "Invoice"}, "bill.pdf", "application/pdf"),
 ]
 

@@ -50,7 +50,8 @@ TEXTS = [
 @pytest.fixture(scope="module")
 def desk(module_cluster):
     """One node. Ana sees every session, and Wei only his own and the waiting ones."""
-    cluster = module_cluster(nodes=1, changes={"limits": {"trailingEntries": 100, "erasureMinutes": 0}})
+    cluster = module_cluster(
+        nodes=1, changes={"limits": {"trailingEntries": 100, "erasureMinutes": 0}})
     desk = Desk(cluster, None, ["Ana", "Wei"])
     desk.admin.put(f"/api/v1/projects/{desk.id}/members", [
         {"agent": desk.ids["Ana"], "permissions": ["view", "reply"]},
