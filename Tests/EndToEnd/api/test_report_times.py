@@ -99,7 +99,13 @@ def test_csv_starts_with_a_byte_order_mark_on_request(desk, path):
 
 def test_the_command_line_passes_the_zone_on(desk):
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"clickRetentionDays": 30})
-    now = datetime.now(NEPAL).isoformat()
+
+    def journalled_moment():
+        moment = (datetime.now(NEPAL) - timedelta(milliseconds=200)).isoformat()
+        path = f"/api/v1/projects/{desk.id}/what-if"
+        return desk.admin.attempt("POST", path, {"from": moment}).status == 200 and moment
+
+    now = wait_until("the journal has begun", journalled_moment, 30)
     for words in (["link", "report", desk.id], ["customer", "show", desk.id, desk.user],
                   ["whatif", desk.id, "--from", now]):
         times = TIME.findall(json.dumps(admin_json(desk.cluster, *words, "--zone", NEPAL.key)))

@@ -7,7 +7,7 @@ import time
 
 import pytest
 from driver.api import request
-from driver.waiting import wait_until
+from driver.waiting import pause, wait_until
 from manual_pages import DOCS, code_blocks
 from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
 
@@ -40,12 +40,16 @@ def test_managers(reader):
         assert reader.project()["hours"] is None
 
         # This project is seconds old, so the time range starts now instead of a day ago.
-        start = reader.admin.get("/api/v1/cluster")["logTime"]
+        def journalled_moment():
+            moment = reader.admin.get("/api/v1/cluster")["logTime"]
+            pause(0.05)
+            return reader.admin.attempt(
+                "POST", f"/api/v1/projects/{project['id']}/what-if",
+                {"from": moment, "changes": {"seats": 1}}).status == 200 and moment
+
+        start = wait_until("the journal has begun", journalled_moment, 30, every=0.25)
         reader.replacements["--from 24h"] = f"--from {start}"
         reader.customer_writes(DANIEL, "Daniel", "Hello")
-        wait_until("the journal covers the time range", lambda: reader.admin.attempt(
-            "POST", f"/api/v1/projects/{project['id']}/what-if",
-            {"from": start, "changes": {"seats": 1}}).status == 200, every=0.25)
         assert "ACTUAL  WHAT-IF" in page.run_through("whatif")
         assert "seats" not in reader.project()
 
