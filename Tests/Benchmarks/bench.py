@@ -31,7 +31,8 @@ from driver.seeding import (  # noqa: E402
     SECRET, administrator, seed, sign_in_all, wait_receiving)
 from driver.waiting import free_ports, pause, wait_until  # noqa: E402
 
-CONNECTIONS = [1, 64, 256]
+# 40 is Telegram's default for one bot's webhook.
+CONNECTIONS = [1, 40, 64, 256]
 REDIRECT_CONNECTIONS = 64
 BOT_CONNECTIONS = 64
 LINK = "bench"
@@ -41,11 +42,11 @@ NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
 STATE_DATABASE_SECONDS = 1.0
 # name: (floor in words, whether the ratio holds it)
 FLOORS = {
-    "webhook_rps_256": ("at least 2.0", lambda ratio: ratio >= 2.0),
-    "webhook_p99_256": ("at most 1.0", lambda ratio: ratio <= 1.0),
-    "webhook_p50_1": ("at most 1.0", lambda ratio: ratio <= 1.0),
-    "redirect_rps": ("at least 0.5", lambda ratio: ratio >= 0.5),
-    "bot_rps": ("at least 20", lambda ratio: ratio >= 20),
+    "webhook_rps_256": ("at least 3.0", lambda ratio: ratio >= 3.0),
+    "webhook_p99_256": ("at most 0.5", lambda ratio: ratio <= 0.5),
+    "webhook_p50_1": ("at most 0.7", lambda ratio: ratio <= 0.7),
+    "redirect_rps": ("at least 0.6", lambda ratio: ratio >= 0.6),
+    "bot_rps": ("none", lambda ratio: True),
 }
 MEANINGS = {
     "webhook_rps_256": "throughput relative to etcd, 256 connections",

@@ -21,7 +21,7 @@ def facts(directory):
     ]
 
 
-def brief_facts(directory):
+def brief_facts(directory: pathlib.Path) -> list[str]:
     """Sentences about processor and disk alone."""
     processor = re.search(r"model name\s*: (.*)", pathlib.Path("/proc/cpuinfo").read_text())
     return [
@@ -62,6 +62,12 @@ def ticks():
     return sum(fields), fields[7]
 
 
-def settle():
+def cpu_seconds(pid: int) -> float:
+    """The user and system time that a process has used so far."""
+    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def settle() -> None:
     """Waits until the kernel has written what it holds back."""
     os.sync()

@@ -1,0 +1,112 @@
+"""The cluster that `make bench-desk` measures, with its bots, agents and managers."""
+
+import concurrent.futures
+import contextlib
+import dataclasses
+import ssl
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+from driver.api import Api
+from driver.configuration import make_cluster
+from driver.processes import Cluster
+from driver.seeding import SECRET, administrator
+from driver.waiting import free_ports
+
+Json = dict[str, Any]
+
+NODES = 3
+AGENTS = 200
+MANAGERS = 10
+PASSWORD = "password of the benchmark"
+# The only node setting that is not the default. It affects nothing after the sign-ins.
+QUICK_SIGN_IN = {"limits": {"passwordCost": 10}}
+# An agent's default limits suit a person's pace; they would queue most of the load.
+NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
+SETUP_THREADS = 8
+
+
+@dataclasses.dataclass
+class Desk:
+    """A running cluster, and the part of a plan for `desk-load` that describes it."""
+
+    cluster: Cluster
+    plan: Json
+
+
+@contextlib.contextmanager
+def running_desk(directory: Path, bots: int) -> Iterator[Desk]:
+    """Starts and fills a cluster. Each agent serves one bot, and managers see all sessions."""
+    certificate, key = _make_certificate(directory)
+    bot_api, *ports = free_ports(1 + 3 * NODES)
+    make_cluster(
+        directory, [ports[n::NODES] for n in range(NODES)], "desk",
+        telegram=f"https://127.0.0.1:{bot_api}", certificate=(certificate, key),
+        ca_file=certificate, changes=QUICK_SIGN_IN, tls=True)
+    cluster = Cluster(directory, bound=True)
+    try:
+        cluster.start()
+        tls = ssl.create_default_context(cafile=certificate)
+        admin = administrator(cluster.wait_leader().url, cluster.admin_password, tls)
+        with concurrent.futures.ThreadPoolExecutor(SETUP_THREADS) as pool:
+            accounts = list(pool.map(lambda n: _add_account(admin, n), range(AGENTS + MANAGERS)))
+        # One at a time: release 0.1.0 counts sign-ins in progress as failures.
+        consoles = [_sign_in(admin, n, account) for n, account in enumerate(accounts)]
+        projects = [
+            _add_bot(admin, n, consoles[n:AGENTS:bots] + consoles[AGENTS:]) for n in range(bots)]
+        cluster.wait_level()
+        yield Desk(cluster, {
+            "nodes": [node.public for node in cluster.nodes], "caFile": str(certificate),
+            "certificateFile": str(certificate), "keyFile": str(key), "botAPIPort": bot_api,
+            "webhookSecret": SECRET, "bots": projects, "consoles": consoles})
+    finally:
+        cluster.kill()
+
+
+def _make_certificate(directory: Path) -> tuple[Path, Path]:
+    """A self-signed certificate for the public listeners and the Bot API."""
+    certificate, key = directory / "public.pem", directory / "public.key"
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
+         "-nodes", "-keyout", key, "-out", certificate, "-days", "90", "-subj", "/CN=desk",
+         "-addext", "subjectAltName=IP:127.0.0.1"], check=True, capture_output=True)
+    return certificate, key
+
+
+def _add_account(admin: Api, number: int) -> Json:
+    """Creates an agent or a manager."""
+    login = f"{'manager' if number >= AGENTS else 'agent'}{number}"
+    agent = admin.post("/api/v1/agents", {
+        "login": login, "name": login.title(), "password": PASSWORD, "isAdmin": False})["id"]
+    admin.put(f"/api/v1/agents/{agent}", NO_LIMITS)
+    return {"id": agent, "login": login}
+
+
+def _sign_in(admin: Api, number: int, account: Json) -> Json:
+    """Signs an account in, and returns its console."""
+    browser = Api(admin.url, admin.tls)
+    browser.sign_in(account["login"], PASSWORD)
+    return {
+        "agent": account["id"], "cookie": browser.cookie, "node": number % NODES,
+        "isManager": number >= AGENTS}
+
+
+def _add_bot(admin: Api, number: int, members: list[Json]) -> Json:
+    """Creates a project with its members, a welcome text and a link."""
+    token, link = f"{100_000_000 + number}:{'A' * 35}", f"ads{number}"
+    project = admin.post("/api/v1/projects", {
+        "name": f"Support {number}", "botUsername": f"support_{number}_bot", "token": token,
+        "webhookSecret": SECRET})["id"]
+    admin.put(f"/api/v1/projects/{project}/members", [
+        {"agent": member["agent"], "inScope": not member["isManager"],
+         "permissions": ["view", "manage"] if member["isManager"] else ["reply", "transfer"]}
+        for member in members])
+    admin.put(f"/api/v1/projects/{project}/desk", {"welcome": "Welcome! How can we help?"})
+    admin.post("/api/v1/links", {
+        "code": link, "name": f"Ads {number}", "project": project, "enabled": True, "open": "web"})
+    # The first bot receives the burst, which must not be slowed down by TLS handshakes.
+    return {
+        "project": project, "token": token, "link": link, "node": number % NODES,
+        "warmConnections": 40 if number == 0 else 3}
