@@ -119,6 +119,10 @@ let package = Package(
         .executableTarget(
             name: "webhook-load", dependencies: ["HTTP", "Transport", "Wire"],
             path: "Tests/Probes/webhook-load", swiftSettings: strict),
+        // Plays customers, the Bot API and agents for `make bench-desk`.
+        .executableTarget(
+            name: "desk-load", dependencies: ["HTTP", "Transport", "Wire"],
+            path: "Tests/Probes/desk-load", swiftSettings: strict),
         // Measures what one decision of the router costs.
         .executableTarget(
             name: "decision-cost", dependencies: ["Routing", "Wire"],
