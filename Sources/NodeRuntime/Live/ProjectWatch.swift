@@ -37,7 +37,7 @@ struct ProjectWatch {
     }
 
     private var known: [ProjectID: Known] = [:]
-    private var administrators: Set<AgentID> = []
+    private(set) var administrators: Set<AgentID> = []
     /// In order.
     private var changes: [Change] = []
 
@@ -73,6 +73,14 @@ struct ProjectWatch {
         }
         changes += found
         return found
+    }
+
+    /// All projects, in no particular order.
+    var ids: some Sequence<ProjectID> { known.keys }
+
+    /// The projects that list an agent as a member, in no particular order.
+    func ids(withMember agent: AgentID) -> [ProjectID] {
+        known.compactMap { $0.value.permissions[agent] == nil ? nil : $0.key }
     }
 
     /// The changes after an index, as far as they are remembered.

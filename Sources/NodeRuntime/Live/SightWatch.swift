@@ -22,13 +22,9 @@ struct SightWatch {
             case .assigned, .completed: self = agent.map(Audience.one) ?? .nobody
             }
         }
-
-        /// Whether an agent belongs to it who may answer.
-        func has(_ agent: AgentID) -> Bool { self == .everyone || self == .one(agent) }
     }
     /// A session that is no more for whom it was.
     struct Departure: Hashable {
-        var index: LogIndex
         var session: SessionID
         var from: Audience
     }
@@ -38,8 +34,6 @@ struct SightWatch {
     private var audiences = ShardedDictionary<SessionID, Audience>()
     /// The completed sessions in `audiences`, with the index of their last change.
     private var completed: [SessionID: LogIndex] = [:]
-    /// In order.
-    private var departures: [Departure] = []
 
     /// Looks at sessions that changed, once for each turn: nothing can be read in between. Gives
     /// those that are no more for whom they were. `standing` asks `RoutingState`, which would be
@@ -61,20 +55,13 @@ struct SightWatch {
             let isNew = index.rawValue == UInt64(bitPattern: id.rawValue)
             let before = known ?? (isNew || !mayHaveMoved(id) ? now : .everyone)
             guard before != now else { continue }
-            found.append(Departure(index: index, session: id, from: before))
+            found.append(Departure(session: id, from: before))
         }
-        departures += found
         return found
-    }
-
-    /// The departures after an index, as far as they are remembered.
-    func departures(after index: LogIndex) -> [Departure] {
-        departures.reversed().prefix { $0.index > index }
     }
 
     /// Nobody asks about what happened up to an index any more.
     mutating func forget(through index: LogIndex) {
-        departures.removeAll { $0.index <= index }
         for (id, changed) in completed where changed <= index {
             _ = audiences.removeValue(forKey: id)
         }

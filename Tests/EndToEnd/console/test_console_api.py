@@ -1,7 +1,6 @@
 """Signing in, staying safe, and the live feed."""
 
 import json
-import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -327,43 +326,21 @@ def test_an_index_too_old_asks_for_a_refresh(own_desk):
     feed.wait_for("refresh", lambda e: e["type"] == "refresh")
 
 
-def test_a_console_that_is_told_too_much_reads_its_lists_anew(own_desk):
-    ana = own_desk.open_console("Ana", node=2)
-    all_away(own_desk)
-    users = []
-
-    def write(user):
-        own_desk.write(user, "All at once", node=1)
-        users.append(user)
-
-    def is_told_to_read_anew():
-        with ThreadPoolExecutor(64) as customers:
-            list(customers.map(write, [new_user() for _ in range(600)]))
-        try:
-            return ana.wait_for("refresh", lambda e: e["type"] == "refresh", 2)
-        except TimeoutError:
-            return None  # A busy machine was too slow for it to be too much.
-
-    begun = time.monotonic()
-    wait_until("too much", is_told_to_read_anew, 60)
-    lasted = time.monotonic() - begun
-    told = [event for event in ana.events if event["type"] in ("session", "item")]
-    assert len(told) <= 400 + 200 * lasted + 1, "each customer makes two"
-    listed = {each["customer"]["id"] for each in own_desk.all_sessions(2, "Ana")}
-    assert {str(user) for user in users} <= listed
-
-
-def test_a_console_that_missed_too_much_is_told_so_much_and_reads_anew(own_desk):
+def test_a_console_that_missed_hundreds_of_sessions_gets_them_all(own_desk):
     feed = own_desk.open_console("Ana", node=2)
     feed.wait_for("hello", lambda e: e["type"] == "hello")
     all_away(own_desk)
     index = own_desk.browser("Ana", 2).get("/api/v1/me?fresh=1")["index"]
     feed.close()
-    for _ in range(420):
-        own_desk.write(new_user(), "While you were away", node=2)
+    users = [str(new_user()) for _ in range(420)]
+    for user in users:
+        own_desk.write(int(user), "While you were away", node=2)
     again = own_desk.feeds["Ana"] = LiveFeed(own_desk.browser("Ana", 2), after=index)
-    again.wait_for("refresh", lambda e: e["type"] == "refresh")
-    assert len([e for e in again.events if e["type"] == "session"]) == 400
+    again.wait_for(
+        "the last", lambda e: e["type"] == "session"
+        and e["session"]["customer"]["id"] == users[-1])
+    assert [e["session"]["customer"]["id"] for e in again.events if e["type"] == "session"] == users
+    assert not [e for e in again.events if e["type"] == "refresh"]
 
 
 def test_signing_out_ends_the_feed(desk):

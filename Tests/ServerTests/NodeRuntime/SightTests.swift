@@ -113,25 +113,4 @@ import Wire
         _ = desk.done(.claim(session, by: desk.agents[0], version: desk.version(session)))
         #expect(desk.look(at: opening + desk.events) == [])
     }
-
-    @Test func `Who comes back is told what went since, as far as it is remembered`() {
-        var desk = Desk()
-        let session = desk.write()
-        _ = desk.look()
-        let seen = LogIndex(UInt64(desk.index))
-        _ = desk.done(.claim(session, by: desk.agents[0], version: desk.version(session)))
-        _ = desk.look()
-        let gone = LogIndex(UInt64(desk.index))
-        #expect(desk.watch.departures(after: seen).map(\.session) == [session])
-        #expect(desk.watch.departures(after: gone).isEmpty)
-        desk.watch.forget(through: gone)
-        #expect(desk.watch.departures(after: seen).isEmpty)
-    }
-
-    @Test func `An audience has who may answer, or one agent, or nobody`() {
-        let (ana, wei) = (AgentID(2), AgentID(3))
-        #expect(SightWatch.Audience.everyone.has(ana))
-        #expect(SightWatch.Audience.one(ana).has(ana) && !SightWatch.Audience.one(ana).has(wei))
-        #expect(!SightWatch.Audience.nobody.has(ana))
-    }
 }

@@ -57,17 +57,6 @@ import Wire
     }
 }
 
-@Suite struct TellingPaceTests {
-    @Test func `a console is told 400 changes at once and 200 a second in the long run`() {
-        var pace = TellingPace()
-        let second: Int64 = 1_000_000_000
-        let told = [0, 1, 1, 60].map { seconds in
-            (0..<1000).count { _ in pace.mayTell(now: seconds * second) }
-        }
-        #expect(told == [400, 200, 0, 400])
-    }
-}
-
 @Suite struct FileTests {
     @Test(
         arguments: [

@@ -1,0 +1,109 @@
+import APIModels
+import Raft
+import Routing
+import Wire
+
+/// Turns updates into messages. It checks the viewer's permissions at the time of sending, and
+/// encodes each distinct view once for all consoles.
+///
+/// A cached message needs no invalidation: it is at least as new as the index in its key, and any
+/// later change reaches the console in a later batch.
+final class PushEncoder {
+    /// The cache is emptied at this size.
+    static let maxBytes = 4 << 20
+
+    /// Everything on which a message's bytes depend.
+    private enum View: Hashable {
+        case agent(AgentID, Presence, LogIndex)
+        case project(ProjectID, Permissions, LogIndex)
+        case session(SessionID, canClaim: Bool, LogIndex)
+        case gone(SessionID, LogIndex)
+        /// `reader` is set for a private note, whose text only the author gets.
+        case item(ChangeStream.ItemKey, changedAt: LogIndex, reader: AgentID?, LogIndex)
+    }
+
+    private unowned let node: Node
+    private var cache: [View: [UInt8]] = [:]
+    private var bytes = 0
+
+    init(node: Node) { self.node = node }
+
+    /// The message for a viewer; nil if the viewer gets none.
+    func message(_ update: PushBatch.Update, for viewer: AgentID, index: LogIndex) -> [UInt8]? {
+        switch update {
+        case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt)
+        case .project(let id): project(id, for: viewer, index: index)
+        case .session(let id, let hasLeft): session(id, hasLeft: hasLeft, for: viewer, index: index)
+        case .item(let key, let source): item(key, source, for: viewer, index: index)
+        }
+    }
+
+    private func agent(_ id: AgentID, for viewer: AgentID, changedAt: LogIndex) -> [UInt8]? {
+        let presence = node.state.presence(of: id, seenBy: viewer, at: node.logTime)
+        return cached(.agent(id, presence, changedAt)) {
+            LiveMessage.agent(
+                node.state.summary(id, presence: presence),
+                isAway: node.state.agent(id)?.isAway ?? false)
+        }
+    }
+
+    private func project(_ id: ProjectID, for viewer: AgentID, index: LogIndex) -> [UInt8]? {
+        let permissions = node.state.permissions(of: viewer, in: id)
+        guard !permissions.isEmpty else { return nil }
+        return cached(.project(id, permissions, index)) {
+            guard let project = node.state.project(id) else { return nil }
+            return LiveMessage.project(
+                node.state.view(project, for: viewer, at: node.logTime), index: index)
+        }
+    }
+
+    private func session(_ id: SessionID, hasLeft: Bool, for viewer: AgentID, index: LogIndex)
+        -> [UInt8]?
+    {
+        guard node.state.canSee(viewer, id) else {
+            guard hasLeft, let project = node.state.project(of: id),
+                node.state.permissions(of: viewer, in: project).contains(.reply)
+            else { return nil }
+            return cached(.gone(id, index)) { LiveMessage.gone(id, index: index) }
+        }
+        let canClaim = node.state.canClaim(viewer, id, at: node.logTime)
+        return cached(.session(id, canClaim: canClaim, index)) {
+            guard let session = node.state.session(id) else { return nil }
+            return LiveMessage.session(
+                node.state.view(session, for: viewer, at: node.logTime), index: index)
+        }
+    }
+
+    private func item(
+        _ key: ChangeStream.ItemKey, _ source: PushBatch.ItemSource, for viewer: AgentID,
+        index: LogIndex
+    ) -> [UInt8]? {
+        guard node.state.canSee(viewer, key.session) else { return nil }
+        let reader = source.note == nil ? nil : viewer
+        return cached(.item(key, changedAt: source.changedAt, reader: reader, index)) {
+            let queued = source.outbox.flatMap { node.state.outbox($0) }?.historyItem
+            guard let item = queued ?? (try? HistoryItem(value: source.row)) else { return nil }
+            var view = node.state.view(item, ordinal: key.ordinal)
+            if case .noted(let author) = item.what, author == reader, let note = source.note {
+                view.text = try? PrivateNote(author: author, index: item.index, value: note)
+                    .text.string
+            }
+            return LiveMessage.item(view, of: key.session, index: index)
+        }
+    }
+
+    private func cached(_ view: View, encode: () -> [UInt8]?) -> [UInt8]? {
+        if let message = cache[view] { return message }
+        guard let message = encode() else { return nil }
+        if bytes > Self.maxBytes { clear() }
+        cache[view] = message
+        bytes += message.count
+        return message
+    }
+
+    /// Empties the cache.
+    func clear() {
+        cache.removeAll()
+        bytes = 0
+    }
+}

@@ -1,0 +1,185 @@
+import APIModels
+import HTTPService
+import Raft
+import Transport
+
+/// Sends consoles their backlogs: at once to a quiet console, in batches to a busy one, and within
+/// a bounded share of the event loop's time. See decision 0007.
+final class Pusher {
+    /// Times are nanoseconds.
+    enum Limits {
+        /// The changes that may wait for one console.
+        static let backlog = 20_000
+        /// The shortest time between two `refresh` messages to one console.
+        static let reloadPause: Int64 = 1_000_000_000
+        /// The backlog limit at the end of the pause after an overflow. More changes than a console
+        /// can be sent in that time mean that the overload continues.
+        static let backlogAfterOverflow = Int(reloadPause / PushPace.messageCost)
+        /// No further message is started after this time in one event-loop iteration.
+        static let slice: Int64 = 2_000_000
+        /// The estimated cost of a socket write, which happens after the slice.
+        static let writeCost: Int64 = 10_000
+        /// Pushes take one part in this many of the loop's time.
+        static let share: Int64 = 3
+        /// Replaces `share` while the node is saturated.
+        static let saturatedShare: Int64 = 20
+        /// A node that applies log entries at shorter intervals counts as saturated.
+        static let saturatedInterval: Int64 = 200_000
+    }
+
+    private unowned let node: Node
+    private let feed: ChangeFeed
+    private let encoder: PushEncoder
+    /// Consoles that may have something to send, served round-robin.
+    private var queue: ArraySlice<LiveConsole> = []
+    private var isScheduled = false
+    private var loopTime = PushPace(burst: 100_000_000)
+    private var intake = PushPace(burst: 100_000_000)
+
+    init(node: Node, feed: ChangeFeed) {
+        self.node = node
+        self.feed = feed
+        encoder = PushEncoder(node: node)
+    }
+
+    /// Call after the feed has recorded the changes of this many log entries.
+    func applied(entries: Int64) {
+        intake.charge(entries * Limits.saturatedInterval, now: node.loop.now)
+        if feed.hasNews { schedule() }
+    }
+
+    /// Makes a console send what it has, as soon as its pace allows.
+    func wake(_ console: LiveConsole) {
+        enqueue(console)
+        schedule()
+    }
+
+    /// Discards a console's backlog and tells it to reload.
+    func reload(_ console: LiveConsole) {
+        console.mustReload = true
+        console.batch = PushBatch()
+        wake(console)
+    }
+
+    /// Sends one message now.
+    func send(_ message: [UInt8], to console: LiveConsole) {
+        node.metrics.count(.consoleFramesSent)
+        console.socket.send(message)
+    }
+
+    private func enqueue(_ console: LiveConsole) {
+        guard !console.isQueued, console.pause == nil else { return }
+        console.isQueued = true
+        queue.append(console)
+    }
+
+    /// A slice runs in a later iteration, so that responses to requests leave first.
+    private func schedule() {
+        guard !isScheduled else { return }
+        isScheduled = true
+        let wait = loopTime.wait(now: node.loop.now)
+        // The loop may outlive the node, which the other parts refer to without owning it.
+        let run: () -> Void = { [weak self, weak node = node] in
+            guard let node, !node.isRetired else { return }
+            self?.runSlice()
+        }
+        if wait == 0 {
+            node.loop.later(run)
+        } else {
+            node.loop.schedule(after: .nanoseconds(wait), run)
+        }
+    }
+
+    private func runSlice() {
+        let start = EventLoop.clock()
+        var writes: Int64 = 0
+        while let stream = feed.takeStreamWithNews() {
+            for console in stream.readers.values { enqueue(console) }
+            if EventLoop.clock() - start > Limits.slice { break }
+        }
+        // Each console is served at most once, so its socket is flushed between two visits.
+        for _ in 0..<queue.count {
+            let console = queue.removeFirst()
+            console.isQueued = false
+            if serve(console, until: start + Limits.slice - writes) { writes += Limits.writeCost }
+            if EventLoop.clock() - start + writes >= Limits.slice { break }
+        }
+        let now = node.loop.now
+        let share = intake.wait(now: now) > 0 ? Limits.saturatedShare : Limits.share
+        loopTime.charge((EventLoop.clock() - start + writes) * share, now: now)
+        isScheduled = false
+        guard queue.isEmpty, !feed.hasNews else { return schedule() }
+        queue = []
+        encoder.clear()
+    }
+
+    /// Sends a console its next batch or a part of it. Returns whether it wrote to the socket.
+    private func serve(_ console: LiveConsole, until deadline: Int64) -> Bool {
+        guard !console.streams.isEmpty else { return false }
+        if console.mustReload { return sendRefresh(to: console) }
+        let now = node.loop.now
+        let queueBytes = node.configuration.limits.consoleQueueBytes
+        let backlog = console.backlog
+        let limit = console.hasOverflowed ? Limits.backlogAfterOverflow : Limits.backlog
+        console.hasOverflowed = false
+        guard backlog > 0 || !console.batch.updates.isEmpty else { return false }
+        guard backlog <= limit, console.socket.pendingBytes <= queueBytes else {
+            node.metrics.count(.consolesDropped)
+            console.hasOverflowed = true
+            reload(console)
+            return false
+        }
+        if console.batch.updates.isEmpty {
+            let wait = console.pace.wait(now: now)
+            guard wait == 0 else {
+                pause(console, for: wait)
+                return false
+            }
+            console.batch = PushBatch(
+                from: console.streams, after: console.cursor, openedAt: console.openedAt)
+            console.cursor = console.batch.index
+            let messages = Int64(console.batch.updates.count)
+            console.pace.charge(PushPace.pushCost + messages * PushPace.messageCost, now: now)
+        }
+        var hasWritten = false
+        while let update = console.batch.updates.popFirst() {
+            if let message = encoder.message(update, for: console.agent, index: console.batch.index)
+            {
+                send(message, to: console)
+                hasWritten = true
+            }
+            if console.socket.pendingBytes > queueBytes || EventLoop.clock() >= deadline { break }
+        }
+        if console.batch.updates.isEmpty { console.batch = PushBatch() }
+        if !console.batch.updates.isEmpty || console.backlog > 0 { enqueue(console) }
+        return hasWritten
+    }
+
+    private func sendRefresh(to console: LiveConsole) -> Bool {
+        // A socket this full is blocked, and wakes the console when it has drained.
+        guard console.socket.pendingBytes <= node.configuration.limits.consoleQueueBytes else {
+            return false
+        }
+        let wait = console.reloadedAt + Limits.reloadPause - node.loop.now
+        guard wait <= 0 else {
+            pause(console, for: wait)
+            return false
+        }
+        console.mustReload = false
+        console.reloadedAt = node.loop.now
+        console.cursor = node.appliedIndex
+        feed.subscribe(console)
+        send(LiveMessage.refresh, to: console)
+        if console.hasOverflowed { pause(console, for: Limits.reloadPause) }
+        return true
+    }
+
+    private func pause(_ console: LiveConsole, for wait: Int64) {
+        console.pause = node.loop.schedule(after: .nanoseconds(wait)) {
+            [weak self, weak console] in
+            guard let console else { return }
+            console.pause = nil
+            self?.wake(console)
+        }
+    }
+}

@@ -1,0 +1,54 @@
+import Raft
+import Routing
+import Testing
+
+@testable import NodeRuntime
+
+@Suite struct PushTests {
+    private func sessions(in batch: PushBatch) -> [Int64] {
+        batch.updates.compactMap {
+            guard case .session(let id, _) = $0 else { return nil }
+            return id.rawValue
+        }
+    }
+
+    @Test func `a quiet console never waits, and a busy one does`() {
+        var pace = PushPace.console
+        var now: Int64 = 0
+        for _ in 0..<1000 {
+            #expect(pace.wait(now: now) == 0)
+            pace.charge(PushPace.pushCost + 3 * PushPace.messageCost, now: now)
+            now += 10_000_000
+        }
+        for _ in 0..<50 { pace.charge(PushPace.pushCost, now: now) }
+        let wait = pace.wait(now: now)
+        #expect(wait > 0 && pace.wait(now: now + wait) == 0)
+    }
+
+    @Test func `a batch has each session once`() {
+        let stream = ChangeStream()
+        for index in 1...9 {
+            stream.append(.session(SessionID(Int64(index % 3))), at: LogIndex(UInt64(index)))
+        }
+        let batch = PushBatch(from: [stream, stream], after: .zero, openedAt: .zero)
+        #expect(sessions(in: batch) == [0, 1, 2])
+        #expect(batch.index == LogIndex(9))
+    }
+
+    @Test func `a batch holds every change up to its index, from all streams`() {
+        let (busy, calm) = (ChangeStream(), ChangeStream())
+        for id in Int64(10)..<3000 {
+            let stream = id % 50 == 0 ? calm : busy
+            stream.append(.session(SessionID(id)), at: LogIndex(UInt64(id / 10)))
+        }
+        var cursor = LogIndex.zero
+        var seen: [Int64] = []
+        while cursor < LogIndex(299) {
+            let batch = PushBatch(from: [calm, busy], after: cursor, openedAt: .zero)
+            #expect((1...PushBatch.changes).contains(batch.updates.count))
+            seen += sessions(in: batch)
+            cursor = batch.index
+            #expect(seen == Array(10..<Int64(cursor.rawValue + 1) * 10))
+        }
+    }
+}
