@@ -151,7 +151,7 @@ paths:
           object.
         - `refresh`: The client must reload `/api/v1/me` and its lists. The node sends `refresh` when the caller's
           permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when
-          changes exceed 200 messages per second (400 in a burst).
+          more than 20,000 changes are waiting for this connection.
         - `signedOut`: The sign-in has ended. The node then closes the connection.
 
         The client can send these types:

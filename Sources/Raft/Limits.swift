@@ -23,6 +23,8 @@ extension Raft {
         public var appendWindow = 2
         /// A follower that nobody waits for gets one append in this time; see `Raft+Sparing`.
         public var spareInterval: Duration = .milliseconds(10)
+        /// Followers are spared only while the log grows by this many entries per `spareInterval`.
+        public var spareLoad: UInt64 = 8
         /// One that lacks so many entries gets them at once.
         public var spareEntries: UInt64 = 1_024
         /// Payload bytes of one entry.

@@ -80,6 +80,7 @@ extension Raft {
     private mutating func replicate() {
         var batch: Batch?
         spareDeadline = nil
+        measureLoad()
         for at in progress.indices where progress[at].isLinked {
             if wantsSnapshot(at) { continue }
             switch progress[at].flow {

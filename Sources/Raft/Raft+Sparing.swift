@@ -10,9 +10,20 @@ extension Raft {
         progress[at].busyUntil = now.advanced(by: limits.spareInterval)
     }
 
+    /// Notes whether the log grows fast. At a low rate, sparing saves little and delays the live
+    /// updates of the follower's consoles.
+    mutating func measureLoad() {
+        var window = loadWindow ?? (end: now, from: log.last.index)
+        if now >= window.end { window = (now.advanced(by: limits.spareInterval), log.last.index) }
+        loadWindow = window
+        guard log.last.index.rawValue >= window.from.rawValue + limits.spareLoad else { return }
+        loadedUntil = window.end.advanced(by: limits.spareInterval)
+    }
+
     /// Whether what there is for a follower waits until its `spareUntil`. It changes nothing, and
     /// is `mutating` as `checkInvariants` is.
     mutating func isSpared(_ at: Int) -> Bool {
+        guard let loadedUntil, now < loadedUntil else { return false }
         guard now < progress[at].spareUntil, now >= progress[at].busyUntil,
             progress[at].awaited <= progress[at].toldCommit, transfer == nil,
             log.last.index.next.rawValue - progress[at].next.rawValue < limits.spareEntries

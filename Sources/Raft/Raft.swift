@@ -82,6 +82,10 @@ public struct Raft: Sendable {
     var transfer: Transfer?
     /// When the first follower that is spared must be sent what waits for it.
     var spareDeadline: Instant?
+    /// The interval in which the log's growth is being measured, and the last index at its start.
+    var loadWindow: (end: Instant, from: LogIndex)?
+    /// Until when the log counts as growing fast enough to spare followers.
+    var loadedUntil: Instant?
 
     // Writes and what waits for them.
     var isHardStateDirty = false

@@ -4,7 +4,11 @@ import Testing
 
 /// Node 1 leads, the clients of node 2 ask, and nobody waits for node 3.
 @Suite struct SparingTests {
-    private func started(_ ids: [UInt64] = [1, 2, 3], limits: Raft.Limits = .init()) -> Network {
+    private func started(
+        _ ids: [UInt64] = [1, 2, 3], limits: Raft.Limits = .init(), load: UInt64 = 0
+    ) -> Network {
+        var limits = limits
+        limits.spareLoad = load
         var net = Network(ids, limits: limits)
         net.elect(1)
         net.run(.milliseconds(10))
@@ -28,6 +32,19 @@ import Testing
         net.run(.milliseconds(10))
         #expect(net.texts(3) == net.texts(2))
         #expect(net.sent.count { $0.to == NodeID(3) } == 1)
+    }
+
+    @Test func `A follower is spared only while the log grows fast`() throws {
+        var net = started(load: Raft.Limits().spareLoad)
+        for text in ["a", "b", "c"] {
+            try forward(text, from: 2, in: &net)
+            #expect(net.texts(3).last == text)
+        }
+        for number in 0..<20 { try forward("\(number)", from: 2, in: &net) }
+        #expect(net.texts(3).last != "19")
+        net.run(.milliseconds(30))
+        try forward("d", from: 2, in: &net)
+        #expect(net.texts(3).last == "d")
     }
 
     @Test func `A follower is spared no more once its own clients ask`() throws {

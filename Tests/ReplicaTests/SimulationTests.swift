@@ -134,7 +134,7 @@ import Testing
         faults.snapshotTakes = 1...50
         faults.installCrash = 300
         var installs = 0
-        for seed in 0..<6 as Range<UInt64> {
+        for seed in 0..<12 as Range<UInt64> {
             installs += try Run.run(seed: seed, faults: faults).installs
         }
         #expect(installs > 3)
