@@ -16,6 +16,9 @@ package final class Stores: Sendable {
     /// search.db, made from state.db by a thread of its own.
     package let search: SearchStore
     package let indexer: SearchIndexer
+    /// reports.db, built from state.db by a thread of its own.
+    package let reports: ReportStore
+    package let reportIndexer: ReportIndexer
     /// journal.db, made from log.db and state.db by a thread of its own.
     package let journal: JournalStore
     let keeper: JournalKeeper
@@ -93,6 +96,7 @@ package final class Stores: Sendable {
         self.relay = relay
         reader = try found.state.reader()
         let searched = try found.state.reader()
+        let reported = try found.state.reader()
         let onFailure: @Sendable (StorageError) -> Void = { error in relay.failed(error) }
         let onFull: @Sendable (StorageError?) -> Void = { error in
             if let error { relay.foundNoRoom(error) }
@@ -100,12 +104,16 @@ package final class Stores: Sendable {
         log = LogWriter(
             store: found.log, onDurable: { id in relay.wrote(id) }, onFull: onFull,
             onFailure: onFailure)
+        reports = ReportStore(path: found.directory.reportsPath, identity: found.identity)
+        reportIndexer = ReportIndexer(
+            store: reports, reader: reported, applied: found.state.applied.index.rawValue,
+            onFailure: { error in relay.reportsFailed(error) })
         var limits = StateWriter.Limits()
         limits.maxPendingRows = settings.stateRows
         limits.checkpointPages -= limits.checkpointStagger * Int(node.rawValue % 3)
         limits.scrubBytesPerSecond = settings.scrubMiBPerSecond << 20
         state = StateWriter(
-            store: found.state, limits: limits, onFull: onFull,
+            store: found.state, limits: limits, reports: reportIndexer, onFull: onFull,
             onBadRows: { error in relay.foundBadRows(error) },
             onFailure: { error in relay.stateFailed(error) })
         spool = SpoolWriter(spool: found.spool, onFailure: onFailure)
@@ -130,6 +138,7 @@ package final class Stores: Sendable {
         keeper.close()
         log.close()
         indexer.close()
+        reportIndexer.close()
         reader.close()
         state.close()
         spool.close()
@@ -168,6 +177,17 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
     func searchFailed(_ error: StorageError) {
         loop.post {
             self.node?.log.warning("search index error", ["reason": .text(error.description)])
+        }
+    }
+    /// Indexing for reports failed and will be retried. A corrupt row of state.db would block it
+    /// until the next scrub.
+    func reportsFailed(_ error: StorageError) {
+        loop.post {
+            guard let node = self.node, !node.isStopping else { return }
+            node.log.warning("report index error", ["reason": .text(error.description)])
+            if error.kind == .corrupt, error.file == node.stores.statePath {
+                node.repair.begin(error)
+            }
         }
     }
     /// journal.db can't be read or written; it is tried again, or a new one begins.

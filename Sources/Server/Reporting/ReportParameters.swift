@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import Reports
 import Wire
 
 /// The query parameters that all reports share.
@@ -26,6 +27,20 @@ extension APICall {
             }
             return zone
         }
+    }
+
+    /// The interval of a series over a range; by default a day.
+    func interval(over span: Range<Int64>) throws(Problem) -> SeriesInterval {
+        guard let interval = SeriesInterval(rawValue: parameter("interval") ?? "day") else {
+            throw .invalid("The parameter interval must be hour or day.")
+        }
+        let (length, overflow) = span.upperBound.subtractingReportingOverflow(span.lowerBound)
+        guard !overflow, length <= SeriesInterval.maxPeriods * interval.milliseconds else {
+            throw .invalid(
+                "A series covers at most \(SeriesInterval.maxPeriods) \(interval.rawValue)s. Move "
+                    + "the parameters from and to closer together.")
+        }
+        return interval
     }
 
     /// The requested form of CSV, or nil if the response is JSON.

@@ -3,11 +3,17 @@ protocol Following: Sendable {
     /// Takes some of what was applied up to an index. Gives the index up to which everything is
     /// taken; nil: there is more. While the loop `isShort` of a processor, what can wait does.
     mutating func step(through applied: UInt64, isShort: Bool) throws(StorageError) -> UInt64?
+    /// Whether a request waits for the work, so that the thread must not rest.
+    var isAwaited: Bool { get }
     /// Closes its files; the thread ends.
     func close()
 }
 
-/// A thread that follows what is applied, a while after it came. Nobody waits for it.
+extension Following {
+    var isAwaited: Bool { false }
+}
+
+/// A thread that follows what is applied, a while after it came.
 final class Follower: Sendable {
     /// How it goes on, and how much it leaves to others.
     struct Pace: Hashable, Sendable {
@@ -27,6 +33,8 @@ final class Follower: Sendable {
         var isNews = true
         /// The last index that was applied.
         var applied: UInt64 = 0
+        /// The current pause is to be cut short.
+        var isUrgent = false
         var isClosing = false
     }
 
@@ -58,6 +66,14 @@ final class Follower: Sendable {
             let isFirst = !news.isNews
             (news.isNews, news.applied) = (true, index)
             return ((), notify: isFirst)
+        }
+    }
+
+    /// Takes the next step without finishing the pause.
+    func hurry() {
+        news.withLock { news in
+            (news.isNews, news.isUrgent) = (true, true)
+            return ((), notify: true)
         }
     }
 
@@ -93,6 +109,7 @@ final class Follower: Sendable {
                     news.withLock { ($0.isNews = true, notify: false) }
                 }
                 if isShort { pause = max(pause, min(spent * pace.yieldParts, maxYield)) }
+                if work.isAwaited { pause = .zero }
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)
@@ -110,9 +127,9 @@ final class Follower: Sendable {
         let due = monotonicNanoseconds() + seconds * 1_000_000_000 + attoseconds / 1_000_000_000
         return news.wait { news, now in
             if news.isClosing { return .ready(nil) }
-            if now < due { return .waitUntil(due) }
+            if now < due, !news.isUrgent { return .waitUntil(due) }
             guard news.isNews else { return .wait }
-            news.isNews = false
+            (news.isNews, news.isUrgent) = (false, false)
             return .ready(news.applied)
         }
     }

@@ -1,0 +1,56 @@
+import Routing
+import Synchronization
+
+/// The key of a row of state.db.
+struct RowKey: Hashable, Comparable, Sendable {
+    var table: RowTable
+    var major: Int64
+    var minor: Int64
+
+    static func < (a: RowKey, b: RowKey) -> Bool {
+        (b.table.rawValue, a.major, a.minor) < (a.table.rawValue, b.major, b.minor)
+    }
+}
+
+/// The keys of the rows that were committed to state.db and that reports.db has not read yet.
+/// Usable from any thread.
+final class ChangedRows: Sendable {
+    /// The changes up to a log index.
+    struct Batch: Sendable {
+        /// Nil if there were too many to remember.
+        var keys: Set<RowKey>? = []
+        var index: UInt64
+    }
+
+    private let limit: Int
+    private let batch: Mutex<Batch>
+
+    /// `index` is the applied index of state.db.
+    init(after index: UInt64, limit: Int) {
+        self.limit = limit
+        batch = Mutex(Batch(index: index))
+    }
+
+    /// Notes a committed transaction.
+    func note(_ packs: [PackedRows], through index: UInt64) {
+        let tables = ReportChange.tables
+        batch.withLock { batch in
+            batch.index = index
+            for pack in packs where batch.keys != nil {
+                for change in pack.changes where tables.contains(change.table) {
+                    batch.keys?.insert(
+                        RowKey(table: change.table, major: change.major, minor: change.minor))
+                }
+                if batch.keys?.count ?? 0 > limit { batch.keys = nil }
+            }
+        }
+    }
+
+    /// Removes and returns the changes.
+    func take() -> Batch {
+        batch.withLock { batch in
+            defer { batch.keys = [] }
+            return batch
+        }
+    }
+}

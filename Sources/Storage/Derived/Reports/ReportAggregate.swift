@@ -1,0 +1,84 @@
+import Routing
+
+/// The tables in reports.db that serve one kind of report. Confined to the lock of the
+/// `ReportStore`.
+protocol ReportAggregate: Sendable {
+    /// The statements that create the tables. A file with another schema is rebuilt.
+    static var schema: [String] { get }
+    /// Raise this when the stored values change their meaning, so that the file is rebuilt.
+    static var version: Int { get }
+    /// Prepares the statements.
+    init(_ database: Database) throws(StorageError)
+    /// Replaces the earlier contribution of a row, inside a transaction. After an error the
+    /// transaction is rolled back and this value is discarded.
+    mutating func take(_ change: ReportChange) throws(StorageError)
+    /// Writes buffered changes, just before the transaction commits.
+    mutating func flush() throws(StorageError)
+}
+
+/// The current value of a row of state.db that was added or changed; nil if it was deleted.
+enum ReportChange {
+    case session(SessionID, Session?, SessionHistory)
+    case click(ClickKey, Click?)
+    case onlineSpan(AgentID, from: Int64, OnlineSpan?)
+
+    /// The tables that reports are computed from, in the order in which they are read.
+    static let tables: [RowTable] = [.click, .session, .onlineSpan]
+
+    /// A row that fails to decode is of a newer release, because its checksum held. It counts as
+    /// absent.
+    init(_ key: RowKey, _ value: [UInt8]?, _ reader: StateReader) {
+        if key.table == .session {
+            let id = SessionID(key.major)
+            let session = value.flatMap { try? Session(id, row: $0) }
+            self = .session(id, session, SessionHistory(session, reader))
+        } else if key.table == .click {
+            let click = ClickKey(
+                epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
+            self = .click(click, value.flatMap { try? Click(value: $0) })
+        } else {
+            let span = value.flatMap { try? OnlineSpan(from: key.minor, value: $0) }
+            self = .onlineSpan(AgentID(key.major), from: key.minor, span)
+        }
+    }
+}
+
+/// A session's history, read on demand. All aggregates share the decoded first page.
+final class SessionHistory {
+    private static let pageItems: Int64 = 500
+
+    private let id: Int64
+    private let count: Int64
+    private let reader: StateReader
+    private var firstPage: [HistoryItem]?
+
+    init(_ session: Session?, _ reader: StateReader) {
+        id = session?.id.rawValue ?? 0
+        count = session?.historyCount ?? 0
+        self.reader = reader
+    }
+
+    /// The oldest 500 items.
+    func beginning() throws(StorageError) -> [HistoryItem] {
+        if let firstPage { return firstPage }
+        let items = try page(from: 0)
+        firstPage = items
+        return items
+    }
+
+    /// Visits every item, oldest first.
+    func forEach(_ visit: (HistoryItem) -> Void) throws(StorageError) {
+        for item in try beginning() { visit(item) }
+        for first in stride(from: Self.pageItems, to: count, by: Int(Self.pageItems)) {
+            for item in try page(from: first) { visit(item) }
+        }
+    }
+
+    private func page(from first: Int64) throws(StorageError) -> [HistoryItem] {
+        guard first < count else { return [] }
+        let last = min(count, first + Self.pageItems) - 1
+        return try reader.rows(
+            .history, major: id, minorIn: first...last, limit: Int(Self.pageItems)
+        ).compactMap { try? HistoryItem(value: $0.value) }
+    }
+}

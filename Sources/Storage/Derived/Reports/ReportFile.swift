@@ -1,0 +1,198 @@
+import CSQLite
+import Routing
+import Wire
+
+/// The connection to reports.db. Confined to the lock of its `ReportStore`.
+///
+/// The table `sources` has the checksum of every row of state.db that the aggregates include. A
+/// new connection compares the two files and reads the rows that differ. That one mechanism covers
+/// the first build, a crash, a snapshot install and an overflow of `ChangedRows`.
+struct ReportFile: DerivedConnection {
+    /// The work that brings the file up to a log index.
+    private struct Round {
+        var index: UInt64
+        /// The erasure mark of state.db, if it is no newer than `index`.
+        var erased: Int64?
+        /// Rows to read.
+        var keys: ArraySlice<RowKey> = []
+        /// Tables to compare, and the last compared key of the first.
+        var tables: ArraySlice<RowTable> = []
+        var compared: (major: Int64, minor: Int64) = (.min, .min)
+    }
+
+    /// Checksums compared in one step.
+    private static let comparedRows = 20_000
+    /// A step takes no further row after this time, because queries wait for the lock.
+    private static let stepNanoseconds: Int64 = 100_000_000
+
+    /// The aggregates include every entry up to this log index; nil until the files were compared.
+    private(set) var index: UInt64?
+    /// The file and its WAL hold nothing that was erased up to this log index.
+    private(set) var erased: Int64 = 0
+    private(set) var aggregates: [any ReportAggregate] = []
+    private var round: Round?
+    private let database: Database
+    private let getSources: Statement
+    private let putSource: Statement
+    private let deleteSource: Statement
+
+    /// Opens or creates the file.
+    static func open(
+        _ path: String, identity: StoreIdentity, options: StoreOptions
+    ) throws(StorageError) -> ReportFile {
+        let schema =
+            [
+                "CREATE TABLE layout(body BLOB NOT NULL)",
+                "CREATE TABLE sources(kind INTEGER, major INTEGER, minor INTEGER,"
+                    + " crc INTEGER NOT NULL, PRIMARY KEY(kind, major, minor)) WITHOUT ROWID",
+            ] + kinds.flatMap { $0.schema }
+        let layout = Array((schema + kinds.map { "\($0.version)" }).joined(separator: ";").utf8)
+        let database = try Database(path: path, role: .writer(options))
+        do throws(StorageError) {
+            try database.create(.reports, for: identity, schema: schema) {
+                () throws(StorageError) in
+                try database.prepare("INSERT INTO layout VALUES(?)").run(1, layout)
+            }
+            let select = try database.prepare("SELECT body FROM layout")
+            guard try select.step(), select.bytes(0) == layout else {
+                throw StorageError(.unknownFormat, file: path, "has the layout of another release")
+            }
+            select.reset()
+            return try ReportFile(database)
+        } catch {
+            database.close()
+            throw error
+        }
+    }
+
+    private init(_ database: Database) throws(StorageError) {
+        self.database = database
+        getSources = try database.prepare(
+            "SELECT major, minor, crc FROM sources WHERE kind = ?1 AND (major, minor) > (?2, ?3)"
+                + " ORDER BY major, minor LIMIT ?4")
+        putSource = try database.prepare("INSERT OR REPLACE INTO sources VALUES(?1, ?2, ?3, ?4)")
+        deleteSource = try database.prepare(
+            "DELETE FROM sources WHERE kind = ?1 AND major = ?2 AND minor = ?3")
+        for kind in Self.kinds { aggregates.append(try kind.init(database)) }
+    }
+
+    /// Does a bounded amount of work, and returns `index` if that completed a round. Close the
+    /// connection after an error.
+    mutating func step(
+        _ changes: ChangedRows, _ reader: StateReader, rows: Int
+    ) throws(StorageError) -> UInt64? {
+        var round: Round
+        if let begun = self.round { round = begun } else { round = try begin(changes, reader) }
+        if round.keys.isEmpty { try compare(&round, reader) }
+        if !round.keys.isEmpty { try read(&round.keys, reader, rows: rows) }
+        guard round.keys.isEmpty, round.tables.isEmpty else {
+            self.round = round
+            return nil
+        }
+        (self.round, index) = (nil, round.index)
+        if let mark = round.erased, mark != erased,
+            try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole
+        {
+            erased = mark
+        }
+        return index
+    }
+
+    private func begin(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) -> Round {
+        let batch = changes.take()
+        let mark = try reader.erasureMark()
+        var round = Round(index: batch.index, erased: mark <= batch.index ? mark : nil)
+        if index != nil, let keys = batch.keys {
+            round.keys = keys.sorted()[...]
+        } else {
+            round.tables = ReportChange.tables[...]
+        }
+        return round
+    }
+
+    /// Finds the rows that differ among the next keys of a table.
+    private func compare(_ round: inout Round, _ reader: StateReader) throws(StorageError) {
+        guard let table = round.tables.first else { return }
+        let limit = Self.comparedRows
+        let wanted = try reader.checksums(table, after: round.compared, limit: limit)
+        let known = try sources(table, after: round.compared, limit: limit)
+        // Beyond the end of a full page, one side is unknown.
+        let end = [wanted, known].filter { $0.count == limit }.compactMap { $0.last?.key }.min()
+        if wanted != known {
+            let differing = Set(wanted).symmetricDifference(known).map(\.key)
+            round.keys = Set(differing).filter { $0 <= end ?? $0 }.sorted()[...]
+        }
+        round.compared = end.map { ($0.major, $0.minor) } ?? (.min, .min)
+        if end == nil { round.tables.removeFirst() }
+    }
+
+    private func sources(
+        _ table: RowTable, after: (major: Int64, minor: Int64), limit: Int
+    ) throws(StorageError) -> [RowChecksum] {
+        defer { getSources.reset() }
+        getSources.bind([Int64(table.rawValue), after.major, after.minor, Int64(limit)])
+        var found: [RowChecksum] = []
+        while try getSources.step() { found.append(RowChecksum(table, getSources)) }
+        return found
+    }
+
+    /// Passes some of the rows to the aggregates, in one transaction.
+    private mutating func read(
+        _ keys: inout ArraySlice<RowKey>, _ reader: StateReader, rows: Int
+    ) throws(StorageError) {
+        let deadline = monotonicNanoseconds() + Self.stepNanoseconds
+        try database.execute("BEGIN IMMEDIATE")
+        defer { database.rollBack() }
+        try reader.inOneTransaction { () throws(StorageError) in
+            for _ in 0..<rows {
+                guard let key = keys.popFirst() else { break }
+                try read(key, reader)
+                if monotonicNanoseconds() > deadline { break }
+            }
+        }
+        for place in aggregates.indices { try aggregates[place].flush() }
+        try database.execute("COMMIT")
+        database.writeBack()
+    }
+
+    private mutating func read(_ key: RowKey, _ reader: StateReader) throws(StorageError) {
+        let value = try reader.row(key.table, major: key.major, minor: key.minor)
+        let numbers = [Int64(key.table.rawValue), key.major, key.minor]
+        if let value {
+            putSource.bind(numbers + [StateTable.crc(key.table, key.major, key.minor, value[...])])
+            try putSource.run()
+        } else {
+            deleteSource.bind(numbers)
+            try deleteSource.run()
+        }
+        let change = ReportChange(key, value, reader)
+        for place in aggregates.indices { try aggregates[place].take(change) }
+    }
+
+    /// Moves the WAL into the file once it has grown.
+    func checkpoint(beyond pages: Int) throws(StorageError) {
+        if database.walPages > pages { try database.checkpoint(SQLITE_CHECKPOINT_PASSIVE) }
+    }
+
+    /// Closes the connection.
+    func close() { database.close() }
+}
+
+/// A row of state.db without its value.
+struct RowChecksum: Hashable, Sendable {
+    let key: RowKey
+    let crc: Int64
+
+    /// The current row of a statement that selects major, minor and crc.
+    init(_ table: RowTable, _ statement: Statement) {
+        key = RowKey(table: table, major: statement.integer(0), minor: statement.integer(1))
+        crc = statement.integer(2)
+    }
+}
+
+extension Statement {
+    /// Binds numbers to the first parameters.
+    func bind(_ numbers: [Int64]) {
+        for (place, number) in numbers.enumerated() { bind(Int32(place + 1), number) }
+    }
+}

@@ -1,0 +1,119 @@
+import Synchronization
+
+/// The thread of reports.db. It reads changed rows in the background, and at full speed while a
+/// report waits for them.
+public final class ReportIndexer: Sendable {
+    /// Batch sizes and pauses.
+    public struct Limits: Hashable, Sendable {
+        /// Rows read in one transaction.
+        public var batchRows = 5_000
+        /// Changed rows that are remembered. With more, the files are compared instead.
+        public var changedRows = 250_000
+        /// How long changes gather, so that a busy session is read once for many messages.
+        public var rest: Duration = .seconds(2)
+        /// The pause after a failure.
+        public var failurePause: Duration = .seconds(5)
+        /// The default limits.
+        public init() {}
+    }
+
+    private let changes: ChangedRows
+    private let waiters = ReportWaiters()
+    private let follower: Follower
+
+    /// Starts the thread. `applied` is the applied index of state.db, and every later transaction
+    /// must be passed to `written`. The thread calls `onFailure` and then tries again.
+    public init(
+        store: ReportStore, reader: StateReader, applied: UInt64, limits: Limits = Limits(),
+        onFailure: @escaping @Sendable (StorageError) -> Void
+    ) {
+        changes = ChangedRows(after: applied, limit: limits.changedRows)
+        let search = SearchIndexer.Limits()
+        let pace = Follower.Pace(
+            rest: limits.rest, restParts: search.restParts, failurePause: limits.failurePause,
+            yieldParts: search.yieldParts)
+        let work = ReportWork(
+            store: store, reader: reader, changes: changes, waiters: waiters,
+            batchRows: limits.batchRows)
+        follower = Follower(name: "reports", work, pace, onFailure: onFailure)
+    }
+
+    /// Rows were committed to state.db. Runs on that file's writer thread.
+    func written(_ packs: [PackedRows], through index: UInt64) {
+        changes.note(packs, through: index)
+        follower.applied(index)
+    }
+
+    /// Calls back on the indexer's thread once reports.db includes a log index that state.db
+    /// already has, or after a failure. Returns a ticket for `cancel`.
+    @discardableResult
+    public func catchUp(to index: UInt64, completion: @escaping @Sendable () -> Void) -> UInt64 {
+        defer { follower.hurry() }
+        return waiters.add(index, completion)
+    }
+
+    /// Ends a wait without calling its completion.
+    public func cancel(_ ticket: UInt64) { waiters.remove(ticket) }
+
+    /// Makes the thread look at its files again after its pause.
+    public func poke() { follower.applied(0) }
+
+    /// Ends the thread; blocks until then.
+    public func close() { follower.close() }
+}
+
+/// The reports that wait for the indexer.
+private final class ReportWaiters: Sendable {
+    private struct Waiting {
+        var next: UInt64 = 0
+        var all: [UInt64: (index: UInt64, completion: @Sendable () -> Void)] = [:]
+    }
+    private let waiting = Mutex(Waiting())
+
+    var isEmpty: Bool { waiting.withLock { $0.all.isEmpty } }
+
+    func add(_ index: UInt64, _ completion: @escaping @Sendable () -> Void) -> UInt64 {
+        waiting.withLock { waiting in
+            waiting.next += 1
+            waiting.all[waiting.next] = (index, completion)
+            return waiting.next
+        }
+    }
+
+    func remove(_ ticket: UInt64) { waiting.withLock { $0.all[ticket] = nil } }
+
+    func release(through index: UInt64) {
+        let ready = waiting.withLock { waiting in
+            defer { waiting.all = waiting.all.filter { $0.value.index > index } }
+            return waiting.all.values.filter { $0.index <= index }
+        }
+        for waiter in ready { waiter.completion() }
+    }
+}
+
+private struct ReportWork: Following {
+    let store: ReportStore
+    let reader: StateReader
+    let changes: ChangedRows
+    let waiters: ReportWaiters
+    let batchRows: Int
+
+    var isAwaited: Bool { !waiters.isEmpty }
+
+    func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? {
+        do throws(StorageError) {
+            let reached = try store.step(changes, reader, rows: batchRows)
+            if let reached { waiters.release(through: reached) }
+            return reached
+        } catch {
+            waiters.release(through: .max)
+            throw error
+        }
+    }
+
+    func close() {
+        waiters.release(through: .max)
+        store.close()
+        reader.close()
+    }
+}
