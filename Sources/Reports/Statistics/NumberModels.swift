@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Routing
+import Storage
 import Wire
 
 extension API {
@@ -11,14 +12,17 @@ extension API {
             var count: Int
             @Null var median: Double?
             @Null var p90: Double?
-            init(_ times: Times) {
+            init(_ times: Routing.Numbers.Times) {
                 count = times.count
-                median = times.rank(50).map { Double($0) / 1000 }
-                p90 = times.rank(90).map { Double($0) / 1000 }
+                median = times.median.map { Double($0) / 1000 }
+                p90 = times.p90.map { Double($0) / 1000 }
             }
         }
         struct Figures: Encodable {
             var sessions: Int
+            var opened: Int
+            var assigned: Int
+            var completed: Int
             var inTime: Int
             var judged: Int
             @Null var successRate: Double?
@@ -33,8 +37,11 @@ extension API {
             var received: Int
             var bounces: Int
 
-            init(_ figures: Routing.Numbers.Figures, openNow: Int, past: Int64) {
-                sessions = figures.sessions
+            init(_ figures: Routing.Numbers.Figures, sessions: Int, openNow: Int, past: Int64) {
+                self.sessions = sessions
+                opened = figures.opened
+                assigned = figures.assigned
+                completed = figures.completed
                 inTime = figures.rate.inTime
                 judged = figures.rate.judged
                 successRate = figures.rate.value.map(API.Numbers.rounded)
@@ -74,8 +81,9 @@ extension API {
         var project: Named
         var from: String
         var to: String
-        /// False when there were more sessions than are read.
+        /// False while the node builds its report index.
         var whole: Bool
+        var exactPercentiles: Bool
         var unassignedNow: Int
         var all: Figures
         /// The window of the same length before.
@@ -92,38 +100,41 @@ extension API {
 }
 
 extension API.Numbers {
-    /// What a scan found, with what is now.
-    package init(index: String, _ scan: NumbersScan, in state: RoutingState, zone: Zone = .utc) {
-        let numbers = scan.numbers
-        let project = state.project(numbers.project)!
+    /// Combines the result of a query with the current state, which must have the project.
+    package init(
+        index: String, _ numbers: Numbers, for query: StatisticsQuery, isWhole: Bool,
+        in state: RoutingState, zone: Zone = .utc
+    ) {
+        let project = state.project(query.project)!
         self.index = index
         self.project = API.Named(id: "\(project.id)", name: project.settings.name.string)
-        from = numbers.span.lowerBound.text(in: zone)
-        to = numbers.span.upperBound.text(in: zone)
-        whole = scan.isWhole
+        from = zone.text(query.span.lowerBound)
+        to = zone.text(query.span.upperBound)
+        whole = isWhole
+        exactPercentiles = numbers.isExact
         unassignedNow = state.waitingCount(in: project.id)
         let past =
-            min(numbers.span.upperBound, numbers.now).milliseconds
-            - max(numbers.span.lowerBound, project.createdAt).milliseconds
+            min(query.span.upperBound, query.now.milliseconds)
+            - max(query.span.lowerBound, project.createdAt.milliseconds)
         let members = Set(project.members.map(\.agent))
         // By the list, then who is not in it any more.
-        let former = scan.numbers.agents.keys.filter { !members.contains($0) }.sorted()
-        let horizon = numbers.now.adding(milliseconds: -API.Numbers.inactiveDays * 86_400_000)
+        let former = numbers.agents.keys.filter { !members.contains($0) }.sorted()
+        let horizon = query.now.adding(milliseconds: -API.Numbers.inactiveDays * 86_400_000)
         var open = 0
         agents = (project.members.map(\.agent) + former).map { id in
             let openNow = state.openCount(of: id, in: project.id)
             open += openNow
             let account = state.agent(id)
             let isStale = account?.lastSignIn.map { $0 < horizon } ?? true
+            let figures = numbers.agents[id] ?? .init()
             return OfAgent(
                 agent: state.named(id), isMember: members.contains(id),
-                figures: Figures(
-                    scan.sortedByAgent[id] ?? .init(), openNow: openNow, past: past),
-                onlineSeconds: (scan.online[id] ?? 0) / 1000,
+                figures: Figures(figures, sessions: figures.assigned, openNow: openNow, past: past),
+                onlineSeconds: (numbers.online[id] ?? 0) / 1000,
                 lastSignIn: account?.lastSignIn?.text(in: zone),
                 isInactive: members.contains(id) && account?.isActive == true && isStale)
         }
-        all = Figures(scan.sortedAll, openNow: open, past: past)
+        all = Figures(numbers.all, sessions: numbers.all.opened, openNow: open, past: past)
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
             successRate: numbers.before.value.map(API.Numbers.rounded))

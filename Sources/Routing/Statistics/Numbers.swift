@@ -1,5 +1,3 @@
-import Wire
-
 /// What the histories of a project's sessions add up to, for its managers.
 ///
 /// An *opening* is a customer's message that opens a session or opens it again. What is measured
@@ -40,10 +38,31 @@ public struct Numbers: Sendable {
         }
     }
 
+    /// Durations in milliseconds. Percentiles use the nearest-rank method, and are nil without
+    /// durations.
+    public struct Times: Hashable, Sendable {
+        /// How many durations there are.
+        public var count: Int
+        /// The 50th percentile.
+        public var median: Int64?
+        /// The 90th percentile.
+        public var p90: Int64?
+        /// A summary with these values.
+        public init(count: Int = 0, median: Int64? = nil, p90: Int64? = nil) {
+            self.count = count
+            self.median = median
+            self.p90 = p90
+        }
+    }
+
     /// What is counted of a project or of one agent.
     public struct Figures: Hashable, Sendable {
-        /// Openings; of an agent: how often a session became theirs.
-        public var sessions = 0
+        /// Openings; for an agent, those that were first assigned to the agent.
+        public var opened = 0
+        /// Assignments, including claims and transfers.
+        public var assigned = 0
+        /// Completions; for an agent, of the agent's own sessions.
+        public var completed = 0
         /// Of an agent: of the openings that they were given first.
         public var rate = Rate()
         /// Openings given to somebody who was not receiving.
@@ -67,69 +86,48 @@ public struct Numbers: Sendable {
 
         /// Nothing yet.
         public init() {}
+    }
 
-        /// With its lengths of time in order, for `Times.rank`.
-        public var sorted: Figures {
-            var sorted = self
-            sorted.assignment.sort()
-            sorted.firstReply.sort()
-            sorted.resolution.sort()
-            return sorted
+    /// One hour or day of a series.
+    public struct Period: Hashable, Sendable {
+        /// In milliseconds since 1970.
+        public var span: Range<Int64>
+        /// The figures of the project or of one agent.
+        public var figures: Figures
+        /// The agents' online time, added up.
+        public var onlineMilliseconds: Int64
+        /// A period with these values.
+        public init(span: Range<Int64>, figures: Figures, onlineMilliseconds: Int64) {
+            self.span = span
+            self.figures = figures
+            self.onlineMilliseconds = onlineMilliseconds
         }
     }
 
-    /// Whose.
-    public let project: ProjectID
-    /// From when on, and until before when.
-    public let span: Range<LogTime>
-    /// The moment up to which the log was read.
-    public let now: LogTime
+    /// Figures over time.
+    public struct Series: Hashable, Sendable {
+        /// Oldest first.
+        public var periods: [Period] = []
+        /// Whether percentiles are exact. Counts always are.
+        public let isExact: Bool
+        /// An empty series.
+        public init(isExact: Bool) { self.isExact = isExact }
+    }
+
     /// Of the whole project.
-    public internal(set) var all = Figures()
+    public var all = Figures()
     /// Of each agent who had a session.
-    public internal(set) var agents: [AgentID: Figures] = [:]
+    public var agents: [AgentID: Figures] = [:]
     /// The rate of the window of the same length before the span.
-    public internal(set) var before = Rate()
+    public var before = Rate()
+    /// The online time of the members and of `agents`, in milliseconds.
+    public var online: [AgentID: Int64] = [:]
+    /// Whether percentiles are exact. Counts always are.
+    public let isExact: Bool
 
     /// Numbers of nothing yet.
-    public init(of project: ProjectID, in span: Range<LogTime>, at now: LogTime) {
-        self.project = project
-        self.span = span
-        self.now = now
-    }
-
-    /// Where the window before the span begins.
-    public var beginning: LogTime {
-        let length = span.upperBound.milliseconds - span.lowerBound.milliseconds
-        return span.lowerBound.adding(milliseconds: -length)
-    }
-
-    /// Whether anything in a session's history can count; `completedAt` is its last completion.
-    public func concerns(_ session: Session) -> Bool {
-        session.project == project && session.openedAt < span.upperBound
-            && session.completedAt.map { $0 >= beginning } ?? true
-    }
+    public init(isExact: Bool) { self.isExact = isExact }
 
     /// Whether the project's rate fell well below that of the window before.
     public var isAlarming: Bool { all.rate.isAlarming(after: before) }
-}
-
-/// Lengths of time with their median and 90th percentile, each the nearest rank: a length that
-/// occurred, with at least so large a part of the others at or below it.
-public struct Times: Hashable, Sendable {
-    private var milliseconds: [Int64] = []
-
-    /// No length.
-    public init() {}
-    /// How many there are.
-    public var count: Int { milliseconds.count }
-    /// Takes one more.
-    mutating func take(_ length: Int64) { milliseconds.append(max(0, length)) }
-    /// Puts them in order, which `rank` needs.
-    public mutating func sort() { milliseconds.sort() }
-    /// The length at or below which so many hundredths are; nil: there is none.
-    public func rank(_ hundredths: Int) -> Int64? {
-        guard !milliseconds.isEmpty else { return nil }
-        return milliseconds[max(0, (milliseconds.count * hundredths + 99) / 100 - 1)]
-    }
 }

@@ -7,7 +7,7 @@ import Routing
 import Storage
 import Wire
 
-/// Numbers for managers: read from the rows of state.db, in steps on the query thread.
+/// Statistics for managers, read from reports.db on the query thread.
 extension APIServer {
     /// The span when none is asked for.
     static let numbersHours: Int64 = 24
@@ -16,39 +16,68 @@ extension APIServer {
         api(.get, "/api/v1/projects/*/numbers", &routes) { server, call throws(Problem) in
             try server.countNumbers(call)
         }
+        api(.get, "/api/v1/projects/*/numbers/series", &routes) { server, call throws(Problem) in
+            try server.countSeries(call)
+        }
     }
 
     private func countNumbers(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        let now = logTime
         let (csv, zone) = (try call.csv, try call.zone)
+        let query = try statisticsQuery(call, project)
+        try call.hold(quotas.reports)
+        readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
+            try query.totals(in: store)
+        } completion: { [self] totals, isWhole in
+            guard state.project(project.id) != nil else { return call.respond(Problem.notFound) }
+            let numbers = API.Numbers(
+                index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, in: state,
+                zone: zone)
+            guard let csv else { return respondLarge(call) { JSON.encode(numbers) } }
+            respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + numbers.csv }
+        }
+    }
+
+    private func countSeries(_ call: APICall) throws(Problem) {
+        let project = try managedProject(call)
+        let (csv, zone) = (try call.csv, try call.zone)
+        let query = try statisticsQuery(call, project)
+        let interval = try call.interval(over: query.span)
+        let agent = try call.parameter("agent").map { text throws(Problem) in
+            guard let id = Int64(text), id > 0 else {
+                throw .invalid("The parameter agent must be an agent's ID.")
+            }
+            return AgentID(id)
+        }
+        try call.hold(quotas.reports)
+        let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
+        readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
+            try query.series(interval.periods(of: query.span, in: zone), of: agent, in: store)
+        } completion: { [self] found, isWhole in
+            let index = "\(appliedIndex)"
+            let series: @Sendable () -> API.NumberSeries = {
+                API.NumberSeries(
+                    index: index, found, project: name, agent: agent, interval: interval,
+                    isWhole: isWhole, zone: zone)
+            }
+            guard let csv else { return respondLarge(call) { JSON.encode(series()) } }
+            respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + series().csv }
+        }
+    }
+
+    private func statisticsQuery(
+        _ call: APICall, _ project: Project
+    ) throws(Problem) -> StatisticsQuery {
+        let now = logTime
         let to = try call.moment("to") ?? now.milliseconds
         let from = try call.moment("from") ?? to - APIServer.numbersHours * 3_600_000
         guard from < to else {
             throw .invalid("The parameter from must be earlier than the parameter to.")
         }
-        let span = LogTime(milliseconds: from)..<LogTime(milliseconds: to)
         var onlineSince: [AgentID: LogTime] = [:]
         for agent in state.agents { onlineSince[agent.id] = agent.onlineSince }
-        let scan = NumbersScan(
-            Numbers(of: project.id, in: span, at: now), members: project.members.map(\.agent),
+        return StatisticsQuery(
+            of: project.id, in: from..<to, at: now, members: project.members.map(\.agent),
             onlineSince: onlineSince)
-        try call.hold(quotas.reports)
-        readOn(call, scan, csv: csv, zone: zone)
-    }
-
-    private func readOn(_ call: APICall, _ scan: NumbersScan, csv: CSV.Form?, zone: Zone) {
-        read(call) { reader throws(StorageError) in
-            try scan.step(reader)
-        } completion: { [self] goesOn in
-            if goesOn { return readOn(call, scan, csv: csv, zone: zone) }
-            let numbers = API.Numbers(index: "\(appliedIndex)", scan, in: state, zone: zone)
-            if let csv {
-                return respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                    csv.prefix + numbers.csv
-                }
-            }
-            respondLarge(call) { JSON.encode(numbers) }
-        }
     }
 }

@@ -36,8 +36,12 @@ extension APIServer {
                         log.warning("report index error", ["reason": .text(error.description)])
                         stores.reportIndexer.poke()
                     }
-                    // A corrupt file has been deleted, and the second attempt waits for the new one.
-                    if isLast { call.respond(Problem.reportsBuilding) } else { attempt(isLast: true) }
+                    // A corrupt file was deleted, and the second attempt waits for the new one.
+                    if isLast {
+                        call.respond(Problem.reportsBuilding)
+                    } else {
+                        attempt(isLast: true)
+                    }
                 }
             }
         }
@@ -53,14 +57,17 @@ extension APIServer {
                 // On a full disk, state.db stays behind.
                 let index = min(applied, stores.state.writtenIndex).rawValue
                 var pending = Optional(completion)
-                let finish = { (isTimedOut: Bool) in pending.take()?(index, isTimedOut) ?? () }
+                func finish(isTimedOut: Bool) {
+                    guard let completion = pending.take() else { return }
+                    completion(index, isTimedOut)
+                }
                 let caughtUp = LoopBound(finish, loop: loop)
                 let ticket = indexer.catchUp(to: index) { [loop] in
                     loop.post { caughtUp.take()(false) }
                 }
                 _ = loop.schedule(after: APIServer.reportTimeout) {
                     indexer.cancel(ticket)
-                    finish(true)
+                    finish(isTimedOut: true)
                 }
             }, loop: loop)
         stores.state.flush(through: applied) { [loop] _ in loop.post { flushed.take()() } }

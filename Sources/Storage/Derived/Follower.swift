@@ -109,7 +109,10 @@ final class Follower: Sendable {
                     news.withLock { ($0.isNews = true, notify: false) }
                 }
                 if isShort { pause = max(pause, min(spent * pace.yieldParts, maxYield)) }
-                if work.isAwaited { pause = .zero }
+                if work.isAwaited {
+                    pause = .zero
+                    news.withLock { ($0.isNews = true, notify: false) }
+                }
             } catch {
                 if error.kind == .closed { break }
                 onFailure(error)

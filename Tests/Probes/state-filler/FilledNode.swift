@@ -34,6 +34,9 @@ final class FilledNode {
     /// Where the turns ended whose rows may still wait for state.db, oldest first.
     private var unwritten: [LogIndex] = []
 
+    /// How far the node's clocks are ahead of the real ones, in milliseconds.
+    private var ahead: (monotonic: Int64, wall: Int64) = (0, 0)
+
     /// Opens the directory as a start does, and leads.
     init(directory: String, cluster: String, node: UInt64) throws {
         let identity = StoreIdentity(cluster: Text(cluster), node: NodeID(node))
@@ -54,7 +57,7 @@ final class FilledNode {
             mark: Replica.Mark(
                 index: applied.index, term: applied.term, digest: applied.digest,
                 meta: applied.meta),
-            limits: Replica.Limits(), seed: 1, now: FilledNode.now, wall: FilledNode.wall)
+            limits: Replica.Limits(), seed: 1, now: Self.realNow, wall: Self.realWall)
         cutThrough = stored.base.index
         base = Mutex(nil)
         let durable = durable
@@ -71,13 +74,33 @@ final class FilledNode {
     /// What the commands did.
     var routing: RoutingState { _read { yield replica.state.routing } }
 
+    /// The current log time.
+    var time: LogTime { replica.logTime }
+
+    /// Sets the wall clock back, and log time with it.
+    func goBack(milliseconds: Int64) {
+        ahead.wall -= milliseconds
+        _ = turn()
+        replica.clockSyncRequested(
+            request: RequestID(nextRequest), deadline: now.advanced(by: Limits.patience))
+        nextRequest += 1
+        var answer: Answer?
+        while answer == nil { answer = turn().first?.answer }
+        guard case .applied = answer else { fatalError("log time was not set: \(answer!)") }
+    }
+
+    /// Moves both clocks forward without waiting.
+    func pass(milliseconds: Int64) {
+        ahead = (ahead.monotonic + milliseconds, ahead.wall + milliseconds)
+        _ = turn()
+    }
+
     /// Carries the commands out, in order; gives what each did. All must be done.
     func run(_ commands: [Command]) -> [Int64] {
         var ids: [Int64] = []
         ids.reserveCapacity(commands.count)
         var rest = commands[...]
         while !rest.isEmpty {
-            let now = FilledNode.now
             let batch = rest.prefix(Limits.turn)
             rest = rest.dropFirst(Limits.turn)
             for command in batch {
@@ -102,7 +125,7 @@ final class FilledNode {
 
     /// One turn of a node's loop.
     private func turn() -> [(request: RequestID, answer: Answer)] {
-        replica.timeAdvanced(to: FilledNode.now, wall: FilledNode.wall)
+        replica.timeAdvanced(to: now, wall: wall)
         let effects = replica.takeEffects()
         if let failure = effects.failure { fatalError("the node must stop: \(failure)") }
         if let persist = effects.persist {
@@ -184,10 +207,13 @@ final class FilledNode {
         init(_ node: FilledNode) { self.node = node }
     }
 
-    private static var now: Instant {
+    private var now: Instant { Self.realNow.advanced(by: .milliseconds(ahead.monotonic)) }
+    private var wall: LogTime { Self.realWall.adding(milliseconds: ahead.wall) }
+
+    private static var realNow: Instant {
         Instant(nanoseconds: Int64(DispatchTime.now().uptimeNanoseconds))
     }
-    private static var wall: LogTime {
+    private static var realWall: LogTime {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)
         return LogTime(milliseconds: Int64(time.tv_sec) * 1_000 + Int64(time.tv_nsec) / 1_000_000)

@@ -3,7 +3,8 @@ import Wire
 
 @testable import Routing
 
-/// The numbers for managers, each with a history whose figures were computed by hand.
+/// The numbers for managers, each with a history whose figures were computed by hand. Each
+/// case checks the full scan, and that reports.db agrees with it.
 @Suite struct NumbersTests {
     private static let second: Int64 = 1000
 
@@ -26,16 +27,18 @@ import Wire
     private func numbers(
         _ world: World, _ project: ProjectID, from: LogTime = LogTime(milliseconds: 0),
         to: LogTime? = nil
-    ) -> Numbers {
+    ) -> ScannedNumbers {
         let end = to ?? world.time.adding(milliseconds: 1)
-        var numbers = Numbers(of: project, in: from..<end, at: world.time)
-        for id in world.state.sessions(in: project, limit: .max).reversed() {
-            guard numbers.concerns(world.state.session(id)!) else { continue }
-            var walk = NumbersWalk()
-            for item in world.history(id) { walk.take(item, into: &numbers) }
-            walk.finish(into: &numbers)
+        let span = from.milliseconds..<end.milliseconds
+        #expect(throws: Never.self) {
+            let files = try IndexedWorld()
+            try files.write(world)
+            try files.catchUp()
+            for isExact in [true, false] {
+                try files.compare(world, project, in: span, isExact: isExact)
+            }
         }
-        return numbers
+        return world.scan(project, in: span)
     }
 
     private func lengths(_ times: Times) -> [Int64?] {
@@ -229,20 +232,6 @@ import Wire
         #expect(found.all.sessions == 2)
         #expect(found.all.rate == .init(inTime: 2, judged: 2))
         #expect(found.before == .init(inTime: 1, judged: 1), "the window before has the first")
-    }
-
-    @Test func `Sessions that were over before the window before are not read`() {
-        var (world, ana, _, project) = desk()
-        world.show(ana)
-        let session = world.write(project, user: 1)
-        world.done(.complete(session, by: ana, version: world.version(session)))
-        let end = world.time
-        let later = end.adding(milliseconds: 2000)
-        let reaching = Numbers(of: project, in: end.adding(milliseconds: 1000)..<later, at: later)
-        #expect(reaching.concerns(world.state.session(session)!), "the window before begins then")
-        let beyond = Numbers(
-            of: project, in: end.adding(milliseconds: 1001)..<later, at: later)
-        #expect(beyond.concerns(world.state.session(session)!) == false, "it begins 2 ms later")
     }
 
     @Test(

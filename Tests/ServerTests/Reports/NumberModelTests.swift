@@ -1,4 +1,5 @@
 import Routing
+import Storage
 import Testing
 import Wire
 
@@ -60,10 +61,12 @@ import Wire
         office.signIn(agents[1], at: edge.adding(milliseconds: -1))
         office.signIn(agents[2], at: edge)
         office.signIn(agents[3], at: Self.now)
-        let scan = NumbersScan(
-            Numbers(of: project, in: start..<Self.now, at: Self.now), members: agents,
+        let query = StatisticsQuery(
+            of: project, in: start.milliseconds..<Self.now.milliseconds, at: Self.now,
+            members: agents,
             onlineSince: [:])
-        let found = API.Numbers(index: "1", scan, in: office.state)
+        let found = API.Numbers(
+            index: "1", Numbers(isExact: true), for: query, isWhole: true, in: office.state)
         #expect(found.agents.map(\.agent.name) == ["never", "before", "edge", "today", "closed"])
         #expect(found.agents.map(\.isInactive) == [true, true, false, false, false])
         #expect(found.agents.map { $0.lastSignIn == nil } == [true, false, false, false, true])

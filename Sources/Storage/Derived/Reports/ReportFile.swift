@@ -98,7 +98,8 @@ struct ReportFile: DerivedConnection {
         return index
     }
 
-    private func begin(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) -> Round {
+    private func begin(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) -> Round
+    {
         let batch = changes.take()
         let mark = try reader.erasureMark()
         var round = Round(index: batch.index, erased: mark <= batch.index ? mark : nil)

@@ -46,7 +46,6 @@ public final class ReportIndexer: Sendable {
 
     /// Calls back on the indexer's thread once reports.db includes a log index that state.db
     /// already has, or after a failure. Returns a ticket for `cancel`.
-    @discardableResult
     public func catchUp(to index: UInt64, completion: @escaping @Sendable () -> Void) -> UInt64 {
         defer { follower.hurry() }
         return waiters.add(index, completion)

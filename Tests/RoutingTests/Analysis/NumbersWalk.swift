@@ -1,5 +1,7 @@
-/// Walks through one session's history, oldest first, and adds what it tells to `Numbers`.
-public struct NumbersWalk: Sendable {
+@testable import Routing
+
+/// Walks through one session's history, oldest first, and adds it to `ScannedNumbers`.
+struct NumbersWalk: Sendable {
     /// A customer's message that opened the session or opened it again, and what came of it.
     private struct Opening {
         var at: LogTime
@@ -22,10 +24,10 @@ public struct NumbersWalk: Sendable {
     private var owning: Owning?
 
     /// A walk that begins.
-    public init() {}
+    init() {}
 
     /// Takes the next item.
-    public mutating func take(_ item: HistoryItem, into numbers: inout Numbers) {
+    mutating func take(_ item: HistoryItem, into numbers: inout ScannedNumbers) {
         let at = item.at
         switch item.what {
         case .inbound(let inbound):
@@ -59,12 +61,14 @@ public struct NumbersWalk: Sendable {
     }
 
     /// Nothing more is in the history.
-    public mutating func finish(into numbers: inout Numbers) {
+    mutating func finish(into numbers: inout ScannedNumbers) {
         release(numbers.now, &numbers)
         close(at: numbers.now, &numbers)
     }
 
-    private mutating func open(_ at: LogTime, _ decision: Decision?, _ numbers: inout Numbers) {
+    private mutating func open(
+        _ at: LogTime, _ decision: Decision?, _ numbers: inout ScannedNumbers
+    ) {
         release(at, &numbers)
         close(at: at, &numbers)
         opening = Opening(at: at, isHeld: decision?.way == .held)
@@ -73,14 +77,14 @@ public struct NumbersWalk: Sendable {
     }
 
     private mutating func give(
-        _ decision: Decision?, _ at: LogTime, _ numbers: inout Numbers
+        _ decision: Decision?, _ at: LogTime, _ numbers: inout ScannedNumbers
     ) {
         guard let decision, let agent = decision.chosen else { return }
         give(to: agent, isReceiving: decision.choseReceiving, at, &numbers)
     }
 
     private mutating func give(
-        to agent: AgentID, isReceiving: Bool, _ at: LogTime, _ numbers: inout Numbers
+        to agent: AgentID, isReceiving: Bool, _ at: LogTime, _ numbers: inout ScannedNumbers
     ) {
         release(at, &numbers)
         owning = Owning(agent: agent, since: at)
@@ -97,7 +101,7 @@ public struct NumbersWalk: Sendable {
         numbers.judge(opening.at, of: agent, isInTime: isInTime)
     }
 
-    private mutating func answer(_ agent: AgentID, _ at: LogTime, _ numbers: inout Numbers) {
+    private mutating func answer(_ agent: AgentID, _ at: LogTime, _ numbers: inout ScannedNumbers) {
         guard agent != .automatic else { return }
         if let owning, owning.agent == agent, !owning.isAnswered {
             self.owning!.isAnswered = true
@@ -116,9 +120,10 @@ public struct NumbersWalk: Sendable {
     }
 
     private mutating func resolve(
-        _ at: LogTime, endingAt end: LogTime? = nil, _ numbers: inout Numbers
+        _ at: LogTime, endingAt end: LogTime? = nil, _ numbers: inout ScannedNumbers
     ) {
         let owner = owning?.agent
+        numbers.count(end ?? at, of: owner) { $0.completed += 1 }
         release(end ?? at, &numbers)
         if let opening, opening.isGiven {
             self.opening!.resolved = (owner, at.milliseconds - opening.at.milliseconds)
@@ -128,13 +133,13 @@ public struct NumbersWalk: Sendable {
     }
 
     /// The session is over without having been resolved.
-    private mutating func end(_ at: LogTime, _ numbers: inout Numbers) {
+    private mutating func end(_ at: LogTime, _ numbers: inout ScannedNumbers) {
         release(at, &numbers)
         close(at: at, &numbers)
     }
 
     /// Nothing more comes of the opening.
-    private mutating func close(at end: LogTime, _ numbers: inout Numbers) {
+    private mutating func close(at end: LogTime, _ numbers: inout ScannedNumbers) {
         guard let opening else { return }
         self.opening = nil
         if let (owner, milliseconds) = opening.resolved {
@@ -147,7 +152,7 @@ public struct NumbersWalk: Sendable {
         numbers.judge(opening.at, of: nil, isInTime: false)
     }
 
-    private mutating func release(_ at: LogTime, _ numbers: inout Numbers) {
+    private mutating func release(_ at: LogTime, _ numbers: inout ScannedNumbers) {
         guard let owning else { return }
         self.owning = nil
         let from = max(owning.since, numbers.span.lowerBound)
@@ -159,7 +164,7 @@ public struct NumbersWalk: Sendable {
     }
 }
 
-extension Numbers {
+extension ScannedNumbers {
     /// Counts something that is measured from an opening, for the project and an agent.
     fileprivate mutating func count(
         _ opening: LogTime, of agent: AgentID?, _ take: (inout Figures) -> Void
@@ -192,14 +197,5 @@ extension Numbers {
         guard span.contains(at) else { return }
         all.bounces += 1
         agents[agent, default: .init()].bounces += 1
-    }
-}
-
-extension Decision {
-    /// Whether nothing of their presence spoke against the agent who was chosen.
-    var choseReceiving: Bool {
-        guard way != .offline, let chosen else { return false }
-        let reasons = candidates.first { $0.agent == chosen }?.reasons ?? []
-        return reasons.isDisjoint(with: .presence)
     }
 }

@@ -1,0 +1,91 @@
+import APIModels
+import Base
+import Routing
+import Wire
+
+extension API {
+    /// The statistics of a project or of one agent, by hour or by day.
+    package struct NumberSeries: Encodable {
+        struct Period: Encodable {
+            var from: String
+            var to: String
+            var opened: Int
+            var assigned: Int
+            var completed: Int
+            var inTime: Int
+            var judged: Int
+            @Null var successRate: Double?
+            var offline: Int
+            var assignment: Numbers.Lengths
+            var firstReply: Numbers.Lengths
+            var resolution: Numbers.Lengths
+            var handedOn: Int
+            var received: Int
+            var bounces: Int
+            var onlineSeconds: Int64
+        }
+        var index: String
+        var project: Named
+        /// An ID without a name, which a manager may not know for every account.
+        @Null var agent: String?
+        var from: String
+        var to: String
+        var interval: String
+        /// False while the node builds its report index.
+        var whole: Bool
+        var exactPercentiles: Bool
+        var periods: [Period]
+    }
+}
+
+extension API.NumberSeries {
+    /// `series` has at least one period.
+    package init(
+        index: String, _ series: Numbers.Series, project: API.Named, agent: AgentID?,
+        interval: SeriesInterval, isWhole: Bool, zone: Zone
+    ) {
+        self.index = index
+        self.project = project
+        self.agent = agent.map { "\($0)" }
+        self.interval = interval.rawValue
+        whole = isWhole
+        exactPercentiles = series.isExact
+        let periods = series.periods.map { period in
+            let figures = period.figures
+            return Period(
+                from: zone.text(period.span.lowerBound), to: zone.text(period.span.upperBound),
+                opened: figures.opened, assigned: figures.assigned, completed: figures.completed,
+                inTime: figures.rate.inTime, judged: figures.rate.judged,
+                successRate: figures.rate.value.map(API.Numbers.rounded), offline: figures.offline,
+                assignment: .init(figures.assignment), firstReply: .init(figures.firstReply),
+                resolution: .init(figures.resolution), handedOn: figures.handedOn,
+                received: figures.received, bounces: figures.bounces,
+                onlineSeconds: period.onlineMilliseconds / 1000)
+        }
+        from = periods[0].from
+        to = periods[periods.count - 1].to
+        self.periods = periods
+    }
+
+    /// One row per period.
+    package var csv: [UInt8] {
+        let header = [
+            "from", "to", "opened", "assigned", "completed", "inTime", "judged", "successRate",
+            "offline", "assignmentMedian", "assignmentP90", "firstReplyMedian", "firstReplyP90",
+            "resolutionMedian", "resolutionP90", "handedOn", "received", "bounces", "onlineSeconds",
+        ]
+        return CSV.bytes([header] + periods.map(\.cells))
+    }
+}
+
+extension API.NumberSeries.Period {
+    fileprivate var cells: [String] {
+        func cell(_ number: Double?) -> String { number.map { "\($0)" } ?? "" }
+        var cells = [from, to]
+        cells += [opened, assigned, completed, inTime, judged].map { "\($0)" }
+        cells += [cell(successRate), "\(offline)"]
+        cells += [assignment, firstReply, resolution].flatMap { [cell($0.median), cell($0.p90)] }
+        cells += [handedOn, received, bounces].map { "\($0)" }
+        return cells + ["\(onlineSeconds)"]
+    }
+}

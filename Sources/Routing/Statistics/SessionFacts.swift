@@ -1,0 +1,151 @@
+/// Derives the facts of one session from its history, oldest item first. The facts depend neither
+/// on the current time nor on the range of a report.
+public struct SessionFacts: Sendable {
+    /// A customer's message that opened or reopened the session.
+    private struct Opening {
+        var at: LogTime
+        /// It arrived outside business hours and was held.
+        var isHeld: Bool
+        var isAssigned = false
+        var lastAnswer: LogTime?
+        /// Dropped if an agent reopens the session.
+        var resolution: Fact?
+    }
+    private struct Ownership {
+        var agent: AgentID
+        var since: LogTime
+        var isAnswered = false
+    }
+
+    private var facts: [Fact] = []
+    private var opening: Opening?
+    private var ownership: Ownership?
+
+    /// Starts with an empty history.
+    public init() {}
+
+    /// The facts of the items taken so far.
+    public var all: [Fact] {
+        var all = facts
+        if let ownership { all.append(Fact(.began, at: ownership.since, agent: ownership.agent)) }
+        guard let opening else { return all }
+        if let resolution = opening.resolution { all.append(resolution) }
+        if !opening.isAssigned, !opening.isHeld { all.append(Fact(.waiting, at: opening.at)) }
+        return all
+    }
+
+    /// Takes the next item.
+    public mutating func take(_ item: HistoryItem) {
+        let at = item.at
+        switch item.what {
+        case .inbound(let inbound):
+            guard inbound.opening != .none else { return }
+            end(at)
+            opening = Opening(at: at, isHeld: item.decision?.way == .held)
+            facts.append(Fact(.opened, at: at))
+            assign(item.decision, at)
+        case .assigned: assign(item.decision, at)
+        case .claimed(let agent, _): assign(to: agent, isReceiving: true, at)
+        case .transferred(let from, let to, _, _): transfer(from, to, item)
+        case .handedOver(let from, let to): transfer(from, to, item)
+        case .tookOver(_, let agent), .reopened(let agent):
+            opening?.resolution = nil
+            assign(to: agent, isReceiving: true, at)
+        case .gaveBack(let agent), .requeued(let agent), .rerouted(let agent, _):
+            facts.append(Fact(.bounced, at: at, agent: agent))
+            release(at)
+            assign(item.decision, at)
+        case .outbound(let outbound): answer(outbound.agent, at)
+        case .completed: complete(at, resolvedAt: at)
+        case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
+        case .barred(_, true): end(at)
+        case .blocked(true): if ownership == nil { end(at) }
+        case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }
+        case .revised, .rewritten, .edited, .callback, .alerted, .barred, .flooded, .blocked,
+            .noted, .remarked, .tagged, .moderated:
+            return
+        }
+    }
+
+    private static func duration(
+        _ kind: Fact.Kind, from: LogTime, to: LogTime, _ agent: AgentID?
+    ) -> Fact {
+        Fact(kind, at: from, agent: agent, milliseconds: to.milliseconds - from.milliseconds)
+    }
+
+    private mutating func transfer(_ from: AgentID?, _ to: AgentID, _ item: HistoryItem) {
+        if let from {
+            facts.append(Fact(.handedOn, at: item.at, agent: from))
+            facts.append(Fact(.received, at: item.at, agent: to))
+        }
+        assign(to: to, isReceiving: item.decision?.choseReceiving ?? true, item.at)
+    }
+
+    private mutating func assign(_ decision: Decision?, _ at: LogTime) {
+        guard let decision, let agent = decision.chosen else { return }
+        assign(to: agent, isReceiving: decision.choseReceiving, at)
+    }
+
+    private mutating func assign(to agent: AgentID, isReceiving: Bool, _ at: LogTime) {
+        release(at)
+        ownership = Ownership(agent: agent, since: at)
+        facts.append(Fact(.assigned, at: at, agent: agent))
+        guard let opening, !opening.isAssigned else { return }
+        self.opening?.isAssigned = true
+        let wait = Self.duration(.assignment, from: opening.at, to: at, agent)
+        facts.append(wait)
+        if !isReceiving {
+            facts.append(Fact(.offline, at: opening.at, agent: agent))
+        } else if !opening.isHeld {
+            let isInTime = wait.milliseconds <= Numbers.Limits.inTimeMilliseconds
+            facts.append(Fact(isInTime ? .inTime : .late, at: opening.at, agent: agent))
+        }
+    }
+
+    private mutating func answer(_ agent: AgentID, _ at: LogTime) {
+        guard agent != .automatic else { return }
+        if let ownership, ownership.agent == agent, !ownership.isAnswered {
+            self.ownership?.isAnswered = true
+            facts.append(Self.duration(.agentFirstReply, from: ownership.since, to: at, agent))
+        }
+        if let opening, opening.lastAnswer == nil {
+            facts.append(Self.duration(.firstReply, from: opening.at, to: at, nil))
+        }
+        opening?.lastAnswer = at
+    }
+
+    private mutating func complete(_ at: LogTime, resolvedAt: LogTime) {
+        let owner = ownership?.agent
+        facts.append(Fact(.completed, at: at, agent: owner))
+        release(at)
+        guard let opening, opening.isAssigned else { return end(resolvedAt) }
+        self.opening?.resolution = Self.duration(
+            .resolution, from: opening.at, to: resolvedAt, owner)
+    }
+
+    /// Nothing more follows from the opening.
+    private mutating func end(_ at: LogTime) {
+        release(at)
+        guard let opening = opening.take() else { return }
+        if let resolution = opening.resolution { facts.append(resolution) }
+        let isLate = at.milliseconds - opening.at.milliseconds > Numbers.Limits.inTimeMilliseconds
+        if isLate, !opening.isAssigned, !opening.isHeld {
+            facts.append(Fact(.late, at: opening.at))
+        }
+    }
+
+    private mutating func release(_ at: LogTime) {
+        guard let ownership = ownership.take(), ownership.since < at else { return }
+        facts.append(Fact(.began, at: ownership.since, agent: ownership.agent))
+        facts.append(Fact(.ended, at: at, agent: ownership.agent))
+    }
+}
+
+extension Decision {
+    /// Whether nothing of their presence spoke against the agent who was chosen.
+    var choseReceiving: Bool {
+        guard way != .offline, let chosen else { return false }
+        let reasons = candidates.first { $0.agent == chosen }?.reasons ?? []
+        return reasons.isDisjoint(with: .presence)
+    }
+}

@@ -1,0 +1,178 @@
+import Routing
+
+/// A request for a project's statistics, with the current state that reports.db lacks.
+package struct StatisticsQuery: Sendable {
+    /// Percentiles are exact in a range with at most this many rows of facts. A session has a row
+    /// for each moment at which it was opened, assigned, unassigned or completed.
+    var exactRows = 5_000
+
+    package let project: ProjectID
+    /// In milliseconds since 1970.
+    package let span: Range<Int64>
+    package let now: LogTime
+    private let members: [AgentID]
+    /// The agents who are online now.
+    private let onlineSince: [AgentID: LogTime]
+
+    package init(
+        of project: ProjectID, in span: Range<Int64>, at now: LogTime, members: [AgentID],
+        onlineSince: [AgentID: LogTime]
+    ) {
+        self.project = project
+        self.span = span
+        self.now = now
+        self.members = members
+        self.onlineSince = onlineSince
+    }
+
+    /// The totals of the project and of each agent.
+    package func totals(in store: ReportStore) throws(StorageError) -> Numbers {
+        try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
+            let precision = try precision(tables)
+            var numbers = Numbers(isExact: precision == .exact)
+            var whole = try Cursor(self, tables, .project, from: span.lowerBound)
+            numbers.all = try whole.figures(in: span, precision).values.first ?? .init()
+            numbers.agents = try agents(tables, precision)
+            let previous = span.lowerBound - Int64(span.count)..<span.lowerBound
+            var before = try Cursor(self, tables, .project, from: previous.lowerBound)
+            numbers.before =
+                try before.figures(in: previous, .countsOnly).values.first?.rate ?? .init()
+            var online = try OnlineCursor(
+                self, tables, agents: Set(members).union(numbers.agents.keys))
+            numbers.online = try online.milliseconds(in: span)
+            return numbers
+        }
+    }
+
+    /// The figures of the project, or of one agent, in consecutive periods that make up `span`.
+    /// Online time is that of the agents whom `totals` lists.
+    package func series(
+        _ periods: [Range<Int64>], of agent: AgentID?, in store: ReportStore
+    ) throws(StorageError) -> Numbers.Series {
+        try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
+            let precision = try precision(tables)
+            var listed = Set(members).union(try agents(tables, .countsOnly).keys)
+            var series = Numbers.Series(isExact: precision == .exact)
+            if let agent { listed.formIntersection([agent]) }
+            let scope: StatisticsTables.Scope = agent.map { .agent($0) } ?? .project
+            var cursor = try Cursor(self, tables, scope, from: span.lowerBound)
+            var online = try OnlineCursor(self, tables, agents: listed)
+            for period in periods {
+                series.periods.append(
+                    Numbers.Period(
+                        span: period,
+                        figures: try cursor.figures(in: period, precision).values.first ?? .init(),
+                        onlineMilliseconds: try online.milliseconds(in: period).values.reduce(0, +))
+                )
+            }
+            return series
+        }
+    }
+
+    private func precision(
+        _ tables: StatisticsTables
+    ) throws(StorageError) -> StatisticsTables.Precision {
+        try tables.hasFew(of: project, in: span, limit: exactRows) ? .exact : .binned
+    }
+
+    /// The figures of the agents who had a session in the range.
+    private func agents(
+        _ tables: StatisticsTables, _ precision: StatisticsTables.Precision
+    ) throws(StorageError) -> [AgentID: Numbers.Figures] {
+        var cursor = try Cursor(self, tables, .everyAgent, from: span.lowerBound)
+        var agents: [AgentID: Numbers.Figures] = [:]
+        for (agent, figures) in try cursor.figures(in: span, precision) where figures != .init() {
+            agents[AgentID(agent)] = figures
+        }
+        return agents
+    }
+
+    /// Reads consecutive periods, and carries the sessions that agents own from one to the next.
+    private struct Cursor {
+        private let query: StatisticsQuery
+        private let tables: StatisticsTables
+        private let scope: StatisticsTables.Scope
+        private var owned: [Int64: Int64]
+
+        init(
+            _ query: StatisticsQuery, _ tables: StatisticsTables, _ scope: StatisticsTables.Scope,
+            from start: Int64
+        ) throws(StorageError) {
+            (self.query, self.tables, self.scope) = (query, tables, scope)
+            owned = try tables.tallies(of: query.project, scope, in: .min..<start, .countsOnly)
+                .mapValues(\.counts.open)
+        }
+
+        mutating func figures(
+            in period: Range<Int64>, _ precision: StatisticsTables.Precision
+        ) throws(StorageError) -> [Int64: Numbers.Figures] {
+            let now = query.now.milliseconds
+            let tallies = try tables.tallies(of: query.project, scope, in: period, precision)
+            let future = try counts(in: period, from: now)
+            let recent = try counts(in: period, from: now - Numbers.Limits.inTimeMilliseconds)
+            var found: [Int64: Numbers.Figures] = [:]
+            for key in Set(tallies.keys).union(owned.keys) {
+                let tally = tallies[key] ?? Tally()
+                var figures = tally.figures(ofAgent: key != StatisticsTables.wholeProject)
+                figures.rate.judged += tally.counts[.waiting] - (recent[key]?[.waiting] ?? 0)
+                // A session that is still owned counts up to now.
+                var past = tally.counts
+                past.add(future[key] ?? FactCounts(), sign: -1)
+                figures.ownedMilliseconds = past.covered(
+                    in: period.clamped(to: .min..<now), before: owned[key] ?? 0)
+                owned[key, default: 0] += tally.counts.open
+                found[key] = figures
+            }
+            return found
+        }
+
+        private func counts(
+            in period: Range<Int64>, from start: Int64
+        ) throws(StorageError) -> [Int64: FactCounts] {
+            let part = period.clamped(to: start ..< .max)
+            return try tables.tallies(of: query.project, scope, in: part, .countsOnly)
+                .mapValues(\.counts)
+        }
+    }
+
+    /// Reads the online time of some agents in consecutive periods.
+    private struct OnlineCursor {
+        private let tables: StatisticsTables
+        /// 1 for the agents whose stored span reaches into the next period, 0 for the others.
+        private var open: [AgentID: Int64] = [:]
+        /// The spans that have not ended, and so are not stored.
+        private var running: [AgentID: Range<Int64>] = [:]
+
+        init(
+            _ query: StatisticsQuery, _ tables: StatisticsTables, agents: Set<AgentID>
+        ) throws(StorageError) {
+            self.tables = tables
+            let before = try tallies(in: .min..<query.span.lowerBound)
+            for agent in agents {
+                open[agent] = before[agent.rawValue]?.counts.open ?? 0
+                // The span may have ended while the request waited for the indexer.
+                guard let since = query.onlineSince[agent], since < query.now,
+                    try !tables.hasOnlineSpan(of: agent, from: since)
+                else { continue }
+                running[agent] = since.milliseconds..<query.now.milliseconds
+            }
+        }
+
+        mutating func milliseconds(in period: Range<Int64>) throws(StorageError) -> [AgentID: Int64]
+        {
+            let tallies = try tallies(in: period)
+            var found: [AgentID: Int64] = [:]
+            for (agent, before) in open {
+                let counts = tallies[agent.rawValue]?.counts ?? FactCounts()
+                let current = running[agent]?.clamped(to: period).count ?? 0
+                found[agent] = counts.covered(in: period, before: before) + Int64(current)
+                if counts.open != 0 { open[agent] = before + counts.open }
+            }
+            return found
+        }
+
+        private func tallies(in span: Range<Int64>) throws(StorageError) -> [Int64: Tally] {
+            try tables.tallies(of: StatisticsTables.onlineTime, .everyAgent, in: span, .countsOnly)
+        }
+    }
+}

@@ -1,0 +1,328 @@
+import Routing
+import Wire
+
+/// The statistics in reports.db. They hold moments, counts and IDs, and nothing about customers.
+///
+/// | Table | Contents |
+/// |---|---|
+/// | `statistics_sources` | The facts of each session or online span, to remove them later |
+/// | `statistics_facts` | The same facts by time, for the ends of a range and small ranges |
+/// | `statistics_buckets` | Their sums per `TimeBuckets` bucket, for each project and agent |
+struct StatisticsTables: ReportAggregate {
+    /// Whose facts are added up.
+    enum Scope {
+        case project
+        case everyAgent
+        case agent(AgentID)
+    }
+    /// How durations are added up.
+    enum Precision {
+        case countsOnly, binned, exact
+    }
+    private struct Bucket: Hashable {
+        var project: Int64
+        var level: Int
+        var start: Int64
+        /// `wholeProject` or an agent.
+        var agent: Int64
+
+        var key: [Int64] { [project, tier(level, ofAgents: agent != wholeProject), start, agent] }
+    }
+    private struct Delta {
+        var counts = FactCounts()
+        var bins: [StoredBins.Entry] = []
+
+        mutating func add(_ other: Delta) {
+            counts.add(other.counts)
+            bins += other.bins
+        }
+    }
+
+    static let version = 1
+    static let schema = [
+        "CREATE TABLE statistics_sources(major INTEGER, minor INTEGER, project INTEGER NOT NULL,"
+            + " facts BLOB NOT NULL, PRIMARY KEY(major, minor)) WITHOUT ROWID",
+        "CREATE TABLE statistics_facts(project INTEGER, at INTEGER, major INTEGER, minor INTEGER,"
+            + " facts BLOB NOT NULL, PRIMARY KEY(project, at, major, minor)) WITHOUT ROWID",
+        "CREATE TABLE statistics_buckets(project INTEGER, tier INTEGER, start INTEGER,"
+            + " agent INTEGER, body BLOB NOT NULL, PRIMARY KEY(project, tier, start, agent))"
+            + " WITHOUT ROWID",
+    ]
+    /// Online time belongs to no project and is kept under this ID.
+    static let onlineTime = ProjectID(0)
+    /// Stands in for an agent's ID where the sums are the project's.
+    static let wholeProject: Int64 = -1
+    /// The second part of a session's key, where an online span has its start.
+    private static let sessionMinor: Int64 = -1
+
+    /// Changes of the narrowest buckets that `flush` will write.
+    private var pending: [Bucket: Delta] = [:]
+    private let file: String
+    private let getSource, putSource, deleteSource: Statement
+    private let getFacts, countFacts, putFacts, deleteFacts: Statement
+    private let getBuckets, getBucket, putBucket, deleteBucket: Statement
+
+    init(_ database: Database) throws(StorageError) {
+        file = database.file
+        let source = "statistics_sources WHERE major = ?1 AND minor = ?2"
+        getSource = try database.prepare("SELECT project, facts FROM \(source)")
+        putSource = try database.prepare("REPLACE INTO statistics_sources VALUES(?, ?, ?, ?)")
+        deleteSource = try database.prepare("DELETE FROM \(source)")
+        let facts = "statistics_facts WHERE project = ?1 AND at"
+        getFacts = try database.prepare("SELECT at, facts FROM \(facts) >= ?2 AND at < ?3")
+        countFacts = try database.prepare(
+            "SELECT count(*) FROM (SELECT 1 FROM \(facts) >= ?2 AND at < ?3 LIMIT ?4)")
+        putFacts = try database.prepare("REPLACE INTO statistics_facts VALUES(?, ?, ?, ?, ?)")
+        deleteFacts = try database.prepare(
+            "DELETE FROM \(facts) = ?2 AND major = ?3 AND minor = ?4")
+        let buckets = "statistics_buckets WHERE project = ?1 AND tier = ?2 AND start"
+        getBuckets = try database.prepare(
+            "SELECT agent, body FROM \(buckets) >= ?3 AND start < ?4 AND agent BETWEEN ?5 AND ?6")
+        getBucket = try database.prepare("SELECT body FROM \(buckets) = ?3 AND agent = ?4")
+        putBucket = try database.prepare("REPLACE INTO statistics_buckets VALUES(?, ?, ?, ?, ?)")
+        deleteBucket = try database.prepare("DELETE FROM \(buckets) = ?3 AND agent = ?4")
+    }
+
+    /// Keeps a project's own buckets together, so that its series skips no agents' rows.
+    private static func tier(_ level: Int, ofAgents: Bool) -> Int64 {
+        Int64(level * 2 + (ofAgents ? 1 : 0))
+    }
+
+    // MARK: Writing
+
+    mutating func take(_ change: ReportChange) throws(StorageError) {
+        switch change {
+        case .click: return
+        case .session(let id, let session, let history):
+            var facts = SessionFacts()
+            try history.forEach { facts.take($0) }
+            try replace([id.rawValue, Self.sessionMinor], with: facts.all, in: session?.project)
+        case .onlineSpan(let agent, let from, let span):
+            let facts = span.map {
+                [Fact(.began, at: $0.from, agent: agent), Fact(.ended, at: $0.to, agent: agent)]
+            }
+            try replace([agent.rawValue, from], with: facts ?? [], in: Self.onlineTime)
+        }
+    }
+
+    private mutating func replace(
+        _ key: [Int64], with facts: [Fact], in project: ProjectID?
+    ) throws(StorageError) {
+        let new = (project: project?.rawValue ?? 0, facts: facts)
+        let old = try source(key) ?? (project: new.project, facts: [])
+        guard old != new else { return }
+        var before = Dictionary(grouping: old.facts, by: \.at.milliseconds)
+        for (at, group) in Dictionary(grouping: facts, by: \.at.milliseconds) {
+            if old.project == new.project, let replaced = before.removeValue(forKey: at) {
+                if replaced == group { continue }
+                count(replaced, in: old.project, sign: -1)
+            }
+            count(group, in: new.project, sign: 1)
+            putFacts.bind([new.project, at] + key)
+            try putFacts.run(5, Self.encoded(group, after: at))
+        }
+        for (at, group) in before {
+            count(group, in: old.project, sign: -1)
+            deleteFacts.bind([old.project, at] + key)
+            try deleteFacts.run()
+        }
+        if facts.isEmpty {
+            deleteSource.bind(key)
+            try deleteSource.run()
+        } else {
+            putSource.bind(key + [new.project])
+            try putSource.run(4, Self.encoded(facts, after: 0))
+        }
+    }
+
+    private mutating func count(_ facts: [Fact], in project: Int64, sign: Int64) {
+        for fact in facts {
+            let start = TimeBuckets.start(of: fact.at.milliseconds, level: 0)
+            func add(to agent: Int64) {
+                func add(_ delta: inout Delta) {
+                    delta.counts.add(fact, sign: sign)
+                    if let slot = fact.slot { delta.bins.append((slot, Int(sign))) }
+                }
+                let bucket = Bucket(project: project, level: 0, start: start, agent: agent)
+                add(&pending[bucket, default: Delta()])
+            }
+            if fact.countsForProject { add(to: Self.wholeProject) }
+            if let agent = fact.agent { add(to: agent.rawValue) }
+        }
+    }
+
+    mutating func flush() throws(StorageError) {
+        while !pending.isEmpty {
+            var wider: [Bucket: Delta] = [:]
+            // In key order, so that new rows fill their pages.
+            let buckets = pending.keys.sorted { ($0.start, $0.agent) < ($1.start, $1.agent) }
+            for var bucket in buckets {
+                guard let delta = pending[bucket] else { continue }
+                try write(delta, to: bucket.key)
+                bucket.level += 1
+                guard bucket.level < TimeBuckets.widths.count else { continue }
+                bucket.start = TimeBuckets.start(of: bucket.start, level: bucket.level)
+                wider[bucket, default: Delta()].add(delta)
+            }
+            pending = wider
+        }
+    }
+
+    private func write(_ delta: Delta, to key: [Int64]) throws(StorageError) {
+        getBucket.bind(key)
+        let stored = try getBucket.step() ? getBucket.bytes(0) : nil
+        getBucket.reset()
+        var counts = delta.counts
+        var writer = ByteWriter(capacity: 64 + (stored?.count ?? 0))
+        try decode(stored ?? Self.emptyBucket) { (reader) throws(WireError) in
+            try counts.add(from: &reader)
+            counts.encode(into: &writer)
+            try StoredBins.merge(&reader, delta.bins, into: &writer)
+        }
+        if counts == FactCounts() {
+            deleteBucket.bind(key)
+            try deleteBucket.run()
+        } else {
+            putBucket.bind(key)
+            try putBucket.run(5, Self.sealed(writer))
+        }
+    }
+
+    // MARK: Reading
+
+    /// Adds up the facts in a range, by agent ID or under `wholeProject`.
+    func tallies(
+        of project: ProjectID, _ scope: Scope, in span: Range<Int64>, _ precision: Precision
+    ) throws(StorageError) -> [Int64: Tally] {
+        var tallies: [Int64: Tally] = [:]
+        func tally(_ agent: Int64) -> Tally {
+            if let known = tallies[agent] { return known }
+            let new = Tally()
+            tallies[agent] = new
+            return new
+        }
+        let agents: ClosedRange<Int64> =
+            switch scope {
+            case .project: Self.wholeProject...Self.wholeProject
+            case .everyAgent: 0 ... .max
+            case .agent(let agent): agent.rawValue...agent.rawValue
+            }
+        let ofAgents = !agents.contains(Self.wholeProject)
+        let pieces = precision == .exact ? [.init(span: span)] : TimeBuckets.cover(span)
+        for piece in pieces {
+            guard let level = piece.level else {
+                try forEachFact(of: project, in: piece.span) { fact in
+                    guard let agent = ofAgents ? fact.agent?.rawValue : Self.wholeProject,
+                        ofAgents ? agents.contains(agent) : fact.countsForProject
+                    else { return }
+                    let tally = tally(agent)
+                    tally.counts.add(fact, sign: 1)
+                    guard precision != .countsOnly else { return }
+                    tally.addDuration(of: fact, isExact: precision == .exact)
+                }
+                continue
+            }
+            defer { getBuckets.reset() }
+            getBuckets.bind([
+                project.rawValue, Self.tier(level, ofAgents: ofAgents), piece.span.lowerBound,
+                piece.span.upperBound, agents.lowerBound, agents.upperBound,
+            ])
+            while try getBuckets.step() {
+                let tally = tally(getBuckets.integer(0))
+                try decode(getBuckets.bytes(1)) { (reader) throws(WireError) in
+                    try tally.counts.add(from: &reader)
+                    if precision == .binned { try StoredBins.forEach(&reader, tally.add) }
+                }
+            }
+        }
+        return tallies
+    }
+
+    /// Whether a range has at most `limit` rows of facts.
+    func hasFew(of project: ProjectID, in span: Range<Int64>, limit: Int) throws(StorageError)
+        -> Bool
+    {
+        defer { countFacts.reset() }
+        countFacts.bind([project.rawValue, span.lowerBound, span.upperBound, Int64(limit + 1)])
+        return try countFacts.step() && countFacts.integer(0) <= limit
+    }
+
+    /// Whether the online span with this start has ended and is counted.
+    func hasOnlineSpan(of agent: AgentID, from: LogTime) throws(StorageError) -> Bool {
+        try source([agent.rawValue, from.milliseconds]) != nil
+    }
+
+    private func forEachFact(
+        of project: ProjectID, in span: Range<Int64>, _ visit: (Fact) -> Void
+    ) throws(StorageError) {
+        defer { getFacts.reset() }
+        getFacts.bind([project.rawValue, span.lowerBound, span.upperBound])
+        while try getFacts.step() {
+            for fact in try facts(getFacts.bytes(1), after: getFacts.integer(0)) { visit(fact) }
+        }
+    }
+
+    private func source(_ key: [Int64]) throws(StorageError) -> (project: Int64, facts: [Fact])? {
+        defer { getSource.reset() }
+        getSource.bind(key)
+        guard try getSource.step() else { return nil }
+        return (getSource.integer(0), try facts(getSource.bytes(1), after: 0))
+    }
+
+    // MARK: Encoding
+
+    private static let emptyBucket = {
+        var writer = ByteWriter()
+        FactCounts().encode(into: &writer)
+        return sealed(writer)
+    }()
+
+    private static func encoded(_ facts: [Fact], after start: Int64) -> [UInt8] {
+        var writer = ByteWriter(capacity: 8 * facts.count + 16)
+        var previous = start
+        for fact in facts {
+            writer.u8(fact.kind.rawValue)
+            writer.zigzag(fact.at.milliseconds &- previous)
+            writer.zigzag(fact.agent?.rawValue ?? wholeProject)
+            writer.zigzag(fact.milliseconds)
+            previous = fact.at.milliseconds
+        }
+        return sealed(writer)
+    }
+
+    private func facts(_ bytes: [UInt8], after start: Int64) throws(StorageError) -> [Fact] {
+        var facts: [Fact] = []
+        var at = start
+        try decode(bytes) { (reader) throws(WireError) in
+            while !reader.isAtEnd {
+                guard let kind = Fact.Kind(rawValue: try reader.u8()) else {
+                    throw WireError(.truncated, offset: reader.offset)
+                }
+                at &+= try reader.zigzag()
+                let agent = try reader.zigzag()
+                facts.append(
+                    Fact(
+                        kind, at: LogTime(milliseconds: at),
+                        agent: agent == Self.wholeProject ? nil : AgentID(agent),
+                        milliseconds: try reader.zigzag()))
+            }
+        }
+        return facts
+    }
+
+    /// Appends a checksum, because SQLite does not notice a damaged value.
+    private static func sealed(_ writer: consuming ByteWriter) -> [UInt8] {
+        writer.u32(CRC32C.checksum(writer.bytes))
+        return writer.bytes
+    }
+
+    private func decode(
+        _ bytes: [UInt8], _ body: (inout ByteReader) throws(WireError) -> Void
+    ) throws(StorageError) {
+        let end = max(0, bytes.count - 4)
+        var checksum = ByteReader(bytes, range: end..<bytes.count)
+        var reader = ByteReader(bytes, range: 0..<end)
+        guard (try? checksum.u32()) == CRC32C.checksum(bytes[..<end]), (try? body(&reader)) != nil
+        else { throw StorageError(.corrupt, file: file, "a row of the statistics is corrupt") }
+    }
+}
