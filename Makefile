@@ -14,7 +14,7 @@ PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
-.PHONY: limits fuzz lint format clean venv
+.PHONY: bench-reports limits fuzz lint format clean venv
 
 help:
 	@echo 'make run        run a three-node demo with simulated customers; stop it with Ctrl-C'
@@ -25,6 +25,7 @@ help:
 	@echo 'make failover   kill the leader KILLS=5 times under load and verify the results'
 	@echo 'make chaos      inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md'
 	@echo 'make bench      compare with etcd, nginx and a small bot; see docs/internals/benchmarks.md'
+	@echo 'make bench-reports  time reports with SESSIONS=1000000 sessions and with a tenth'
 	@echo 'make scale      measure the restart of a node with SESSIONS=1000000 sessions'
 	@echo 'make catchup    measure how fast a node catches up on ENTRIES=1000000 missed log entries'
 	@echo 'make crowd      compare routing speed with SESSIONS=1000000 sessions and with none'
@@ -84,6 +85,10 @@ bench: build venv
 	@cluster/prepare bench
 	@$(PROBES) decision-cost
 	@$(PYTHON) Tests/Benchmarks/bench.py
+
+bench-reports: build
+	@$(PROBES) state-filler
+	@python3 Tests/Benchmarks/report_speed.py --sessions $(SESSIONS)
 
 scale: build
 	@$(PROBES) state-filler

@@ -127,7 +127,7 @@ let package = Package(
         .target(name: "StorageFaults", dependencies: ["CSQLite"], path: "Tests/StorageFaults"),
         tests("WireTests", ["Wire"]),
         tests("RaftTests", ["Raft", "Wire"]),
-        tests("RoutingTests", ["Routing", "Wire"], fixtures: true),
+        tests("RoutingTests", ["Raft", "Routing", "Storage", "Wire"], fixtures: true),
         tests("HTTPTests", ["HTTP", "Wire"]),
         tests("TelegramTests", ["Telegram", "Wire"]),
         tests("ReplicaTests", ["Replica", "Raft", "Routing", "Wire", "Simulation"]),

@@ -2652,6 +2652,59 @@ paths:
         '500': {$ref: '#/components/responses/Storage'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/projects/{id}/numbers/series:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: countNumberSeries
+      tags: [administration]
+      summary: Retrieve project statistics by hour or day
+      description: >-
+        Returns the statistics of the project or of one agent for each hour or day in `zone`. The first and last periods
+        are cut to the time range, which can be up to 10,000 intervals long. Requires the `manage` permission. Each
+        account can run two reports per node at a time.
+      parameters:
+        - name: from
+          in: query
+          description: >-
+            The start of the time range, inclusive, as an RFC 3339 timestamp. Defaults to 24 hours before `to`.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to now.
+          schema: {type: string}
+        - name: interval
+          in: query
+          description: The length of a period. When clocks change, a day has 23 or 25 hours.
+          schema: {type: string, enum: [hour, day], default: day}
+        - name: agent
+          in: query
+          description: An agent's ID. Returns that agent's statistics instead of the project's.
+          schema: {type: string}
+        - name: format
+          in: query
+          description: '`csv` returns one row per period.'
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The statistics.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/NumberSeries'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/links/{id}/report:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3014,7 +3067,8 @@ components:
     Unavailable:
       description: >-
         The node cannot serve the request now, and nothing was changed (`no_quorum`, `overloaded`, `not_ready`,
-        `joining`, `behind`, `repairing`, `search_fails`, `disk_full`, `disks_full`). Retry later or on another node.
+        `joining`, `behind`, `repairing`, `search_fails`, `reports_building`, `disk_full`, `disks_full`). Retry later or
+        on another node.
       headers: {Retry-After: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     JournalBeginsLater:
@@ -3086,6 +3140,7 @@ components:
             - private_address
             - refused
             - repairing
+            - reports_building
             - search_fails
             - storage
             - stretch_too_long
@@ -5203,6 +5258,12 @@ components:
           type: integer
           minimum: 0
           description: For a project, the number of openings. For an agent, the number of assignments.
+        opened:
+          type: integer
+          minimum: 0
+          description: The number of openings. For an agent, those that were first assigned to the agent.
+        assigned: {type: integer, minimum: 0, description: 'The number of assignments, including claims and transfers.'}
+        completed: {type: integer, minimum: 0, description: 'The number of completions, each dated when it happened.'}
         inTime:
           type: integer
           minimum: 0
@@ -5256,6 +5317,45 @@ components:
           description: >-
             The number of times a session returned to routing because its agent unassigned it, missed the first-reply
             timer, stayed offline or left the project.
+    NumberSeries:
+      type: object
+      required: [index, project, agent, from, to, interval, whole, exactPercentiles, periods]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        project: {$ref: '#/components/schemas/Named'}
+        agent: {type: [string, 'null'], description: The ID of the requested agent.}
+        from: {$ref: '#/components/schemas/Time'}
+        to: {$ref: '#/components/schemas/Time'}
+        interval: {type: string, enum: [hour, day]}
+        whole: {type: boolean, description: As in `Numbers`.}
+        exactPercentiles: {type: boolean, description: As in `Numbers`.}
+        periods:
+          description: Every period of the time range, oldest first. `Figures` defines the fields.
+          type: array
+          items:
+            type: object
+            required: [from, to, opened, assigned, completed, inTime, judged, successRate, offline, assignment,
+              firstReply, resolution, handedOn, received, bounces, onlineSeconds]
+            properties:
+              from: {$ref: '#/components/schemas/Time'}
+              to: {$ref: '#/components/schemas/Time'}
+              opened: {type: integer, minimum: 0}
+              assigned: {type: integer, minimum: 0}
+              completed: {type: integer, minimum: 0}
+              inTime: {type: integer, minimum: 0}
+              judged: {type: integer, minimum: 0}
+              offline: {type: integer, minimum: 0}
+              handedOn: {type: integer, minimum: 0}
+              received: {type: integer, minimum: 0}
+              bounces: {type: integer, minimum: 0}
+              successRate: {type: [number, 'null'], minimum: 0, maximum: 1}
+              assignment: {$ref: '#/components/schemas/Lengths'}
+              firstReply: {$ref: '#/components/schemas/Lengths'}
+              resolution: {$ref: '#/components/schemas/Lengths'}
+              onlineSeconds:
+                type: integer
+                minimum: 0
+                description: The agent's online time, or the sum for the agents whom the project's statistics list.
     Numbers:
       type: object
       required: [index, project, from, to, whole, unassignedNow, all, before, alert, agents]
@@ -5267,8 +5367,13 @@ components:
         whole:
           type: boolean
           description: >-
-            False if the statistics are incomplete. A report reads up to 200,000 sessions and up to 10,000 history items
-            per session.
+            False if the statistics are incomplete because the node's report index was not ready within 20 seconds, as
+            after an upgrade. A CSV request then fails with 503 `reports_building`.
+        exactPercentiles:
+          type: boolean
+          description: >-
+            True for time ranges with up to about 2,000 sessions. Otherwise percentiles are within 0.8% of the exact
+            value. Counts are always exact.
         unassignedNow: {type: integer, minimum: 0, description: The number of sessions that are currently in the queue.}
         all: {$ref: '#/components/schemas/Figures', description: The statistics for the whole project.}
         before:

@@ -48,7 +48,8 @@ package struct Zone: Sendable {
         return local.map(moment(ofLocal:))
     }
 
-    private func offset(at moment: Int64) -> Int64 {
+    /// How far local time is ahead of UTC at a moment, in milliseconds.
+    package func offset(at moment: Int64) -> Int64 {
         guard let rules else { return 0 }
         let date = Date(timeIntervalSince1970: Double(moment) / 1000)
         return Int64(rules.secondsFromGMT(for: date)) * 1000

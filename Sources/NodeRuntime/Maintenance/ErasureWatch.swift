@@ -77,11 +77,13 @@ final class ErasureWatch: @unchecked Sendable {  // other threads only carry it 
 
     private func compare(_ index: Int64) {
         let (search, journal) = (node.stores.search, node.stores.journal)
+        let reports = node.stores.reports
         let started = node.workers.queries.submit(on: node.loop) {
             // One that does not read is made anew by its own thread.
             let searched = (try? search.erasedThrough()) ?? 0
             let oldest = (try? journal.oldestIndex()) ?? 0
-            return searched >= index && oldest >= index
+            let reported = (try? reports.erasedThrough()) ?? 0
+            return searched >= index && oldest >= index && reported >= index
         } completion: { [weak self] isNew in
             guard let self else { return }
             isBusy = false
@@ -96,6 +98,7 @@ final class ErasureWatch: @unchecked Sendable {  // other threads only carry it 
             // They may have looked before the rows were written.
             let applied = node.appliedIndex.rawValue
             node.stores.indexer.applied(applied)
+            node.stores.reportIndexer.poke()
             return node.stores.keeper.applied(applied)
         }
         guard Int64(clamping: node.logBase.rawValue) >= index,

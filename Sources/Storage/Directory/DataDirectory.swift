@@ -12,6 +12,8 @@ public final class DataDirectory: Sendable {
     public var spoolPath: String { path + "/spool.db" }
     /// The search index's file.
     public var searchPath: String { path + "/search.db" }
+    /// The aggregates for reports.
+    public var reportsPath: String { path + "/reports.db" }
     /// The routing journal's file.
     public var journalPath: String { path + "/journal.db" }
     private let descriptor: Int32

@@ -86,6 +86,26 @@ public final class StateReader: Sendable {
         }
     }
 
+    /// The keys and checksums of the rows after a key, by key ascending.
+    func checksums(
+        _ table: RowTable, after: (major: Int64, minor: Int64), limit: Int
+    ) throws(StorageError) -> [RowChecksum] {
+        let sql = StateTable(table: table)
+        let (key, condition) =
+            table.hasMinorKey
+            ? ("major, minor", "(major, minor) > (?1, ?2)") : ("major, 0", "major > ?1")
+        let query =
+            "SELECT \(key), crc FROM \(sql.name) WHERE \(condition) ORDER BY \(sql.order) LIMIT ?3"
+        return try each(query, [after.major, after.minor, Int64(limit)]) { RowChecksum(table, $0) }
+    }
+
+    /// Makes the calls in `body` see one version of the file. Only for a reader with one user.
+    func inOneTransaction(_ body: () throws(StorageError) -> Void) throws(StorageError) {
+        _ = try each("BEGIN", []) { _ in true }
+        defer { connection.withLock { $0?.database.rollBack() } }
+        try body()
+    }
+
     /// Visits every row of some tables, in their order and by key ascending, in one transaction;
     /// gives how far the rows go. An error of the visitor becomes `.corrupt`.
     func whole(

@@ -63,6 +63,7 @@ public final class StateWriter: Sendable {
         case stop
     }
     private struct Callbacks: Sendable {
+        var reports: ReportIndexer?
         var onFull: @Sendable (StorageError?) -> Void
         var onBadRows: @Sendable (StorageError) -> Void
         var onFailure: @Sendable (StorageError) -> Void
@@ -105,9 +106,9 @@ public final class StateWriter: Sendable {
     /// Starts the thread. On it run `onFull`, when rows found no room and are kept to be tried
     /// again, and with nil once they are written; `onBadRows`, when a walk over all rows found
     /// some that are not what was written, at most once a walk; and `onFailure`, once: nothing is
-    /// written afterwards.
+    /// written afterwards. `reports` is told of every committed row.
     public init(
-        store: StateStore, limits: Limits = Limits(),
+        store: StateStore, limits: Limits = Limits(), reports: ReportIndexer? = nil,
         onFull: @escaping @Sendable (StorageError?) -> Void = { _ in },
         onBadRows: @escaping @Sendable (StorageError) -> Void = { _ in },
         onFailure: @escaping @Sendable (StorageError) -> Void
@@ -121,7 +122,8 @@ public final class StateWriter: Sendable {
         thread = Thread(name: "state-writer") {
             StateWriter.run(
                 store, limits, queue, pending,
-                Callbacks(onFull: onFull, onBadRows: onBadRows, onFailure: onFailure))
+                Callbacks(
+                    reports: reports, onFull: onFull, onBadRows: onBadRows, onFailure: onFailure))
         }
     }
 
@@ -237,7 +239,7 @@ public final class StateWriter: Sendable {
             while !isOver {
                 switch nextWork(queue, limits, scrubAt: scrub.due) {
                 case .write(let batch):
-                    isOver = try !write(batch, store, limits, queue, pending, callbacks.onFull)
+                    isOver = try !write(batch, store, limits, queue, pending, callbacks)
                     if !isOver, store.walPages >= limits.checkpointPages,
                         monotonicNanoseconds() >= store.checkpointNotBefore
                     {
@@ -289,7 +291,7 @@ public final class StateWriter: Sendable {
     /// instead: the log replays what is missing.
     private static func write(
         _ batch: [Submission], _ store: StateStore, _ limits: Limits, _ queue: Monitor<Queue>,
-        _ pending: Counter, _ onFull: @Sendable (StorageError?) -> Void
+        _ pending: Counter, _ callbacks: Callbacks
     ) throws(StorageError) -> Bool {
         guard let applied = batch.last?.applied else { return true }
         let packs = batch.map(\.rows)
@@ -300,7 +302,7 @@ public final class StateWriter: Sendable {
                 break
             } catch  where error.kind == .full {
                 if !wasFull {
-                    onFull(error)
+                    callbacks.onFull(error)
                     for waiter in becomeFull(queue) { waiter.completion(true) }
                 }
                 wasFull = true
@@ -312,7 +314,8 @@ public final class StateWriter: Sendable {
             }
             if isClosing { return false }
         }
-        if wasFull { onFull(nil) }
+        if wasFull { callbacks.onFull(nil) }
+        callbacks.reports?.written(packs, through: applied.index.rawValue)
         // Before anybody is told: who hears that it is written finds it nowhere else any more.
         pending.rows.subtract(packs.reduce(0) { $0 + $1.changes.count }, ordering: .relaxed)
         for waiter in settle(queue, applied.index) { waiter.completion(true) }

@@ -78,6 +78,16 @@ def numbers(world: World, op: Operation) -> None:
                  query={"from": "1970-01-01T00:00:00Z", "format": form})
 
 
+@case("countNumberSeries")
+def number_series(world: World, op: Operation) -> None:
+    world.prepare("sessions", "long_session")
+    span = {"interval": "hour", "zone": "Asia/Kathmandu", "from": "2026-01-01T00:00:00Z"}
+    for form in ("json", "csv"):
+        op.worst(f"10,000 hours of 1,000 members, as {form}", world.project,
+                 query={**span, "to": "2027-02-21T16:00:00Z", "format": form})
+    op.over("10,001 hours", world.project, query={**span, "to": "2027-02-21T17:00:00Z"})
+
+
 @case("exportSessions")
 def export_sessions(world: World, op: Operation) -> None:
     world.prepare("sessions", "long_session")

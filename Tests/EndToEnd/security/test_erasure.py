@@ -8,7 +8,7 @@ from driver.waiting import wait_until
 # A short log that is cut behind an erasure at once.
 AT_ONCE = {"limits": {"trailingEntries": 100, "erasureMinutes": 0}}
 WORDS = ("hexenwort", "antwortwort", "notizwort", "anmerkungswort", "Fuchsbrowser", "wegweiser")
-FILES = ("state.db", "search.db", "journal.db", "log.db", "spool.db")
+FILES = ("state.db", "search.db", "reports.db", "journal.db", "log.db", "spool.db")
 
 
 @pytest.fixture(scope="module")

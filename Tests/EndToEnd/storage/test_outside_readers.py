@@ -10,7 +10,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import pause, wait_until
 
-DATABASES = ["log.db", "spool.db", "state.db", "search.db", "journal.db"]
+DATABASES = ["log.db", "spool.db", "state.db", "search.db", "reports.db", "journal.db"]
 BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"}
 # More than the 512 pages at which the log writer checkpoints under load, and the spool's 2,048.
 LARGE_WAL = {"log.db": 3 << 20, "spool.db": 9 << 20}

@@ -51,8 +51,8 @@ function parts(data, download) {
     const { all } = data;
     return [
         data.alert && h('p.alarm', { role: 'alert' }, data.alert.text),
-        !data.whole && h('p.alarm', { role: 'alert' }, 'There were more sessions than are counted '
-            + 'at once. Choose a shorter time.'),
+        !data.whole && h('p.alarm', { role: 'alert' }, 'These figures are incomplete because the '
+            + 'server is still building its report index. Try again in a minute.'),
         h('dl.tiles', [
             ['Sessions', all.sessions], ['Waiting now', data.unassignedNow],
             ['Given within a minute', rate(all)], ['The time before', rate(data.before)],
