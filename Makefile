@@ -14,28 +14,29 @@ PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
-.PHONY: bench-desk limits fuzz lint format clean venv
+.PHONY: bench-desk bench-reports limits fuzz lint format clean venv
 
 help:
-	@echo 'make run        run a three-node demo with simulated customers; stop it with Ctrl-C'
-	@echo 'make build      build the release binary: .build/release/roundhouse'
-	@echo 'make check      run the tests whose file, suite or name matches T=<pattern> (debug build)'
-	@echo 'make test       run all tests; the last line gives the totals'
-	@echo 'make lagging    run the end-to-end tests three times, with each node lagging in turn'
-	@echo 'make failover   kill the leader KILLS=5 times under load and verify the results'
-	@echo 'make chaos      inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md'
-	@echo 'make bench      compare with etcd, nginx and a small bot; see docs/internals/benchmarks.md'
-	@echo 'make bench-desk measure replies and live updates with 20 bots and 200 agents'
-	@echo 'make scale      measure the restart of a node with SESSIONS=1000000 sessions'
-	@echo 'make catchup    measure how fast a node catches up on ENTRIES=1000000 missed log entries'
-	@echo 'make crowd      compare routing speed with SESSIONS=1000000 sessions and with none'
-	@echo 'make limits     measure the longest event-loop stall that each operation can cause'
-	@echo 'make sim        simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each'
-	@echo 'make mutations  check that the simulation finds each deliberately injected bug'
-	@echo 'make fuzz       fuzz the parsers for FUZZ_SECONDS=60'
-	@echo 'make lint       run swift format and TidyTests, plus ruff, mypy and Biome for new files'
-	@echo 'make format     format the Swift sources'
-	@echo 'make clean      remove build products and all local clusters'
+	@echo 'make run            run a three-node demo with simulated customers; stop it with Ctrl-C'
+	@echo 'make build          build the release binary: .build/release/roundhouse'
+	@echo 'make check          run the tests whose file, suite or name matches T=<pattern> (debug build)'
+	@echo 'make test           run all tests; the last line gives the totals'
+	@echo 'make lagging        run the end-to-end tests three times, with each node lagging in turn'
+	@echo 'make failover       kill the leader KILLS=5 times under load and verify the results'
+	@echo 'make chaos          inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md'
+	@echo 'make bench          compare with etcd, nginx and a small bot; see docs/internals/benchmarks.md'
+	@echo 'make bench-desk     measure replies and live updates with 20 bots and 200 agents'
+	@echo 'make bench-reports  time reports with SESSIONS=1000000 sessions and with a tenth'
+	@echo 'make scale          measure the restart of a node with SESSIONS=1000000 sessions'
+	@echo 'make catchup        measure how fast a node catches up on ENTRIES=1000000 missed log entries'
+	@echo 'make crowd          compare routing speed with SESSIONS=1000000 sessions and with none'
+	@echo 'make limits         measure the longest event-loop stall that each operation can cause'
+	@echo 'make sim            simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each'
+	@echo 'make mutations      check that the simulation finds each deliberately injected bug'
+	@echo 'make fuzz           fuzz the parsers for FUZZ_SECONDS=60'
+	@echo 'make lint           run swift format and TidyTests, plus ruff, mypy and Biome for new files'
+	@echo 'make format         format the Swift sources'
+	@echo 'make clean          remove build products and all local clusters'
 
 run: build
 	@cluster/demo
@@ -90,6 +91,10 @@ bench-desk: build
 	@cluster/prepare bench-desk
 	@$(PROBES) desk-load
 	@python3 Tests/Benchmarks/desk.py
+
+bench-reports: build
+	@$(PROBES) state-filler
+	@python3 Tests/Benchmarks/report_speed.py --sessions $(SESSIONS)
 
 scale: build
 	@$(PROBES) state-filler
