@@ -150,7 +150,8 @@ package final class ServiceClient {
         connection.onClosed = { [weak self, unowned connection] in
             guard let self else { return }
             connections -= 1
-            idle.removeAll { $0 === connection }
+            // The connections that time out are at the front.
+            if let place = idle.firstIndex(where: { $0 === connection }) { idle.remove(at: place) }
             if !waiting.isEmpty && connections < limits.connections { self.connect() }
         }
         release(connection)

@@ -7,6 +7,8 @@ import Wire
 
 /// Calls to the Bot API. Loop's thread only.
 ///
+/// Bots share the client's connections by `ConnectionShares`; a call waits in its bot's own queue.
+///
 /// A token is part of a call's path and goes nowhere else: not into a log, not into an error.
 package final class BotClient {
     /// Why there is no answer, in words for people.
@@ -14,33 +16,101 @@ package final class BotClient {
     /// Told once per call.
     package typealias Completion = ServiceClient.Completion
 
-    private let service: ServiceClient
+    /// Bounds of a client.
+    enum Limits {
+        /// Calls of one bot that wait for a connection; further ones are refused.
+        static let waiting = 1000
+        /// Connections of one bot in the main pool: its messages, checkups and webhook changes.
+        static let perBot = DeliveryScheduler.Limits.callsPerBot + 4
+    }
 
-    private init(_ service: ServiceClient) { self.service = service }
+    private struct Call {
+        var request: HTTPRequest
+        var begin: (() -> Bool)?
+        var onBody: ServiceClient.BodyReceiver?
+        var completion: Completion
+    }
+
+    private let service: ServiceClient
+    /// The size of a sibling's pool, as a multiple of one bot's limit.
+    private let siblingScale: Int
+    /// By token, as is `waiting`.
+    private var shares: ConnectionShares<Text>
+    private var waiting: [Text: [Call]] = [:]
+    private var isDispatching = false
+
+    /// The connections of all bots together.
+    var maxConnections: Int { shares.total }
+
+    private init(_ service: ServiceClient, _ shares: ConnectionShares<Text>, siblingScale: Int) {
+        self.service = service
+        self.shares = shares
+        self.siblingScale = siblingScale
+    }
 
     /// A client of the server at `url`; `tls` is needed when it is `https`.
     convenience init(
         loop: EventLoop, url: ServiceURL, tls: TLSClientContext?, proxy: ProxyURL?,
-        resolver: Resolver, maxConnections: Int
+        resolver: Resolver, budget: DescriptorBudget
     ) {
+        let total = budget.botConnections
         self.init(
             ServiceClient(
                 loop: loop, url: url, name: "the Bot API", tls: tls, proxy: proxy,
-                resolver: resolver, limits: ServiceClient.Limits(connections: maxConnections)))
+                resolver: resolver, limits: ServiceClient.Limits(connections: total)),
+            ConnectionShares(total: total, perBot: Limits.perBot),
+            siblingScale: budget.botPoolScale)
     }
 
     /// A client of the same server with connections of its own, so that what it does holds up
-    /// nothing of this one's. It uses the same proxy. For `stall`, see `ServiceClient.Limits`.
+    /// nothing of this one's. It uses the same proxy. `maxConnections` is the limit of one bot; all
+    /// bots get up to `scale` times as many. For `stall`, see `ServiceClient.Limits`.
     func sibling(
-        maxConnections: Int, answerBytes: Int, answer: Duration = .seconds(30),
+        maxConnections: Int, scale: Int = .max, answerBytes: Int, answer: Duration = .seconds(30),
         stall: Duration? = nil
     ) -> BotClient {
-        var limits = ServiceClient.Limits(connections: maxConnections)
+        let total = maxConnections * min(scale, siblingScale)
+        var limits = ServiceClient.Limits(connections: total)
         (limits.answer, limits.answerBytes, limits.stall) = (answer, answerBytes, stall)
-        return BotClient(service.sibling(limits: limits))
+        return BotClient(
+            service.sibling(limits: limits),
+            ConnectionShares(total: total, perBot: maxConnections), siblingScale: siblingScale)
+    }
+
+    private func send(_ call: Call, token: Text) {
+        if waiting[token] == nil, shares.hasRoom(for: token) { return start(call, token: token) }
+        guard waiting[token, default: []].count < Limits.waiting else {
+            return call.completion(.failure(.notSent("too many calls to the Bot API are waiting")))
+        }
+        waiting[token, default: []].append(call)
+        shares.enqueue(token)
+    }
+
+    private func start(_ call: Call, token: Text) {
+        shares.take(for: token)
+        let completion = call.completion
+        service.send(call.request, begin: call.begin, onBody: call.onBody) { [weak self] result in
+            self?.shares.release(for: token)
+            completion(result)
+            self?.dispatch()
+        }
+    }
+
+    /// Starts waiting calls, one per bot in turn.
+    private func dispatch() {
+        // A call that is no longer wanted completes inside `start`.
+        guard !isDispatching else { return }
+        isDispatching = true
+        defer { isDispatching = false }
+        while let token = shares.dequeue() {
+            let call = waiting[token]!.removeFirst()
+            if waiting[token]!.isEmpty { waiting[token] = nil } else { shares.enqueue(token) }
+            start(call, token: token)
+        }
     }
 
     /// Sends a file with the bot of this token; `form` is the upload's body with this boundary.
+    /// The caller divides the connections, because an upload must not wait once it is confirmed.
     func upload(
         _ upload: BotUpload, form: [UInt8], boundary: Text, token: Text,
         completion: @escaping Completion
@@ -64,9 +134,9 @@ package final class BotClient {
         headers.append("Host", service.url.authority)
         headers.append("Content-Type", "application/json")
         let target = Array(service.url.path.utf8) + method.target(token: token)
-        service.send(
-            HTTPRequest(method: .post, target: target, headers: headers, body: method.body()),
-            begin: begin, completion: completion)
+        let request = HTTPRequest(
+            method: .post, target: target, headers: headers, body: method.body())
+        send(Call(request: request, begin: begin, completion: completion), token: token)
     }
 
     /// Downloads the file under a path that `getFile` told.
@@ -78,8 +148,9 @@ package final class BotClient {
         headers.append("Host", service.url.authority)
         let target =
             Array(service.url.path.utf8) + BotMethod.fileTarget(token: token, path: path)
-        service.send(
-            HTTPRequest(method: .get, target: target, headers: headers, body: []),
-            begin: begin, onBody: onBody, completion: completion)
+        let request = HTTPRequest(method: .get, target: target, headers: headers, body: [])
+        send(
+            Call(request: request, begin: begin, onBody: onBody, completion: completion),
+            token: token)
     }
 }

@@ -16,9 +16,11 @@ package final class BotFiles {
         static let bytes = 20 << 20
         /// Bytes of an answer: a little more, for `getFile` tells sizes as the sender's app did.
         static let answerBytes = bytes + (64 << 10)
-        /// Connections for files; each may hold one whole file in memory.
+        /// One bot's connections for files; each may hold one whole file in memory.
         static let connections = 8
-        /// Connections for `getFile`.
+        /// All bots together have this many times `connections`.
+        static let scale = 2
+        /// One bot's connections for `getFile`.
         static let lookups = 8
         /// Bytes of a `getFile` response.
         static let lookupBytes = 64 << 10
@@ -58,8 +60,8 @@ package final class BotFiles {
             maxConnections: Limits.lookups, answerBytes: Limits.lookupBytes,
             answer: local == nil ? Limits.lookup : Limits.localLookup)
         downloads = client.sibling(
-            maxConnections: Limits.connections, answerBytes: Limits.answerBytes, answer: stall,
-            stall: stall)
+            maxConnections: Limits.connections, scale: Limits.scale,
+            answerBytes: Limits.answerBytes, answer: stall, stall: stall)
     }
 
     /// Opens the file with this id of the bot with this token. `isWanted` is asked before each

@@ -10,9 +10,9 @@ import Wire
 package final class CallbackAnswers {
     /// Bounds of what is told.
     enum Limits {
-        /// Calls under way or waiting; presses beyond get no answer.
+        /// One bot's calls under way or waiting; presses beyond get no answer.
         static let underWay = 100
-        /// Connections of its own, so that it holds up no message.
+        /// One bot's connections, in a separate pool so that answers hold up no message.
         static let connections = 2
         /// Bytes of an answer.
         static let answerBytes = 64 << 10
@@ -21,7 +21,8 @@ package final class CallbackAnswers {
     }
 
     private let client: BotClient
-    private var underWay = 0
+    /// By token.
+    private var underWay: [Text: Int] = [:]
 
     init(client: BotClient) {
         self.client = client.sibling(
@@ -30,12 +31,14 @@ package final class CallbackAnswers {
 
     /// Answers a press of the bot with this token; tells whether Telegram took it.
     package func answer(_ id: Text, token: Text, completion: @escaping (Bool) -> Void) {
-        guard underWay < Limits.underWay, id.utf8.count <= Limits.idBytes else {
+        guard underWay[token, default: 0] < Limits.underWay, id.utf8.count <= Limits.idBytes else {
             return completion(false)
         }
-        underWay += 1
+        underWay[token, default: 0] += 1
         client.call(.answerCallbackQuery(id: id), token: token) { [weak self] result in
-            self?.underWay -= 1
+            if let self, let count = underWay[token] {
+                underWay[token] = count > 1 ? count - 1 : nil
+            }
             if case .success(let response) = result {
                 completion(response.status == 200)
             } else {

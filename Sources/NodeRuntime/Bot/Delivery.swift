@@ -17,9 +17,6 @@ import Wire
 final class Delivery {
     /// Our patience; the rates are in `SendingPace`.
     enum Limits {
-        /// Messages of one project looked at in one go: twice as many as one node has files, which
-        /// may all have to wait.
-        static let look = 512
         /// Messages whose sending is committed in one entry.
         static let batch = 100
         /// Pause after the Bot API could not be reached, doubled by each attempt up to `maxPause`.
@@ -38,19 +35,13 @@ final class Delivery {
 
     private unowned let node: Node
     let client: BotClient
-    private var underWay: Set<OutboxID> = []
-    /// Of these, the ones whose calls wait for a connection, with the office that began them.
+    /// The messages whose calls wait for a connection, with the office that began them.
     private var unwritten: [OutboxID: (message: OutboxMessage, epoch: UInt64)] = [:]
     /// Messages whose topic Telegram refused; their next call names none.
     private var topicless: Set<OutboxID> = []
-    private var pace = SendingPace()
-    /// The office whose beginning `pace` knows.
-    private var office: UInt64?
-    private var timer: LoopTimer?
-    /// When `timer` fires.
-    private var looksAt: Int64 = 0
     private var isPoked = false
-    private lazy var turns = FileTurns(node: node)
+    private lazy var scheduler = DeliveryScheduler(
+        node: node, connections: client.maxConnections, onDue: { [weak self] in self?.poke() })
 
     init(node: Node, client: BotClient) {
         self.node = node
@@ -58,7 +49,7 @@ final class Delivery {
     }
 
     /// Whether no call is under way or about to be made, and what became of all is put down.
-    var isIdle: Bool { underWay.isEmpty }
+    var isIdle: Bool { scheduler.underWay.isEmpty }
 
     /// What waits for a connection is not called for: the next leader does that. It would be taken
     /// for a message that may have arrived.
@@ -69,6 +60,9 @@ final class Delivery {
             finish(message, epoch, retry(after: 0, "the node that was to send it stops"))
         }
     }
+
+    /// A message is new, has changed or is gone.
+    func changed(_ id: OutboxID) { scheduler.changed(id) }
 
     /// Something may have become ready to be sent; looks at the end of this turn.
     func poke() {
@@ -83,93 +77,35 @@ final class Delivery {
     private func look() {
         // One that leaves takes no turn: it could not commit what became of it.
         guard !node.isStopping, let epoch = node.officeEpoch else { return }
-        let now = node.loop.now
-        if office != epoch {
-            office = epoch
-            pace.beganOffice(now: now)
-        }
-        var chosen: [OutboxMessage] = []
-        var wait = Int64.max
-        for chat in turns.look() { pace.ended(chat, now: now) }
-        if turns.isWatching { wait = FileTurns.Limits.look }
-        for message in node.state.outboxSending
-        where message.state == .sending(epoch: epoch) && !underWay.contains(message.id) {
-            wait = min(wait, begunUnheard(message, epoch: epoch, now: now))
-        }
-        for message in node.state.outboxReady(at: node.logTime, limit: Limits.look)
-        where !underWay.contains(message.id) && chosen.count < Limits.batch {
-            if let file = message.file, !turns.mayBegin(file) {
-                wait = min(wait, FileTurns.Limits.look)
-                continue
-            }
-            switch pace.choose(message.address, now: now) {
-            case .go: chosen.append(message)
-            case .wait(let pause): wait = min(wait, pause)
-            // Whatever becomes of their calls, this is looked at again then.
-            case .waitForOthers: break
-            }
-        }
-        if let next = node.state.outboxNext(after: node.logTime) {
-            let pause = max(1, next.milliseconds - node.logTime.milliseconds)
-            wait = min(wait, min(pause, 3_600_000) * 1_000_000)
-        }
-        if wait != .max { lookAgain(after: wait) }
-        if !chosen.isEmpty { begin(chosen, epoch: epoch) }
-    }
-
-    /// A message's turn was committed by this office, but only after its answer was given up: it is
-    /// called for once there is a place. Gives how long it is until then.
-    private func begunUnheard(_ message: OutboxMessage, epoch: UInt64, now: Int64) -> Int64 {
-        guard message.file == nil else {
-            if !turns.isBegun(message, epoch: epoch) { turns.began(message, epoch: epoch) }
-            return FileTurns.Limits.look
-        }
-        switch pace.choose(message.address, now: now) {
-        case .go:
-            underWay.insert(message.id)
-            call(message, epoch: epoch)
-            return .max
-        case .wait(let pause): return pause
-        case .waitForOthers: return .max
-        }
-    }
-
-    /// Looks again then, or earlier if that was wanted before.
-    private func lookAgain(after nanoseconds: Int64) {
-        let moment = node.loop.now + nanoseconds
-        guard timer == nil || moment < looksAt else { return }
-        timer?.cancel()
-        looksAt = moment
-        timer = node.loop.schedule(after: .nanoseconds(nanoseconds)) { [weak self] in
-            self?.timer = nil
-            self?.poke()
+        let plan = scheduler.plan(epoch: epoch)
+        for message in plan.resume { call(message, epoch: epoch) }
+        for first in stride(from: 0, to: plan.start.count, by: Limits.batch) {
+            begin(Array(plan.start[first...].prefix(Limits.batch)), epoch: epoch)
         }
     }
 
     private func begin(_ messages: [OutboxMessage], epoch: UInt64) {
-        for message in messages { underWay.insert(message.id) }
-        let ids = messages.map(\.id)
-        node.submit(.startSending(ids, epoch: epoch)) { [weak self] answer in
+        node.submit(.startSending(messages.map(\.id), epoch: epoch)) { [weak self] answer in
             guard let self else { return }
             for message in messages {
-                guard case .applied = answer, let now = node.state.outbox(message.id),
+                guard case .applied = answer else {
+                    // What is refused at once would be refused again and again in the same moment.
+                    scheduler.cancel(message, pause: Limits.refusalPause)
+                    continue
+                }
+                guard let now = node.state.outbox(message.id),
                     now.state == .sending(epoch: epoch), node.officeEpoch == epoch
                 else {
-                    pace.gaveUp(message.address)
-                    underWay.remove(message.id)
+                    scheduler.cancel(message, pause: 0)
                     continue
                 }
-                guard now.file == nil else {
+                if now.file == nil {
+                    call(now, epoch: epoch)
+                } else {
                     // The node that has the file applies the same entry and makes the call.
-                    pace.called(message.address, now: node.loop.now)
-                    underWay.remove(message.id)
-                    turns.began(now, epoch: epoch)
-                    continue
+                    scheduler.handedOver(now, epoch: epoch)
                 }
-                call(now, epoch: epoch)
             }
-            // What is refused at once would be refused again and again in the same moment.
-            if case .applied = answer { poke() } else { lookAgain(after: Limits.refusalPause) }
         }
     }
 
@@ -177,7 +113,7 @@ final class Delivery {
         guard let project = node.state.project(message.project),
             let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
         else {
-            pace.gaveUp(message.address)
+            scheduler.endedCall(message, wasMade: false)
             return finish(message, epoch, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
         unwritten[message.id] = (message, epoch)
@@ -189,15 +125,14 @@ final class Delivery {
             }
             unwritten[message.id] = nil
             isBegun = true
-            pace.called(message.address, now: node.loop.now)
-            poke()
+            scheduler.called(message)
             return true
         }
         let method = message.method(topic: topic(of: message))
         client.call(method, token: token, begin: begin) { [weak self] answer in
             guard let self else { return }
+            scheduler.endedCall(message, wasMade: isBegun)
             if !isBegun {
-                pace.gaveUp(message.address)
                 guard unwritten.removeValue(forKey: message.id) != nil else { return }
             }
             finish(message, epoch, result(of: answer, for: message))
@@ -245,7 +180,7 @@ final class Delivery {
             status: response.status, retryAfter: response.header("Retry-After"),
             body: response.body)
         switch answer {
-        case .ok, .retryAfter, .failed: pace.answered(message.address)
+        case .ok, .retryAfter, .failed: scheduler.pace.answered(message.address)
         case .unavailable: break
         }
         return answer
@@ -255,7 +190,7 @@ final class Delivery {
     private func held(
         _ message: OutboxMessage, seconds: Int64, _ reason: Text
     ) -> DeliveryResult {
-        pace.refused(message.address, pause: seconds * 1_000_000_000, now: node.loop.now)
+        scheduler.pace.refused(message.address, pause: seconds * 1_000_000_000, now: node.loop.now)
         return retry(after: seconds * 1000, reason)
     }
 
@@ -280,7 +215,7 @@ final class Delivery {
     /// message is left to a person; a change or a deletion is tried again some times, because twice
     /// makes no difference.
     private func inDoubt(_ message: OutboxMessage, _ reason: Text) -> DeliveryResult {
-        pace.doubted(message.address, now: node.loop.now)
+        scheduler.pace.doubted(message.address, now: node.loop.now)
         guard Delivery.isTriedAgain(message.act, attempts: message.attempts) else {
             return .uncertain(reason: reason)
         }
@@ -305,7 +240,7 @@ final class Delivery {
 
     private func finish(_ message: OutboxMessage, _ epoch: UInt64, _ result: DeliveryResult) {
         say(message, result)
-        record(message.id, epoch, result)
+        record(message, epoch, result)
     }
 
     /// Counts a result, and logs one that is not as it should be.
@@ -329,20 +264,19 @@ final class Delivery {
 
     /// Commits a result, again and again while this node stays in office. Out of office once is
     /// enough: the next epoch has made the message `uncertain`, which it may well stay.
-    private func record(_ id: OutboxID, _ epoch: UInt64, _ result: DeliveryResult) {
-        node.submit(.finishSending(id, epoch: epoch, result)) { [weak self] answer in
+    private func record(_ message: OutboxMessage, _ epoch: UInt64, _ result: DeliveryResult) {
+        node.submit(.finishSending(message.id, epoch: epoch, result)) { [weak self] answer in
             guard let self else { return }
             if case .applied = answer {
             } else if node.officeEpoch == epoch {
                 // One that leaves keeps it under way: the next office makes it `uncertain`.
                 guard !node.isStopping else { return }
                 _ = node.loop.schedule(after: Limits.recordAgain) { [weak self] in
-                    self?.record(id, epoch, result)
+                    self?.record(message, epoch, result)
                 }
                 return
             }
-            underWay.remove(id)
-            poke()
+            scheduler.finished(message)
         }
     }
 }

@@ -15,8 +15,8 @@ import Wire
 package final class FileSender {
     /// Bounds of the work.
     enum Limits {
-        /// Calls under way; each has a second copy of its file.
-        static let calls = 4
+        /// Uploads of one bot at a time; each has a second copy of its file.
+        static let callsPerBot = 4
         /// From the end of an upload to its response; see `ServiceClient.Limits.stall`.
         static let answer: Duration = .seconds(90)
         /// A call that can't begin so long after its turn waits for another one, lest the leader
@@ -50,6 +50,7 @@ package final class FileSender {
     /// One attempt at a message.
     private struct Turn: Equatable {
         var id: OutboxID
+        var project: ProjectID
         var epoch: UInt64
         var attempt: UInt32
     }
@@ -63,16 +64,17 @@ package final class FileSender {
     private var begun: [OutboxID: Turn] = [:]
     /// Turns that wait for a call, and since when.
     private var waiting: [(turn: Turn, since: Int64)] = []
-    private var underWay = 0
+    private lazy var calls = ConnectionShares<ProjectID>(
+        total: client.maxConnections, perBot: Limits.callsPerBot)
     private var isForgetting = false
     private lazy var client = node.delivery.client.sibling(
-        maxConnections: Limits.calls, answerBytes: Limits.answerBytes, answer: Limits.answer,
+        maxConnections: Limits.callsPerBot, answerBytes: Limits.answerBytes, answer: Limits.answer,
         stall: .seconds(node.configuration.limits.transferStallSeconds))
 
     init(node: Node) { self.node = node }
 
     /// Whether no turn waits for its call, and no call is under way.
-    var isIdle: Bool { underWay == 0 && waiting.isEmpty }
+    var isIdle: Bool { calls.used == 0 && waiting.isEmpty }
 
     /// Begins to look after what is kept.
     func start() {
@@ -166,7 +168,8 @@ package final class FileSender {
         switch message.state {
         case .sending(let epoch):
             held[file.key]?.idleSince = nil
-            let turn = Turn(id: id, epoch: epoch, attempt: message.attempts)
+            let turn = Turn(
+                id: id, project: message.project, epoch: epoch, attempt: message.attempts)
             guard begun[id] != turn else { return }
             begun[id] = turn
             waiting.append((turn, node.loop.now))
@@ -195,15 +198,15 @@ package final class FileSender {
     }
 
     private func beginNext() {
-        while underWay < Limits.calls, !waiting.isEmpty {
-            underWay += 1
-            let (turn, since) = waiting.removeFirst()
+        while let place = waiting.firstIndex(where: { calls.hasRoom(for: $0.turn.project) }) {
+            let (turn, since) = waiting.remove(at: place)
+            calls.take(for: turn.project)
             confirm(turn, since: since)
         }
     }
 
-    private func end() {
-        underWay -= 1
+    private func end(_ turn: Turn) {
+        calls.release(for: turn.project)
         beginNext()
     }
 
@@ -215,7 +218,7 @@ package final class FileSender {
             replica.readRequested(request, deadline: deadline)
         } completion: { [weak self] answer in
             guard let self else { return }
-            guard isWanted(turn) else { return end() }
+            guard isWanted(turn) else { return end(turn) }
             guard !node.isStopping, node.loop.now - since < Limits.begin else {
                 return putOff(turn)
             }
@@ -229,7 +232,7 @@ package final class FileSender {
     /// No call was made, and none will be for this turn.
     private func putOff(_ turn: Turn) {
         requeue(turn)
-        end()
+        end(turn)
     }
 
     private func requeue(_ turn: Turn) {
@@ -239,7 +242,7 @@ package final class FileSender {
 
     private func call(_ turn: Turn) {
         guard let message = node.state.outbox(turn.id), let file = message.file else {
-            return end()
+            return end(turn)
         }
         guard let bytes = held[file.key]?.bytes else {
             return finish(turn, message, .failed(reason: Self.notKept, unreachable: nil))
@@ -293,7 +296,7 @@ package final class FileSender {
     private func finish(_ turn: Turn, _ message: OutboxMessage, _ result: DeliveryResult) {
         node.delivery.say(message, result)
         record(turn, result)
-        end()
+        end(turn)
     }
 
     /// Puts a result to the cluster, again and again while nobody knows better.

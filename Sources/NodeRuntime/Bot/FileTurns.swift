@@ -63,9 +63,6 @@ final class FileTurns {
         begun[message.id] = Turn(chat: message.address, epoch: epoch, at: node.loop.now)
     }
 
-    /// Whether there is something to look after.
-    var isWatching: Bool { !begun.isEmpty }
-
     /// Gives up what takes too long; the chats in which a call is over since the last look.
     func look() -> [Chat] {
         var ended: [Chat] = []

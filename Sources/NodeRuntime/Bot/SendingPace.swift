@@ -7,9 +7,12 @@ import Routing
 /// cluster to be committed now is called a little later, and later still when all connections are
 /// busy; so a place is taken when a message is chosen and held until `Limits.span` after its call.
 ///
-/// A bot begins `Limits.calls` calls in any span at most, 25 a second: calls that arrived within a
-/// second were begun within 1.2 s, six spans, if the way there delays one no more than 0.2 s longer
-/// than another, and six spans have 30 calls. A chat's second counts from its last call.
+/// A bot begins `Limits.calls` calls in any span at most: calls that arrive within a second were
+/// begun within 1.2 s, unless the network delays one 0.2 s longer than another. A place is reused
+/// after the span and a commit, so a bot sends 24 a second while a commit takes up to 50 ms. An
+/// upload can arrive at any time while it runs, so it holds its place until a span after its end.
+/// Messages are also spread evenly, so that few are in doubt when the leader fails. A chat's second
+/// counts from its last call.
 ///
 /// Telegram does not say whether a 429 is for the chat or for the bot. It holds the chat, in the
 /// replicated outbox, so also under the next leader; and when another chat of the bot gets one
@@ -21,9 +24,15 @@ struct SendingPace {
     /// Telegram's rates, with room for what calls meet on their way.
     enum Limits {
         /// Calls of one bot in any `span`.
-        static let calls = 5
+        static let calls = 30
         /// In nanoseconds.
-        static let span: Int64 = 200_000_000
+        static let span: Int64 = 1_200_000_000
+        /// The average time between two chosen messages of a busy bot, in nanoseconds.
+        static let interval = span / Int64(calls)
+        /// Messages of one bot that are chosen at once after a pause.
+        static let burst: Int64 = 5
+        /// Messages of one bot that wait for their commit or for a new connection.
+        static let chosen = 15
         /// From one call for a chat to the next, in nanoseconds.
         static let chatPause: Int64 = 1_000_000_000
         /// A new office waits this long, in nanoseconds: the last one's calls are not known to it.
@@ -52,6 +61,10 @@ struct SendingPace {
         var calls: [Int64] = []
         /// How many were chosen and are not made yet.
         var chosen = 0
+        /// The chats with an upload that was chosen and has not ended.
+        var uploads: Set<Chat> = []
+        /// When the next message would be chosen if all kept `Limits.interval`.
+        var evenAt: Int64 = 0
         /// Nothing goes before this moment.
         var heldUntil = Int64.min
         /// The chat that is held longest by a 429, and until when.
@@ -65,25 +78,62 @@ struct SendingPace {
     }
     private var bots: [ProjectID: Bot] = [:]
     private var freeAt: [Chat: Int64] = [:]
+    /// The size of `freeAt` at which expired pauses are removed.
+    private var sweepAt = Limits.chats
     private var opensAt = Int64.min
 
     /// A new office began: nothing is known of the calls before it. All times are the loop's, in
     /// nanoseconds.
     mutating func beganOffice(now: Int64) { opensAt = now + Limits.officePause }
 
-    /// Asks for a message's place. Each `go` is followed by one `called` or `gaveUp`.
-    mutating func choose(_ chat: Chat, now: Int64) -> Answer {
-        let bot = bots[chat.project] ?? Bot()
-        let free = max(opensAt, bot.heldUntil, bot.doubtedUntil, freeAt[chat] ?? .min)
+    /// Whether a bot has a place for a message; takes none.
+    func admits(_ project: ProjectID, now: Int64) -> Answer {
+        let bot = bots[project] ?? Bot()
+        let spread = bot.evenAt - (Limits.burst - 1) * Limits.interval
+        let free = max(opensAt, bot.heldUntil, bot.doubtedUntil, spread)
         if free > now { return .wait(free - now) }
-        let recent = bot.calls.filter { now - $0 < Limits.span }
-        if recent.count + bot.chosen >= Limits.calls {
-            return recent.first.map { .wait($0 + Limits.span - now) } ?? .waitForOthers
+        let places = Limits.calls - bot.chosen - bot.uploads.count
+        guard bot.chosen < Limits.chosen, places > 0 else { return .waitForOthers }
+        guard bot.calls.count >= places else { return .go }
+        let expiry = bot.calls[bot.calls.count - places] + Limits.span
+        return expiry > now ? .wait(expiry - now) : .go
+    }
+
+    /// How long a chat still has to wait, in nanoseconds; nil if it doesn't.
+    func pause(of chat: Chat, now: Int64) -> Int64? {
+        freeAt[chat].flatMap { $0 > now ? $0 - now : nil }
+    }
+
+    /// How many uploads of a bot were chosen and have not ended.
+    func uploads(of project: ProjectID) -> Int { bots[project]?.uploads.count ?? 0 }
+
+    /// Counts an upload until `ended`.
+    mutating func beganUpload(_ chat: Chat) {
+        bots[chat.project, default: Bot()].uploads.insert(chat)
+    }
+
+    /// Pauses a bot.
+    mutating func hold(_ project: ProjectID, until: Int64) {
+        let held = bots[project]?.heldUntil ?? .min
+        bots[project, default: Bot()].heldUntil = max(held, until)
+    }
+
+    /// Asks for a message's place. Each `go` is followed by one `called` or `gaveUp`, or by `ended`
+    /// for an upload.
+    mutating func choose(_ chat: Chat, isUpload: Bool = false, now: Int64) -> Answer {
+        let answer = admits(chat.project, now: now)
+        if let pause = pause(of: chat, now: now) {
+            guard case .wait(let botPause) = answer else { return .wait(pause) }
+            return .wait(max(pause, botPause))
         }
-        bots[chat.project, default: Bot()].chosen += 1
+        guard answer == .go else { return answer }
+        let bot = bots[chat.project] ?? Bot()
+        bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + Limits.interval
+        if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
         if bot.doubts > 0 {
             bots[chat.project]!.isTrying = true
-            bots[chat.project]!.doubtedUntil = now + Limits.trial
+            // An upload may take minutes, and texts must not wait for it.
+            bots[chat.project]!.doubtedUntil = now + (isUpload ? Limits.doubtPause : Limits.trial)
         }
         return .go
     }
@@ -91,16 +141,25 @@ struct SendingPace {
     /// A chosen message's call is made: it is about to be written to a connection.
     mutating func called(_ chat: Chat, now: Int64) {
         leavePlace(chat)
-        let older = bots[chat.project]!.calls.suffix(Limits.calls - 1)
-        bots[chat.project]!.calls = older + [now]
-        if freeAt.count >= Limits.chats { freeAt = freeAt.filter { $0.value > now } }
-        freeAt[chat] = now + Limits.chatPause
+        count(chat, now: now)
     }
 
-    /// A call that another node made for a chat, which counts from its turn on, is over: when it
-    /// arrived is not known, so the chat's second counts from now.
+    private mutating func count(_ chat: Chat, now: Int64) {
+        bots[chat.project, default: Bot()].calls.append(now)
+        if bots[chat.project]!.calls.count > Limits.calls {
+            bots[chat.project]!.calls.removeFirst()
+        }
+        if freeAt.count >= sweepAt {
+            freeAt = freeAt.filter { $0.value > now }
+            sweepAt = max(Limits.chats, 2 * freeAt.count)
+        }
+        freeAt[chat] = max(freeAt[chat] ?? .min, now + Limits.chatPause)
+    }
+
+    /// An upload is over. When it arrived is not known, so it counts as a call made now.
     mutating func ended(_ chat: Chat, now: Int64) {
-        freeAt[chat] = now + Limits.chatPause
+        count(chat, now: now)
+        bots[chat.project]!.uploads.remove(chat)
         endTrial(chat)
     }
 

@@ -13,6 +13,11 @@ struct DescriptorBudget: Hashable {
     static let maxOperations = 1024
     /// For dialled peers, hooks and the smaller Bot API pools, beside `limits.botConnections`.
     static let otherOutgoing = 256
+    /// Without `limits.botConnections`: the connections for messages that are always allowed, that
+    /// are set aside before the public listener's, and that are allowed at most.
+    static let defaultBotConnections = (least: 16, reserved: 256, most: 8192)
+    /// The highest `botPoolScale`, at which the smaller Bot API pools fit into `otherOutgoing`.
+    static let maxBotPoolScale = 8
     /// The kernel's default ceiling; an unlimited hard limit is taken as this.
     private static let ceiling: rlim_t = 1 << 20
 
@@ -24,6 +29,10 @@ struct DescriptorBudget: Hashable {
     let operations: Int
     /// Connections that the public listener accepts at a time.
     let publicConnections: Int
+    /// Connections to the Bot API for the messages of all bots.
+    let botConnections: Int
+    /// The size of the smaller Bot API pools, as a multiple of one bot's limit.
+    let botPoolScale: Int
     private let configured: Int
 
     /// The shares of `limit` descriptors.
@@ -39,8 +48,14 @@ struct DescriptorBudget: Hashable {
         configured = limits.connections
         peers = min(max(spare / 8, 8), PeerLinks.maxAccepted)
         operations = min(max(spare / 16, 4), Self.maxOperations)
-        let outgoing = min(max(spare / 8, 8), limits.botConnections + Self.otherOutgoing)
+        let bot = Self.defaultBotConnections
+        let outgoing = min(
+            max(spare / 8, 8), (limits.botConnections ?? bot.reserved) + Self.otherOutgoing)
         publicConnections = min(limits.connections, spare - peers - operations - outgoing)
+        let left = spare - peers - operations - publicConnections
+        let other = min(left / 2, Self.otherOutgoing)
+        botConnections = limits.botConnections ?? min(max(left - other, bot.least), bot.most)
+        botPoolScale = max(1, Self.maxBotPoolScale * other / Self.otherOutgoing)
     }
 
     /// Raises the soft limit to the hard limit and returns the limit in force.

@@ -2,18 +2,20 @@ import Wire
 
 /// Messages not known to be delivered, in order for each chat.
 struct Outbox: Equatable, Sendable {
-    /// A chat's first queued message and when it may go; by project, then that.
+    /// A chat's first queued message and when it may go; by project, then lane, then that.
     private struct Ready: Hashable, Comparable, Sendable {
         var project: ProjectID
-        var time: LogTime
-        var id: OutboxID
+        var lane = OutboxLane.agent
+        var time = LogTime(milliseconds: .min)
+        var id = OutboxID(.min)
         static func < (a: Ready, b: Ready) -> Bool {
             if a.project != b.project { return a.project < b.project }
+            if a.lane != b.lane { return a.lane < b.lane }
             return a.time != b.time ? a.time < b.time : a.id < b.id
         }
-        /// Before all of a project.
-        static func first(of project: ProjectID) -> Ready {
-            Ready(project: project, time: LogTime(milliseconds: .min), id: OutboxID(.min))
+        /// The order without regard to lanes.
+        static func isEarlier(_ a: Ready, _ b: Ready) -> Bool {
+            (a.project, a.time, a.id) < (b.project, b.time, b.id)
         }
     }
     /// A message that failed or may have arrived; by project, then message.
@@ -66,17 +68,47 @@ struct Outbox: Equatable, Sendable {
     /// with thousands waiting hides no other.
     func ready(at time: LogTime, limit: Int) -> [OutboxMessage] {
         projects.flatMap { project in
-            ready.ascending(after: .first(of: project), limit: limit)
-                .prefix { $0.project == project && $0.time <= time }.map { messages[$0.id]! }
+            OutboxLane.allCases.flatMap { lane in
+                ready.ascending(after: Ready(project: project, lane: lane), limit: limit)
+                    .prefix { $0.project == project && $0.lane == lane && $0.time <= time }
+            }.sorted(by: Ready.isEarlier).prefix(limit).map { messages[$0.id]! }
         }
     }
 
+    /// The first accepted message of a lane that is due: retries, then the oldest.
+    func first(
+        of project: ProjectID, in lane: OutboxLane, at time: LogTime,
+        where accepts: (OutboxMessage) -> Bool
+    ) -> OutboxMessage? {
+        func search(from earliest: Int64, through latest: Int64) -> OutboxMessage? {
+            var from = Ready(project: project, lane: lane, time: LogTime(milliseconds: earliest))
+            while let entry = firstInLane(notBefore: from), entry.time.milliseconds <= latest {
+                let message = messages[entry.id]!
+                if accepts(message) { return message }
+                (from.time, from.id) = (entry.time, OutboxID(entry.id.rawValue + 1))
+            }
+            return nil
+        }
+        return search(from: .min + 1, through: time.milliseconds)
+            ?? search(from: .min, through: .min)
+    }
+
+    private func firstInLane(notBefore from: Ready) -> Ready? {
+        guard let entry = ready.firstNotBefore(from) else { return nil }
+        return entry.project == from.project && entry.lane == from.lane ? entry : nil
+    }
+
+    /// Whether a project has a chat whose next message is queued.
+    func hasQueued(_ project: ProjectID) -> Bool {
+        ready.firstNotBefore(Ready(project: project))?.project == project
+    }
+
     /// Projects with queued messages.
-    private var projects: some Sequence<ProjectID> {
+    var projects: some Sequence<ProjectID> {
         sequence(
             state: ProjectID(.min),
             next: { from -> ProjectID? in
-                let found = ready.firstNotBefore(.first(of: from))?.project
+                let found = ready.firstNotBefore(Ready(project: from))?.project
                 if let found { from = ProjectID(found.rawValue + 1) }
                 return found
             })
@@ -91,18 +123,18 @@ struct Outbox: Equatable, Sendable {
     /// The messages with files of a node that wait or are being sent, in order.
     func held(by holder: UInt64) -> [OutboxID] { held[holder]?.ascending() ?? [] }
 
-    /// When the first message may go that may not yet.
-    func next(after time: LogTime) -> LogTime? {
-        projects.compactMap { project in
-            let later = Ready(
-                project: project, time: time.adding(milliseconds: 1), id: OutboxID(.min))
-            return ready.firstNotBefore(later).flatMap { $0.project == project ? $0.time : nil }
+    /// When a project's first message may go that may not yet.
+    func next(of project: ProjectID, after time: LogTime) -> LogTime? {
+        let later = time.adding(milliseconds: 1)
+        return OutboxLane.allCases.compactMap { lane in
+            firstInLane(notBefore: Ready(project: project, lane: lane, time: later))?.time
         }.min()
     }
 
     /// The messages that wait for a retry after `time`.
     func delayed(beyond time: LogTime) -> [OutboxMessage] {
-        ready.ascending().filter { $0.time > time }.map { messages[$0.id]! }
+        ready.ascending().filter { $0.time > time }.sorted(by: Ready.isEarlier)
+            .map { messages[$0.id]! }
     }
 
     /// Adds a message, or replaces it in another state.
@@ -151,8 +183,12 @@ struct Outbox: Equatable, Sendable {
     private mutating func refresh(_ line: inout Line, _ chat: Chat) {
         var head: Ready?
         if line.sending == nil, let id = line.ids.first(where: { messages[$0]!.state == .queued }) {
+            let hasAgent = line.ids.contains {
+                let message = messages[$0]!
+                return message.agent != .automatic && message.state == .queued
+            }
             head = Ready(
-                project: chat.project,
+                project: chat.project, lane: hasAgent ? .agent : .automatic,
                 time: messages[id]!.notBefore ?? LogTime(milliseconds: .min), id: id)
         }
         if head != line.ready {

@@ -34,6 +34,27 @@ import Wire
         return said(world, session)
     }
 
+    @Test func `A reply moves its chat ahead, and the sender reads no other message`() {
+        var (world, ana, project) = desk { $0.welcome = "Hello" }
+        world.show(ana)
+        let first = world.write(project, user: 1)
+        let second = world.write(project, user: 2)
+        world.write(project, user: 3)
+        func read(_ lane: OutboxLane) -> [SessionID] {
+            var seen: [SessionID] = []
+            _ = world.state.outboxFirst(of: project, in: lane, at: world.time) { message in
+                #expect(message.agent == .automatic)
+                seen.append(message.session)
+                return true
+            }
+            return seen
+        }
+        #expect(read(.agent).isEmpty)
+        world.done(.reply(second, by: ana, text: "hi"))
+        #expect(read(.agent) == [second])
+        #expect(read(.automatic) == [first])
+    }
+
     @Test func `A new session is welcomed, with the privacy notice, after its first message`() {
         var (world, ana, project) = desk {
             $0.welcome = "Hello {customer}, this is {project}."

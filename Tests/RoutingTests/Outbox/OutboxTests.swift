@@ -66,7 +66,8 @@ import Wire
         let later = world.time.adding(milliseconds: 3000)
         world.done(.startSending([last], epoch: 1))
         world.done(.finishSending(last, epoch: 1, .retry(notBefore: later, reason: "429")))
-        #expect(world.state.outboxNext(after: world.time) == later)
+        let project = world.state.session(late)!.project
+        #expect(world.state.outboxNext(of: project, after: world.time) == later)
     }
 
     @Test func `A message to be retried holds back its chat until its time`() {
@@ -77,7 +78,7 @@ import Wire
         let later = world.time.adding(milliseconds: 3000)
         world.done(.finishSending(first, epoch: 1, .retry(notBefore: later, reason: "429")))
         #expect(world.state.outboxReady(at: world.time, limit: 9).isEmpty)
-        #expect(world.state.outboxNext(after: world.time) == later)
+        #expect(world.state.outboxNext(of: ProjectID(2), after: world.time) == later)
         #expect(world.apply(.startSending([first], epoch: 1)) == .done(id: 0))
         world.time = later
         #expect(world.state.outboxReady(at: later, limit: 9).map(\.id) == [first])

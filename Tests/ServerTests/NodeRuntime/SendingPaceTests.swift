@@ -59,19 +59,20 @@ import Testing
         // A commit that hangs, and what gathers behind it.
         run.run(chats, milliseconds: 6000) { $0 % 2000 < 1000 ? 2000 - Int64($0 % 2000) : commit }
         #expect(run.calls.count > 10)
-        #expect(run.mostInASecond { _ in 0 } <= 25)
+        #expect(run.mostInASecond { _ in 0 } <= 30)
         // Also when the way to Telegram delays one call 0.2 s longer than the next.
         #expect(run.mostInASecond { $0 % 7 == 0 ? 200 : 0 } <= 30)
         #expect(run.mostInASecond { $0 / 5 % 2 == 0 ? 200 : 0 } <= 30)
     }
 
-    @Test func `A busy bot sends 25 a second, and holds up no other`() {
+    @Test(arguments: [0, 2, 20, 45] as [Int64])
+    func `A busy bot sends 24 a second, and holds up no other`(commit: Int64) {
         var run = Run()
-        let chats = (1...200).map { Self.chat($0) } + (1...200).map { Self.chat($0, of: 2) }
-        run.run(chats, milliseconds: 4000) { _ in 2 }
+        let chats = (1...40).map { Self.chat($0) } + (1...40).map { Self.chat($0, of: 2) }
+        run.run(chats, milliseconds: 10_000) { _ in commit }
         for project in [ProjectID(1), ProjectID(2)] {
             let count = run.calls.count { $0.chat.project == project }
-            #expect((95...100).contains(count))
+            #expect((240...255).contains(count))
         }
     }
 
@@ -89,16 +90,31 @@ import Testing
 
     @Test func `What was chosen has its place until it is called for or given up`() {
         var pace = SendingPace()
-        for user in 1...Int64(Limits.calls) {
-            #expect(pace.choose(Self.chat(user), now: 0) == .go)
+        for user in 1...Int64(Limits.chosen) {
+            #expect(pace.choose(Self.chat(user), now: user * Limits.interval) == .go)
         }
         let later = 10 * Limits.span
         #expect(pace.choose(Self.chat(99), now: later) == .waitForOthers)
         pace.gaveUp(Self.chat(1))
         #expect(pace.choose(Self.chat(99), now: later) == .go)
+        #expect(pace.choose(Self.chat(98), now: later) == .waitForOthers)
         pace.called(Self.chat(2), now: later)
-        #expect(pace.choose(Self.chat(98), now: later) == .wait(Limits.span))
-        #expect(pace.choose(Self.chat(1), now: later) == .wait(Limits.span), "it was not called")
+        #expect(pace.choose(Self.chat(1), now: later) == .go, "it was not called")
+    }
+
+    @Test func `An upload holds a place for as long as it runs`() {
+        var run = Run()
+        for user in 101...104 as ClosedRange<Int64> { run.pace.beganUpload(Self.chat(user)) }
+        run.run((1...40).map { Self.chat($0) }, milliseconds: 4000) { _ in 2 }
+        #expect(run.mostInASecond { $0 / 5 % 2 == 0 ? 200 : 0 } <= Limits.calls - 4)
+        #expect(run.calls.count > 80)
+    }
+
+    @Test func `An upload that is tried alone holds texts only briefly`() {
+        var pace = SendingPace()
+        pace.doubted(Self.chat(1), now: 0)
+        #expect(pace.choose(Self.chat(2), isUpload: true, now: Limits.doubtPause) == .go)
+        #expect(pace.choose(Self.chat(3), now: 2 * Limits.doubtPause) == .go)
     }
 
     @Test func `A new office waits a second: it does not know the last one's calls`() {
@@ -131,11 +147,10 @@ import Testing
         #expect(pace.choose(Self.chat(5), now: 33 * second) == .wait(9 * second))
     }
 
-    @Test func `A call of another node counts from its turn, and holds its chat from its end on`() {
+    @Test func `A call of another node holds its chat from its end on`() {
         var pace = SendingPace()
         let chat = Self.chat(1)
-        #expect(pace.choose(chat, now: 0) == .go)
-        pace.called(chat, now: 0)
+        #expect(pace.choose(chat, isUpload: true, now: 0) == .go)
         pace.ended(chat, now: 5 * Limits.chatPause)
         let soon = 5 * Limits.chatPause + Self.millisecond
         #expect(pace.choose(chat, now: soon) == .wait(Limits.chatPause - Self.millisecond))
@@ -146,12 +161,12 @@ import Testing
     @Test func `After calls in doubt a bot waits, and then one call alone is tried`() {
         var pace = SendingPace()
         let second = 1000 * Self.millisecond
-        for user in 1...Int64(Limits.calls) {
+        for user in 1...Limits.burst {
             #expect(pace.choose(Self.chat(user), now: 0) == .go)
             pace.called(Self.chat(user), now: 0)
         }
         // What was under way together tells it once.
-        for user in 1...Int64(Limits.calls) { pace.doubted(Self.chat(user), now: 0) }
+        for user in 1...Limits.burst { pace.doubted(Self.chat(user), now: 0) }
         var now: Int64 = 0
         for seconds in [1, 2, 4, 8, 16, 32, 60, 60] as [Int64] {
             #expect(pace.choose(Self.chat(10), now: now) == .wait(seconds * second))

@@ -1,0 +1,33 @@
+import Wire
+
+/// The priority of a chat in its bot's queue. It is derived from the messages and never stored.
+public enum OutboxLane: Comparable, Hashable, Sendable, CaseIterable {
+    /// The chat has a queued reply, file, edit or deletion. Automatic messages in front of it share
+    /// its priority, because a chat's order is kept.
+    case agent
+    /// The chat has only automatic messages queued.
+    case automatic
+}
+
+// The sender's view of the outbox. No query reads more messages than its caller rejects.
+extension RoutingState {
+    /// The projects with a chat whose next message is queued.
+    public var outboxProjects: [ProjectID] { Array(outgoing.projects) }
+
+    /// Whether a project has a chat whose next message is queued.
+    public func hasQueuedMessages(_ project: ProjectID) -> Bool { outgoing.hasQueued(project) }
+
+    /// The first message of a lane that is due, is its chat's next, and is accepted. Retries come
+    /// first, then the other messages from the oldest on.
+    public func outboxFirst(
+        of project: ProjectID, in lane: OutboxLane, at time: LogTime,
+        where accepts: (OutboxMessage) -> Bool
+    ) -> OutboxMessage? {
+        outgoing.first(of: project, in: lane, at: time, where: accepts)
+    }
+
+    /// When a project's first retry after `time` is due.
+    public func outboxNext(of project: ProjectID, after time: LogTime) -> LogTime? {
+        outgoing.next(of: project, after: time)
+    }
+}
