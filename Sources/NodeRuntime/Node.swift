@@ -371,7 +371,6 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)
-        var touchesOutbox = false
         for (_, event) in effects.events {
             switch event {
             case .projectChanged(let id):
@@ -379,14 +378,13 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 intake.projectChanged(id)
             case .linkChanged: delegate.linkChanged()
             case .outboxQueued(let id), .outboxChanged(let id):
-                touchesOutbox = true
+                delivery.changed(id)
                 fileSender.changed(id)
             case .hookChanged(let id): hookSender.poke(id)
             case .sessionChanged, .historyAdded, .agentChanged, .signedOut: break
             }
         }
         if live.isWatched { live.applied(effects) }
-        if touchesOutbox { delivery.poke() }
     }
 
     private func readEntries(_ request: Raft.EntriesRequest) {

@@ -240,7 +240,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         }
         return BotClient(
             loop: loop, url: url, tls: botTrust, proxy: botProxy, resolver: botNames,
-            maxConnections: configuration.limits.botConnections)
+            budget: descriptors)
     }
 
     private func makeSender(of node: Node) -> HookSender {

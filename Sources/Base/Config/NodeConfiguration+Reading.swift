@@ -156,7 +156,7 @@ extension NodeLimits {
         try set(\.signInsPerMinute, "signInsPerMinute", 1...10_000)
         try set(\.passwordChecks, "passwordChecks", 1...64)
         try set(\.passwordCost, "passwordCost", 10...19)
-        try set(\.botConnections, "botConnections", 1...1000)
+        botConnections = try section.number("botConnections", in: 1...1000)
         try set(\.transferStallSeconds, "transferStallSeconds", 1...3600)
         try set(\.trailingEntries, "trailingEntries", 100...100_000_000)
         try set(\.trailingMiB, "trailingMiB", 1...65_536)

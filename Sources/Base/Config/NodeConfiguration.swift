@@ -150,8 +150,8 @@ public struct NodeLimits: Sendable, Hashable {
     public var passwordChecks = 2
     /// `passwordCost`: what a password's hash costs, as the power of two that is scrypt's N.
     public var passwordCost = 17
-    /// `botConnections`: connections to the Bot API.
-    public var botConnections = 16
+    /// `botConnections`: connections to the Bot API; nil derives them from the descriptor limit.
+    public var botConnections: Int?
     /// `transferStallSeconds`: a file transfer with the Bot API may make no progress this long.
     public var transferStallSeconds = 30
     /// `trailingEntries`: so many entries stay in the log behind what every start needs.

@@ -128,12 +128,6 @@ extension RoutingState {
     public func outboxReady(at time: LogTime, limit: Int) -> [OutboxMessage] {
         outgoing.ready(at: time, limit: limit)
     }
-    /// Messages with a call under way, or about to have one.
-    public var outboxSending: [OutboxMessage] {
-        outgoing.sending.ascending().compactMap { outgoing[$0] }
-    }
-    /// When the first message may be sent that may not be yet at `time`.
-    public func outboxNext(after time: LogTime) -> LogTime? { outgoing.next(after: time) }
 
     /// The last agent chosen by a project's mode.
     public func cursor(of project: ProjectID) -> AgentID? {

@@ -111,7 +111,8 @@ def test_the_defaults():
         r"public var (\w+) = ([\d_]+)(?: << (\d+))?\n", code.split("struct NodeLimits")[1])
     defaults = {name: str(int(number) << int(shift or 0)) for name, number, shift in found}
     documented = {name: row[1] for name, row in limit_rows().items()}
-    assert documented == {**defaults, "connectionsPerAddress": "derived"}
+    assert documented == {
+        **defaults, "connectionsPerAddress": "derived", "botConnections": "derived"}
     for names, default, _ in rows(section(SETTINGS, "Settings")):
         if default.startswith('`"'):
             field, value = spans(names)[0].split(".")[-1], re.escape(default.strip('`"'))
