@@ -1,11 +1,8 @@
-import APIModels
 import Base
-import HTTP
 import Routing
-import Wire
+import Storage
 
-/// Counts the clicks on one or more links: how many, by how many people, and by a property of
-/// theirs.
+/// The figures of a report on one link or on all links of a project, read from reports.db.
 package struct ClickReport: Sendable {
     /// A property of clicks to count by.
     package enum Property: String, CaseIterable, Sendable {
@@ -13,215 +10,117 @@ package struct ClickReport: Sendable {
         case referrer, network, language
         case browser, system, device
         case node, hour, day
-        /// The link's id.
-        case link
     }
-    /// Bounds of one report.
+    /// Bounds of one report. The groups beyond them are combined as `rest`.
     enum Limits {
-        /// People's clicks in a report; the others are not looked at.
-        static let humanClicks = 1_000_000
-        /// Values of a property that are counted apart; those met later are `rest`.
-        static let counted = 100_000
-        /// Values that a report tells apart, the most frequent ones;
+        /// The most frequent values that are listed.
         static let values = 1000
-        /// of hours and days the newest.
+        /// The newest hours or days that are listed.
         static let times = 10_000
-        /// `User-Agent`s remembered with what they mean.
-        static let userAgents = 4096
     }
-    /// What values beyond the limit are counted as.
+    typealias Group = (name: String, count: ClickCount)
     static let rest = "(rest)"
 
-    /// Clicks counted together.
-    struct Count: Hashable, Sendable {
-        var total = 0
-        var human = 0
-        /// People's clicks without another of the same visitor in the window before.
-        var unique = 0
-        /// People's clicks without a fingerprint; each counts as unique.
-        var unidentified = 0
-
-        /// Adds others.
-        static func += (sum: inout Count, other: Count) {
-            sum.total += other.total
-            sum.human += other.human
-            sum.unique += other.unique
-            sum.unidentified += other.unidentified
-        }
-    }
-    private struct Visit {
-        var fingerprint: UInt64
-        var at: Int64
-        var value: Int
-    }
-
-    let links: Set<LinkID>
-    /// From when on, and until before when, by the clocks of the nodes that answered.
-    let span: Range<Int64>
+    let uniqueHours: Int
     let property: Property?
-    /// The time zone of hours and days.
     let zone: Zone
-    /// All clicks of the links in the span.
-    private(set) var all = Count()
-    /// Clicks by value, in the order of `names`.
-    private var counts: [Count] = []
-    private(set) var names: [String] = []
-    private var places: [String: Int] = [:]
-    /// The time of one click in each hour or day. Names do not sort when clocks are put back.
-    private var moments: [String: Int64] = [:]
-    private var visits: [Visit] = []
-    private var userAgents: [Text: UserAgent] = [:]
-    /// Whether the bound of clicks was met.
-    private(set) var isWhole = true
+    let all: ClickCount
+    /// The clicks by `property`: the most frequent value first, or in order of time.
+    private(set) var groups: [Group] = []
+    /// Empty in a report on one link.
+    private(set) var byLink: [LinkID: ClickCount] = [:]
+    let outcomes: [LinkID: LinkOutcome]
+    let interval: SeriesInterval?
+    /// The series, including periods without clicks.
+    private(set) var periods: [(span: Range<Int64>, count: ClickCount)] = []
 
-    /// A report on nothing yet.
-    package init(
-        _ links: Set<LinkID>, in span: Range<Int64>, by property: Property?, zone: Zone = .utc
-    ) {
-        self.links = links
-        self.span = span
+    /// Reads a report. `series` adds the clicks of every hour or day in a range.
+    package static func read(
+        _ store: ReportStore, _ query: LinkQuery, by property: Property?, zone: Zone = .utc,
+        series: (interval: SeriesInterval, span: Range<Int64>)? = nil
+    ) throws(StorageError) -> ClickReport {
+        let periods = series.map { $0.interval.periods(of: $0.span, in: zone) } ?? []
+        var report = try store.readLinks(query) { (reader) throws(StorageError) in
+            try ClickReport(reader, query, property, zone, series?.interval, periods)
+        }
+        report.limitGroups()
+        return report
+    }
+
+    private init(
+        _ reader: LinkReader, _ query: LinkQuery, _ property: Property?, _ zone: Zone,
+        _ interval: SeriesInterval?, _ spans: [Range<Int64>]
+    ) throws(StorageError) {
+        uniqueHours = query.uniqueHours
         self.property = property
         self.zone = zone
+        self.interval = interval
+        all = try reader.total()
+        outcomes = try reader.outcomes()
+        if case .project = query.scope { byLink = try reader.clicksByLink() }
+        if !spans.isEmpty {
+            periods = zip(spans, try reader.clicks(in: spans)).map { (span: $0, count: $1) }
+        }
+        if let property { groups = try groups(reader, by: property) }
     }
 
-    /// Takes a click; those of other links and times are passed over.
-    mutating func take(_ click: Click) {
-        guard links.contains(click.link), span.contains(click.at.milliseconds) else { return }
-        guard visits.count < Limits.humanClicks else {
-            isWhole = false
-            return
+    private func groups(_ reader: LinkReader, by property: Property) throws(StorageError) -> [Group]
+    {
+        func values(_ property: ClickProperty) throws(StorageError) -> [Group] {
+            try reader.clicks(by: property, total: all).map { (name: $0, count: $1) }
         }
-        let place = property.map { self.place(of: value(of: click, $0)) }
-        if let place, isOverTime, counts[place].total == 0 {
-            moments[names[place]] = click.at.milliseconds
+        switch property {
+        case .source: return try values(.source)
+        case .medium: return try values(.medium)
+        case .campaign: return try values(.campaign)
+        case .term: return try values(.term)
+        case .content: return try values(.content)
+        case .referrer: return try values(.referrer)
+        case .network: return try values(.network)
+        case .language: return try values(.language)
+        case .browser: return try values(.browser)
+        case .system: return try values(.system)
+        case .device: return try values(.device)
+        case .node: return try values(.node)
+        case .hour: return try times(reader, .hour)
+        case .day: return try times(reader, .day)
         }
-        all.total += 1
-        if let place { counts[place].total += 1 }
-        guard click.flag == .human else { return }
-        all.human += 1
-        if let place { counts[place].human += 1 }
-        visits.append(
-            Visit(
-                fingerprint: click.fingerprint, at: click.at.milliseconds, value: place ?? -1))
     }
 
-    /// Every value with its count: the most frequent first, times in their order, and last what is
-    /// not told apart.
-    ///
-    /// A visitor counts once, with the value of the click that counts, and again after a window
-    /// without a click. Links are told apart: a visitor counts once for each, as in the link's own
-    /// report.
-    mutating func finish(windowMilliseconds: Int64) -> [(name: String, count: Count)] {
-        visits.sort { ($0.fingerprint, $0.at) < ($1.fingerprint, $1.at) }
-        for visit in uniqueVisits(windowMilliseconds, ofEachValue: false) {
-            ClickReport.count(visit, in: &all)
-            guard property != .link, visit.value >= 0 else { continue }
-            ClickReport.count(visit, in: &counts[visit.value])
+    /// The local hours or days that have clicks, oldest first.
+    private func times(
+        _ reader: LinkReader, _ interval: SeriesInterval
+    ) throws(StorageError) -> [Group] {
+        var spans: [Range<Int64>] = []
+        while let start = try reader.nextClick(from: spans.last?.upperBound ?? .min) {
+            let ahead = start..<start + 2 * interval.milliseconds
+            spans.append(interval.periods(of: ahead, in: zone)[0])
         }
-        if property == .link {
-            visits.sort { ($0.value, $0.fingerprint, $0.at) < ($1.value, $1.fingerprint, $1.at) }
-            for visit in uniqueVisits(windowMilliseconds, ofEachValue: true) {
-                ClickReport.count(visit, in: &counts[visit.value])
+        return zip(spans, try reader.clicks(in: spans)).compactMap { span, count in
+            guard count.total > 0 else { return nil }
+            let time = zone.text(span.lowerBound)
+            switch interval {
+            // `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
+            case .hour: return (name: "\(time.prefix(13)):00\(time.dropFirst(23))", count: count)
+            case .day: return (name: String(time.prefix(10)), count: count)
             }
         }
-        visits = []
-        return told(zip(names, counts).map { (name: $0, count: $1) })
     }
 
-    private var isOverTime: Bool { property == .hour || property == .day }
-
-    private func told(_ found: [(name: String, count: Count)]) -> [(name: String, count: Count)] {
-        let sorted = found.sorted { a, b in
-            isOverTime
-                ? moments[a.name, default: 0] < moments[b.name, default: 0]
-                : (b.count.total, a.name) < (a.count.total, b.name)
+    private mutating func limitGroups() {
+        var listed = groups.filter { $0.name != Self.rest }
+        if property == .hour || property == .day {
+            listed = listed.suffix(Limits.times)
+        } else {
+            listed.sort { ($1.count.total, $0.name) < ($0.count.total, $1.name) }
+            listed = Array(listed.prefix(Limits.values))
         }
-        // Every link of a project has its own line.
-        guard property != .link else { return sorted }
-        let values = sorted.filter { $0.name != ClickReport.rest }
-        let told = isOverTime ? values.suffix(Limits.times) : values.prefix(Limits.values)
-        guard told.count < found.count else { return Array(told) }
-        var rest = found.first { $0.name == ClickReport.rest }?.count ?? Count()
-        let others = isOverTime ? values.dropLast(told.count) : values.dropFirst(told.count)
-        for other in others { rest += other.count }
-        return Array(told) + [(name: ClickReport.rest, count: rest)]
-    }
-
-    /// The visits that count, of the sorted ones.
-    private func uniqueVisits(_ windowMilliseconds: Int64, ofEachValue: Bool) -> [Visit] {
-        visits.indices.compactMap { place in
-            let visit = visits[place]
-            guard visit.fingerprint != 0, place > 0 else { return visit }
-            let before = visits[place - 1]
-            let isSame =
-                before.fingerprint == visit.fingerprint
-                && (!ofEachValue || before.value == visit.value)
-            return isSame && visit.at - before.at < windowMilliseconds ? nil : visit
+        if listed.count < groups.count {
+            let names = Set(listed.map(\.name))
+            var rest = ClickCount()
+            for group in groups where !names.contains(group.name) { rest += group.count }
+            listed.append((name: Self.rest, count: rest))
         }
-    }
-
-    private static func count(_ visit: Visit, in count: inout Count) {
-        count.unique += 1
-        if visit.fingerprint == 0 { count.unidentified += 1 }
-    }
-
-    private mutating func place(of value: String) -> Int {
-        if let place = places[value] { return place }
-        if property != .link, names.count >= Limits.counted, value != ClickReport.rest {
-            return place(of: ClickReport.rest)
-        }
-        places[value] = names.count
-        names.append(value)
-        counts.append(Count())
-        return names.count - 1
-    }
-
-    private mutating func value(of click: Click, _ property: Property) -> String {
-        switch property {
-        case .source, .medium, .campaign, .term, .content:
-            ClickReport.parameter(Text("utm_" + property.rawValue), of: click)
-        case .referrer: ClickReport.host(of: click.referrer)
-        case .network: VisitorAddress.kept(click.address, .truncated).string
-        case .language: ClickReport.language(of: click)
-        case .browser: userAgent(of: click).family
-        case .system: userAgent(of: click).system
-        case .device: click.flag == .human ? userAgent(of: click).device : "machine"
-        case .node: "\(click.node)"
-        case .hour: ClickReport.hour(of: click.at.text(in: zone))
-        case .day: String(click.at.text(in: zone).prefix(10))
-        case .link: "\(click.link)"
-        }
-    }
-
-    /// `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
-    private static func hour(of time: String) -> String {
-        "\(time.prefix(13)):00\(time.dropFirst(23))"
-    }
-
-    private mutating func userAgent(of click: Click) -> UserAgent {
-        if let known = userAgents[click.userAgent] { return known }
-        if userAgents.count >= Limits.userAgents { userAgents = [:] }
-        let agent = UserAgent(click.userAgent)
-        userAgents[click.userAgent] = agent
-        return agent
-    }
-
-    /// A query parameter of a click; empty if it has none.
-    static func parameter(_ name: Text, of click: Click) -> String {
-        URLEncoding.items(click.query.utf8).first { $0.name == name }?.value.string ?? ""
-    }
-
-    /// The host of the page that led to the link.
-    static func host(of referrer: Text) -> String {
-        let text = referrer.string
-        guard let scheme = text.firstRange(of: "://") else { return "" }
-        let authority = text[scheme.upperBound...].prefix { !"/?#".contains($0) }
-        let host = authority.split(separator: "@").last ?? ""
-        return host.lowercased()
-    }
-
-    /// The language that a visitor likes best.
-    static func language(of click: Click) -> String {
-        click.language.string.prefix { $0 != "," && $0 != ";" }.lowercased()
+        groups = listed
     }
 }

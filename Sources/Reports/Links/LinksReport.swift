@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Routing
+import Storage
 import Wire
 
 extension API {
@@ -17,7 +18,7 @@ extension API {
         var index: String
         var project: String
         var uniqueHours: Int
-        /// False when there were more clicks than a report takes.
+        /// False while the node is still building its report index.
         var whole: Bool
         /// From when on the clicks are kept, and so counted; null: all are.
         @Null var keptSince: String?
@@ -29,27 +30,33 @@ extension API {
         var attribution: LinkReport.Attribution
         /// The most clicked first, links that nobody clicked in their order.
         var items: [Item]
+        @Null var by: String?
+        /// The clicks on all links, by the property `by`.
+        var groups: [LinkReport.Item]
+        @Null var interval: String?
+        var periods: [LinkReport.Period]
 
         package init(
-            index: String, _ project: ProjectID, _ links: [Link], _ scan: ReportScan,
-            uniqueHours: Int, keptSince: LogTime?, zone: Zone
+            index: String, _ project: ProjectID, _ links: [Link], _ report: ClickReport,
+            isWhole: Bool, keptSince: LogTime?
         ) {
             self.index = index
             self.project = "\(project)"
-            self.uniqueHours = uniqueHours
-            self.keptSince = keptSince?.text(in: zone)
-            whole = scan.report.isWhole
-            var clicksOf: [String: ClickReport.Count] = [:]
-            for (name, count) in scan.counts { clicksOf[name] = count }
-            let attributions = scan.outcomes.everyAttribution()
-            var (funnels, led) = (LinkFunnel(), LinkAttribution())
+            self.keptSince = keptSince?.text(in: report.zone)
+            uniqueHours = report.uniqueHours
+            whole = isWhole
+            by = report.property?.rawValue
+            groups = report.groups.map(LinkReport.Item.init)
+            interval = report.interval?.rawValue
+            periods = LinkReport.Period.all(of: report)
+            var sum = LinkOutcome()
             var items: [Item] = []
             for link in links {
-                let clicks = clicksOf["\(link.id)"] ?? .init()
-                let funnel = scan.outcomes.funnel(of: link.id)
-                let attribution = attributions[link.id] ?? .init()
-                funnels += funnel
-                led += attribution
+                let clicks = report.byLink[link.id] ?? ClickCount()
+                let outcome = report.outcomes[link.id] ?? LinkOutcome()
+                let (funnel, attribution) = (outcome.funnel, outcome.attribution)
+                sum.funnel += funnel
+                sum.attribution += attribution
                 items.append(
                     Item(
                         link: "\(link.id)", name: link.settings.name.string,
@@ -60,9 +67,9 @@ extension API {
             self.items = items.enumerated().sorted { a, b in
                 (b.element.clicks.total, a.offset) < (a.element.clicks.total, b.offset)
             }.map(\.element)
-            clicks = .init(scan.report.all)
-            funnel = .init(funnels, of: scan.report.all.human)
-            attribution = .init(led)
+            clicks = .init(report.all)
+            funnel = .init(sum.funnel, of: report.all.human)
+            attribution = .init(sum.attribution)
         }
     }
 }
@@ -84,15 +91,28 @@ extension API.LinkReport.Attribution {
     }
 }
 
+extension API.LinkReport.Item {
+    static func rows(_ items: [Self]) -> [[String]] {
+        [["value", "total", "human", "unique", "unidentified"]]
+            + items.map { item in
+                [item.value]
+                    + [item.total, item.human, item.unique, item.unidentified].map { "\($0)" }
+            }
+    }
+}
+
+extension API.LinkReport.Period {
+    static func rows(_ periods: [Self]) -> [[String]] {
+        let head = ["from", "to"] + API.LinkReport.Clicks.columns
+        return [head] + periods.map { [$0.from, $0.to] + $0.clicks.cells }
+    }
+}
+
 extension API.LinkReport: ReportTables {
     package func rows(_ part: ReportPart) -> [[String]] {
         switch part {
-        case .breakdown:
-            [["value", "total", "human", "unique", "unidentified"]]
-                + items.map { item in
-                    [item.value]
-                        + [item.total, item.human, item.unique, item.unidentified].map { "\($0)" }
-                }
+        case .breakdown, .groups: Item.rows(items)
+        case .periods: Period.rows(periods)
         case .totals: [Clicks.columns, clicks.cells]
         case .funnel: [Funnel.columns, funnel.cells]
         case .attribution: [Attribution.columns, attribution.cells]
@@ -114,6 +134,8 @@ extension API.LinksReport: ReportTables {
                     [item.link, item.name, item.code] + item.clicks.cells
                         + item.funnel.cells.dropFirst() + item.attribution.cells
                 }
+        case .groups: API.LinkReport.Item.rows(groups)
+        case .periods: API.LinkReport.Period.rows(periods)
         case .totals: [API.LinkReport.Clicks.columns, clicks.cells]
         case .funnel: [API.LinkReport.Funnel.columns, funnel.cells]
         case .attribution: [API.LinkReport.Attribution.columns, attribution.cells]

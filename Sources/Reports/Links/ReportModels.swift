@@ -1,6 +1,8 @@
 import APIModels
 import Base
+import HTTP
 import Routing
+import Storage
 import Wire
 
 extension API {
@@ -12,7 +14,7 @@ extension API {
             var other: Int
             var unique: Int
             var unidentified: Int
-            init(_ count: ClickReport.Count) {
+            init(_ count: ClickCount) {
                 total = count.total
                 human = count.human
                 other = count.total - count.human
@@ -26,6 +28,27 @@ extension API {
             var human: Int
             var unique: Int
             var unidentified: Int
+            init(_ group: ClickReport.Group) {
+                value = group.name
+                total = group.count.total
+                human = group.count.human
+                unique = group.count.unique
+                unidentified = group.count.unidentified
+            }
+        }
+        /// An hour or a day of a series.
+        struct Period: Encodable {
+            var from: String
+            var to: String
+            var clicks: Clicks
+
+            static func all(of report: ClickReport) -> [Period] {
+                report.periods.map { span, count in
+                    Period(
+                        from: report.zone.text(span.lowerBound),
+                        to: report.zone.text(span.upperBound), clicks: Clicks(count))
+                }
+            }
         }
         struct Funnel: Encodable {
             var clicks: Int
@@ -57,7 +80,7 @@ extension API {
         var index: String
         var link: String
         var uniqueHours: Int
-        /// False when there were more clicks than a report takes.
+        /// False while the node is still building its report index.
         var whole: Bool
         /// From when on the clicks are kept, and so counted; null: all are.
         @Null var keptSince: String?
@@ -66,26 +89,25 @@ extension API {
         var attribution: Attribution
         @Null var by: String?
         var items: [Item]
+        @Null var interval: String?
+        var periods: [Period]
 
         package init(
-            index: String, _ id: LinkID, _ scan: ReportScan, uniqueHours: Int,
-            keptSince: LogTime?
+            index: String, _ id: LinkID, _ report: ClickReport, isWhole: Bool, keptSince: LogTime?
         ) {
+            let outcome = report.outcomes[id] ?? LinkOutcome()
             self.index = index
-            self.keptSince = keptSince?.text(in: scan.report.zone)
-            self.uniqueHours = uniqueHours
-            let report = scan.report
+            self.keptSince = keptSince?.text(in: report.zone)
+            uniqueHours = report.uniqueHours
             link = "\(id)"
-            whole = report.isWhole
+            whole = isWhole
             clicks = Clicks(report.all)
-            funnel = Funnel(scan.outcomes.funnel(of: id), of: report.all.human)
-            attribution = Attribution(scan.outcomes.attribution(of: id))
+            funnel = Funnel(outcome.funnel, of: report.all.human)
+            attribution = Attribution(outcome.attribution)
             by = report.property?.rawValue
-            items = scan.counts.map { name, count in
-                Item(
-                    value: name, total: count.total, human: count.human, unique: count.unique,
-                    unidentified: count.unidentified)
-            }
+            items = report.groups.map(Item.init)
+            interval = report.interval?.rawValue
+            periods = Period.all(of: report)
         }
     }
 
@@ -130,7 +152,8 @@ extension API {
             referrer = click.referrer.string
             language = click.language.string
             query = click.query.string
-            func utm(_ name: Text) -> String { ClickReport.parameter(name, of: click) }
+            let items = URLEncoding.items(click.query.utf8)
+            func utm(_ name: Text) -> String { items.first { $0.name == name }?.value.string ?? "" }
             self.utm = UTM(
                 source: utm("utm_source"), medium: utm("utm_medium"),
                 campaign: utm("utm_campaign"), term: utm("utm_term"),

@@ -8,6 +8,10 @@ package enum ReportPart: String, CaseIterable {
     case funnel
     /// Whom it led here first, and last.
     case attribution
+    /// Clicks by value, also for all links of a project.
+    case groups
+    /// Clicks in every hour or day.
+    case periods
 }
 
 /// A report that can be had as tables.

@@ -13,6 +13,8 @@ import Wire
 extension APIServer {
     /// Most clicks on a page.
     private static let maxPageClicks = 500
+    /// Rows read in one step.
+    private static let stepClicks = 1000
 
     private struct ClickPage: Sendable {
         var clicks: [Click] = []
@@ -40,7 +42,7 @@ extension APIServer {
     private func fill(_ page: ClickPage, on link: LinkID, limit: Int, zone: Zone, _ call: APICall) {
         read(call) { reader throws(StorageError) in
             var page = page
-            let rows = try reader.scan(.click, after: page.position, limit: ReportScan.Limits.rows)
+            let rows = try reader.scan(.click, after: page.position, limit: APIServer.stepClicks)
             for row in rows {
                 page.position = (row.major, row.minor)
                 // The checksum held, so a row that does not decode is from a newer release.
@@ -48,7 +50,7 @@ extension APIServer {
                 page.clicks.append(click)
                 if page.clicks.count == limit { return page }
             }
-            if rows.count < ReportScan.Limits.rows { page.position = nil }
+            if rows.count < APIServer.stepClicks { page.position = nil }
             return page
         } completion: { [self] page in
             if page.clicks.count < limit, page.position != nil {

@@ -7,15 +7,8 @@ import Routing
 import Storage
 import Wire
 
-/// Reports on links, for managers of their projects: what is in state.db, read in steps on the
-/// query thread.
+/// Reports on links, for managers of their projects. They are read from reports.db.
 extension APIServer {
-    /// Bounds of reports.
-    enum ReportLimits {
-        /// The longest window of unique clicks, in hours.
-        static let uniqueHours = 24 * 366
-    }
-
     func addReportRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/links/*/report", &routes) { server, call throws(Problem) in
             try server.reportLink(call)
@@ -31,54 +24,45 @@ extension APIServer {
     // MARK: Counting
 
     private func reportLink(_ call: APICall) throws(Problem) {
-        let link = try managedLink(call)
-        var question = try LinkQuestion(call)
-        question.keptSince = state.clicksKeptSince(on: link.id, at: logTime)
-        let scan = ReportScan(
-            ClickReport([link.id], in: question.span, by: question.property, zone: question.zone))
-        try call.hold(quotas.reports)
-        readOn(call, scan, question) { [question] index in
-            API.LinkReport(
-                index: index, link.id, scan, uniqueHours: question.uniqueHours,
-                keptSince: question.keptSince)
+        let managed = try managedLink(call)
+        let (link, project) = (managed.id, managed.settings.project)
+        var question = try LinkQuestion(call, now: logTime)
+        let since = state.clicksKeptSince(on: link, at: logTime)
+        question.keptSince = since
+        try answer(call, question, on: .link(link, of: project)) { index, report, isWhole in
+            API.LinkReport(index: index, link, report, isWhole: isWhole, keptSince: since)
         }
     }
 
     /// All links of a project side by side.
     private func compareLinks(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        var question = try LinkQuestion(call)
-        question.keptSince = project.settings.clicksKeptSince(at: logTime)
-        let links = state.links.filter { $0.settings.project == project.id }
-        let scan = ReportScan(
-            ClickReport(Set(links.map(\.id)), in: question.span, by: .link))
-        try call.hold(quotas.reports)
-        readOn(call, scan, question) { [question] index in
-            API.LinksReport(
-                index: index, project.id, links, scan,
-                uniqueHours: question.uniqueHours, keptSince: question.keptSince,
-                zone: question.zone)
+        var question = try LinkQuestion(call, now: logTime)
+        let (id, since) = (project.id, project.settings.clicksKeptSince(at: logTime))
+        question.keptSince = since
+        let links = state.links.filter { $0.settings.project == id }
+        try answer(call, question, on: .project(id)) { index, report, isWhole in
+            API.LinksReport(index: index, id, links, report, isWhole: isWhole, keptSince: since)
         }
     }
 
-    private func readOn<Report: Encodable & Sendable & ReportTables>(
-        _ call: APICall, _ scan: ReportScan, _ question: LinkQuestion,
-        _ report: @escaping @Sendable (_ index: String) -> Report
-    ) {
-        let window = Int64(question.uniqueHours) * 3_600_000
-        read(call) { reader throws(StorageError) in
-            let goesOn = try scan.step(reader)
-            // Sorting a million clicks would hold the loop up.
-            if !goesOn { scan.finish(windowMilliseconds: window) }
-            return goesOn
-        } completion: { [self] goesOn in
-            if goesOn { return readOn(call, scan, question, report) }
-            let index = "\(appliedIndex)"
+    private func answer<Model: Encodable & Sendable & ReportTables>(
+        _ call: APICall, _ question: LinkQuestion, on scope: LinkQuery.Scope,
+        _ model: @escaping @Sendable (_ index: String, ClickReport, _ isWhole: Bool) -> Model
+    ) throws(Problem) {
+        try call.hold(quotas.reports)
+        let query = LinkQuery(scope, in: question.span, uniqueHours: question.uniqueHours)
+        let index = "\(appliedIndex)"
+        // CSV has no field that could mark a result as partial.
+        readReport(call, acceptsPartial: question.table == nil) { store throws(StorageError) in
+            try ClickReport.read(
+                store, query, by: question.property, zone: question.zone, series: question.series)
+        } completion: { [self] report, isWhole in
             guard let table = question.table else {
-                return respondLarge(call) { JSON.encode(report(index)) }
+                return respondLarge(call) { JSON.encode(model(index, report, isWhole)) }
             }
             respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                table.form.prefix + CSV.bytes(report(index).rows(table.part))
+                table.form.prefix + CSV.bytes(model(index, report, isWhole).rows(table.part))
             }
         }
     }
@@ -92,6 +76,8 @@ struct LinkQuestion {
     /// The part that is asked for as a table; nil: all of it, as JSON.
     let table: (part: ReportPart, form: CSV.Form)?
     let zone: Zone
+    /// The requested series, if any.
+    private(set) var series: (interval: SeriesInterval, span: Range<Int64>)?
     /// From when on clicks are kept; nil: all are.
     var keptSince: LogTime?
 
@@ -101,7 +87,7 @@ struct LinkQuestion {
         return asked.clamped(to: since ..< .max)
     }
 
-    init(_ call: APICall) throws(Problem) {
+    init(_ call: APICall, now: LogTime) throws(Problem) {
         let from = try call.moment("from") ?? .min
         let to = try call.moment("to") ?? .max
         guard from < to else {
@@ -109,15 +95,14 @@ struct LinkQuestion {
         }
         asked = from..<to
         property = try call.parameter("by").map { word throws(Problem) in
-            guard let property = ClickReport.Property(rawValue: word), property != .link else {
-                let words = ClickReport.Property.allCases.filter { $0 != .link }
-                    .map(\.rawValue).joined(separator: ", ")
+            guard let property = ClickReport.Property(rawValue: word) else {
+                let words = ClickReport.Property.allCases.map(\.rawValue).joined(separator: ", ")
                 throw .invalid("The parameter by must be one of \(words).")
             }
             return property
         }
         uniqueHours = try call.number(
-            "uniqueHours", default: 24, in: 1...APIServer.ReportLimits.uniqueHours)
+            "uniqueHours", default: 24, in: 1...LinkQuery.maxUniqueHours)
         let part = try call.parameter("what").map { word throws(Problem) in
             guard let part = ReportPart(rawValue: word) else {
                 let words = ReportPart.allCases.map(\.rawValue).joined(separator: ", ")
@@ -127,5 +112,9 @@ struct LinkQuestion {
         }
         table = try call.csv.map { (part: part ?? .breakdown, form: $0) }
         zone = try call.zone
+        guard call.parameter("interval") != nil || part == .periods else { return }
+        guard from != .min else { throw .invalid("A series requires the parameter from.") }
+        let covered = from..<(to == .max ? max(from, now.milliseconds) + 1 : to)
+        series = (try call.interval(over: covered), covered)
     }
 }

@@ -2,7 +2,7 @@ import Testing
 import Wire
 
 @testable import Routing
-@testable import Reports
+@testable import Storage
 
 /// Whom a link led here first, and whom last.
 @Suite struct AttributionTests {

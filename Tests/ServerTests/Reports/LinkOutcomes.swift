@@ -1,5 +1,9 @@
 import Routing
 
+@testable import Storage
+
+/// The full scan of sessions that reports.db must agree with.
+///
 /// What became of the clicks on some links: whom each led here, and how far they got.
 struct LinkOutcomes: Sendable {
     /// The links.
@@ -74,5 +78,24 @@ struct LinkOutcomes: Sendable {
         if isTheirs(last) || lastOf[customer] != nil {
             lastOf[customer] = isTheirs(last) ? last.link : nil
         }
+    }
+}
+
+extension LinkFunnel {
+    /// Takes so many tokens of a session, with what happened in it.
+    mutating func take(_ tokens: Int, in session: Session, _ history: [HistoryItem]) {
+        starts += tokens
+        guard session.assignedAt != nil else { return }
+        assigned += tokens
+        let isAnswered = history.contains { item in
+            if case .outbound(let outbound) = item.what {
+                outbound.agent != .automatic
+            } else {
+                false
+            }
+        }
+        guard isAnswered else { return }
+        firstReplies += tokens
+        if session.state == .completed { completed += tokens }
     }
 }

@@ -1,4 +1,3 @@
-import Routing
 import Wire
 
 /// What is kept of a visitor's address.

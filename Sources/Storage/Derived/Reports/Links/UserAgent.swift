@@ -2,13 +2,13 @@ import Wire
 
 /// What a `User-Agent` tells: the browser's family, the system and the kind of device. A guess by
 /// the words that browsers write; who writes others is "other".
-struct UserAgent: Hashable, Sendable {
+package struct UserAgent: Hashable, Sendable {
     /// "Chrome", "Safari", ...
-    let family: String
+    package let family: String
     /// "Android", "iOS", "Windows", ...
-    let system: String
+    package let system: String
     /// "phone", "tablet" or "desktop"; "other" where nothing tells.
-    let device: String
+    package let device: String
 
     /// Words and what they mean, the first that occurs decides: browsers name their ancestors too.
     private static let families: [(word: String, name: String)] = [
@@ -24,7 +24,7 @@ struct UserAgent: Hashable, Sendable {
     ]
 
     /// What these bytes tell.
-    init(_ text: Text) {
+    package init(_ text: Text) {
         let words = text.string
         family = UserAgent.families.first { words.contains($0.word) }?.name ?? "other"
         system = UserAgent.systems.first { words.contains($0.word) }?.name ?? "other"

@@ -1,0 +1,18 @@
+/// What became of the clicks on a link.
+package struct LinkOutcome: Hashable, Sendable {
+    package var funnel = LinkFunnel()
+    package var attribution = LinkAttribution()
+
+    /// The outcome of a link that led nowhere.
+    package init() {}
+
+    init(_ sums: LinkCounters.Sums) {
+        func sum(_ measure: OutcomeClaims.Measure) -> Int { Int(sums[measure.rawValue]) }
+        funnel = LinkFunnel(
+            starts: sum(.starts), assigned: sum(.assigned), firstReplies: sum(.firstReplies),
+            completed: sum(.completed))
+        attribution = LinkAttribution(
+            sessionsFirst: sum(.sessionsFirst), sessionsLast: sum(.sessionsLast),
+            customersFirst: sum(.customersFirst), customersLast: sum(.customersLast))
+    }
+}

@@ -1,0 +1,57 @@
+import Routing
+
+/// The link reports in reports.db: keeps the counters equal to the clicks and sessions of state.db.
+struct LinkTables: ReportAggregate {
+    static let version = 1
+    static let schema = LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema
+
+    let sql: StatementCache
+    let claims: OutcomeClaims
+    private(set) var counters: LinkCounters
+    private let clicks: ClickRows
+    private var parser = ClickParser()
+    /// The API never moves a link to another project, so these stay valid.
+    private var projects: [LinkID: ProjectID] = [:]
+
+    init(_ database: Database) throws(StorageError) {
+        sql = StatementCache(database)
+        claims = OutcomeClaims(sql)
+        counters = LinkCounters(sql)
+        clicks = ClickRows(sql)
+    }
+
+    mutating func take(_ change: ReportChange) throws(StorageError) {
+        switch change {
+        case .click(let key, let click, let reader): try replace(key, click, reader)
+        case .session(let id, let session, let history):
+            try claims.replace(id, session, history, &counters)
+        case .onlineSpan: break
+        }
+    }
+
+    mutating func flush() throws(StorageError) { try counters.flush() }
+
+    private mutating func replace(
+        _ name: ClickKey, _ click: Click?, _ reader: StateReader
+    ) throws(StorageError) {
+        let key = [Int64(bitPattern: name.epoch), Int64(bitPattern: name.sequence)]
+        if let old = try clicks.row(key) { try clicks.remove(old, &counters) }
+        guard let click, let project = try project(of: click.link, reader) else { return }
+        let isHuman = click.flag == .human
+        let facts = ClickRows.Facts(
+            link: click.link.rawValue, at: click.at.milliseconds, isHuman: isHuman,
+            fingerprint: isHuman ? Int64(bitPattern: click.fingerprint) : 0,
+            values: parser.values(of: click))
+        try clicks.insert(key, facts, project: project.rawValue, &counters)
+    }
+
+    /// Nil if there is no such link. No report can ask for its clicks.
+    private mutating func project(
+        of link: LinkID, _ reader: StateReader
+    ) throws(StorageError) -> ProjectID? {
+        if projects[link] == nil, let row = try reader.row(.link, major: link.rawValue) {
+            projects[link] = (try? Link(link, row: row))?.settings.project
+        }
+        return projects[link]
+    }
+}

@@ -1,0 +1,41 @@
+import Wire
+
+/// Runs statements, preparing each on first use.
+///
+/// Unchecked: confined together with its connection.
+final class StatementCache: @unchecked Sendable {
+    private let database: Database
+    private var statements: [String: Statement] = [:]
+
+    init(_ database: Database) { self.database = database }
+
+    /// Binds `numbers` and then `texts`, and visits each row of the result.
+    func run(
+        _ sql: String, _ numbers: [Int64], _ texts: [Text] = [],
+        _ visit: (Statement) -> Void = { _ in }
+    ) throws(StorageError) {
+        let statement = try prepared(sql)
+        defer { statement.reset() }
+        statement.bind(numbers)
+        for (place, text) in texts.enumerated() {
+            statement.bind(Int32(numbers.count + place + 1), text)
+        }
+        while try statement.step() { visit(statement) }
+    }
+
+    /// Decodes the result of a query that has at most one row.
+    func one<Value>(
+        _ sql: String, _ numbers: [Int64], _ decode: (Statement) -> Value
+    ) throws(StorageError) -> Value? {
+        var value: Value?
+        try run(sql, numbers) { value = decode($0) }
+        return value
+    }
+
+    private func prepared(_ sql: String) throws(StorageError) -> Statement {
+        if let known = statements[sql] { return known }
+        let statement = try database.prepare(sql)
+        statements[sql] = statement
+        return statement
+    }
+}
