@@ -59,7 +59,7 @@ let package = Package(
         // The operating system, OpenSSL and SQLite.
         room("Crypto", ["COpenSSL"]),
         room("Transport", ["CLinux", "COpenSSL"]),
-        room("Storage", ["CLinux", "CSQLite", "Raft", "Routing", "Wire"]),
+        room("Storage", ["CLinux", "CSQLite", "HTTP", "Raft", "Routing", "Wire"]),
         // The console's files, compiled into the binary.
         .plugin(name: "EmbedAssets", capability: .buildTool(), path: "Sources/EmbedAssets"),
         .target(

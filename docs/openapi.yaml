@@ -2676,13 +2676,19 @@ paths:
           in: query
           description: The property by which `items` groups the clicks. Without this parameter, `items` is empty.
           schema: {$ref: '#/components/schemas/ClickProperty'}
+        - name: interval
+          in: query
+          description: >-
+            Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
+            Without `to`, the series ends now. A series covers at most 10,000 intervals.
+          schema: {type: string, enum: [hour, day]}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
           description: >-
-            The part of the report to return when `format` is `csv`. `breakdown` returns `items`, and `totals` returns
-            `clicks`.
-          schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
+            The part of the report to return when `format` is `csv`. `breakdown` and `groups` return `items`, and
+            `totals` returns `clicks`. `periods` is by day unless `interval` is `hour`.
+          schema: {type: string, enum: [breakdown, totals, funnel, attribution, groups, periods], default: breakdown}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -2723,13 +2729,23 @@ paths:
           in: query
           description: A returning visitor counts as unique again after this many hours without a click.
           schema: {type: integer, minimum: 1, maximum: 8784, default: 24}
+        - name: by
+          in: query
+          description: The property by which `groups` counts the clicks. Without this parameter, `groups` is empty.
+          schema: {$ref: '#/components/schemas/ClickProperty'}
+        - name: interval
+          in: query
+          description: >-
+            Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
+            Without `to`, the series ends now. A series covers at most 10,000 intervals.
+          schema: {type: string, enum: [hour, day]}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
           description: >-
             The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
-            cover all links combined.
-          schema: {type: string, enum: [breakdown, totals, funnel, attribution], default: breakdown}
+            cover all links combined. `periods` is by day unless `interval` is `hour`.
+          schema: {type: string, enum: [breakdown, totals, funnel, attribution, groups, periods], default: breakdown}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -4927,7 +4943,7 @@ components:
       properties:
         value:
           type: string
-          description: The value of the `by` property. Present only in the `items` of a link's report.
+          description: The value of the `by` property. Present only when clicks are grouped.
         total: {type: integer, minimum: 0}
         human: {type: integer, minimum: 0, description: The number of clicks by people.}
         other:
@@ -4958,7 +4974,7 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         link: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
-        whole: {type: boolean, description: 'False if the report was truncated at 1,000,000 human clicks.'}
+        whole: {type: boolean, description: False while the node is still building its report index.}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
@@ -4973,6 +4989,20 @@ components:
           description: >-
             The click counts for the 1,000 most frequent values of `by`. For `hour` and `day`, the counts cover the
             newest 10,000 values in chronological order. All other values are combined under `(rest)`.
+        interval: {type: [string, 'null'], enum: [hour, day, null]}
+        periods: {$ref: '#/components/schemas/ClickPeriods'}
+    ClickPeriods:
+      description: >-
+        Every hour or day of the range in chronological order, including those without clicks. The first and the last
+        period may be partial. Empty without the parameter `interval`. The periods add up to the report's `clicks`.
+      type: array
+      items:
+        type: object
+        required: [from, to, clicks]
+        properties:
+          from: {$ref: '#/components/schemas/Time'}
+          to: {$ref: '#/components/schemas/Time'}
+          clicks: {$ref: '#/components/schemas/ClickCount'}
     LinkFunnel:
       type: object
       description: |
@@ -5014,7 +5044,7 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         project: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
-        whole: {type: boolean, description: 'False if the report was truncated at 1,000,000 human clicks.'}
+        whole: {type: boolean, description: False while the node is still building its report index.}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
@@ -5025,6 +5055,13 @@ components:
             The counts for all links combined. A visitor who clicked several links counts as unique only once.
         funnel: {$ref: '#/components/schemas/LinkFunnel'}
         attribution: {$ref: '#/components/schemas/LinkAttribution'}
+        by: {oneOf: [{$ref: '#/components/schemas/ClickProperty'}, {type: 'null'}]}
+        groups:
+          type: array
+          items: {$ref: '#/components/schemas/ClickCount'}
+          description: The clicks on all links by the values of `by`, like the `items` of a link's report.
+        interval: {type: [string, 'null'], enum: [hour, day, null]}
+        periods: {$ref: '#/components/schemas/ClickPeriods'}
         items:
           description: One entry per link, most clicked first.
           type: array

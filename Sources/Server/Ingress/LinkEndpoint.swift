@@ -5,7 +5,6 @@ import HTTP
 import HTTPService
 import NodeRuntime
 import Raft
-import Reports
 import Routing
 import Telegram
 import Transport

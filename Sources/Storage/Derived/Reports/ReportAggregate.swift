@@ -19,7 +19,8 @@ protocol ReportAggregate: Sendable {
 /// The current value of a row of state.db that was added or changed; nil if it was deleted.
 enum ReportChange {
     case session(SessionID, Session?, SessionHistory)
-    case click(ClickKey, Click?)
+    /// The reader finds the link of the click.
+    case click(ClickKey, Click?, StateReader)
     case onlineSpan(AgentID, from: Int64, OnlineSpan?)
 
     /// The tables that reports are computed from, in the order in which they are read.
@@ -35,7 +36,7 @@ enum ReportChange {
         } else if key.table == .click {
             let click = ClickKey(
                 epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
-            self = .click(click, value.flatMap { try? Click(value: $0) })
+            self = .click(click, value.flatMap { try? Click(value: $0) }, reader)
         } else {
             let span = value.flatMap { try? OnlineSpan(from: key.minor, value: $0) }
             self = .onlineSpan(AgentID(key.major), from: key.minor, span)

@@ -101,8 +101,8 @@ function report(choices, asked, parts, zoneChanged) {
 function both(data) {
     const { clicks, attribution } = data;
     return [
-        !data.whole && h('p.alarm', { role: 'alert' }, 'There were more clicks than are counted '
-            + 'at once. Choose a shorter time.'),
+        !data.whole && h('p.alarm', { role: 'alert' }, 'These figures are incomplete: this node '
+            + 'is still building its report index. Try again in a minute.'),
         data.keptSince && h('p.quiet', `Clicks are kept since ${zoned(data.keptSince)}.`),
         h('dl.tiles', [
             ['Clicks', clicks.total], ['By people', clicks.human],
