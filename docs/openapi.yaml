@@ -166,8 +166,9 @@ paths:
         - name: after
           in: query
           description: >-
-            The last log index that the client has seen. The node first sends the sessions, projects and agents that
-            have changed since then.
+            The log index up to which the client has every change. The node first sends the sessions, projects and
+            agents that have changed since then. Several messages can share an index, so use an index here only after a
+            message with a higher one has arrived, and ignore the index in `hello`.
           schema: {type: string, pattern: '^[0-9]{1,20}$'}
         - name: hidden
           in: query

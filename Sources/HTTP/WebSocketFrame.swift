@@ -68,7 +68,8 @@ struct WebSocketFrame: Sendable, Equatable {
 
     /// Appends a whole frame.
     func write(payload: [UInt8], into out: inout [UInt8]) {
-        out.reserveCapacity(out.count + payload.count + 14)
+        // Reserving an exact size for every frame would copy the buffer each time.
+        if out.isEmpty { out.reserveCapacity(payload.count + 14) }
         out.append((isFinal ? 0x80 : 0) | opcode.rawValue)
         let maskBit: UInt8 = mask == nil ? 0 : 0x80
         switch payload.count {

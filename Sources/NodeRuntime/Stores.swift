@@ -209,6 +209,8 @@ package struct Workers {
     package let passwords: WorkerPool
     /// Reading state.db for the console.
     package let queries: WorkerPool
+    /// Reading reports.db, which can take seconds and must not delay other queries.
+    package let reports: WorkerPool
     /// Playing the routing journal.
     package let whatIf: WorkerPool
     /// Reading, writing and hashing snapshots.
@@ -221,6 +223,7 @@ package struct Workers {
     init(passwordThreads: Int) throws(TransportError) {
         passwords = try WorkerPool(name: "passwords", threads: passwordThreads, queueLimit: 64)
         queries = try WorkerPool(name: "queries", threads: 1, queueLimit: 1000)
+        reports = try WorkerPool(name: "report-queries", threads: 1, queueLimit: 1000)
         whatIf = try WorkerPool(name: "what-if", threads: 1, queueLimit: 4)
         snapshots = try WorkerPool(name: "snapshots", threads: 1, queueLimit: 64)
         disk = try WorkerPool(name: "disk-watch", threads: 1, queueLimit: 16)
@@ -229,6 +232,7 @@ package struct Workers {
         end.give()
         passwords.shutDown()
         queries.shutDown()
+        reports.shutDown()
         whatIf.shutDown()
         snapshots.shutDown()
         disk.shutDown()

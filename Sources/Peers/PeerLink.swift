@@ -223,7 +223,7 @@ package final class PeerLink {
         precondition(payload.count <= Limits.maxFrameBytes, "a frame over maxFrameBytes")
         let sum = CRC32C.checksum(payload)
         connection.write { output in
-            output.reserveCapacity(output.count + payload.count + 8)
+            if output.isEmpty { output.reserveCapacity(payload.count + 8) }
             for shift in [0, 8, 16, 24] as [UInt32] {
                 output.append(UInt8(truncatingIfNeeded: UInt32(payload.count) >> shift))
             }

@@ -38,7 +38,7 @@ struct KeyedAnswers: Sendable, Equatable {
     /// The names of one account's answers by the entries that made them, oldest first. Never empty.
     private struct Share {
         var owner: AgentID?
-        var order: ArraySlice<(index: LogIndex, name: Name)> = []
+        var order: ArraySlice<(index: LogIndex, time: LogTime, name: Name)> = []
     }
 
     private var kept: [Name: Kept] = [:]
@@ -68,7 +68,7 @@ struct KeyedAnswers: Sendable, Equatable {
     ) {
         let name = Name(high: key.high, low: key.low)
         kept[name] = Kept(index: index, time: time, request: key.request, outcome: outcome)
-        append(name, at: index, to: owner)
+        append(name, at: index, time: time, to: owner)
         var writer = ByteWriter(capacity: 32)
         writer.varint(index.rawValue)
         writer.zigzag(time.milliseconds)
@@ -79,19 +79,21 @@ struct KeyedAnswers: Sendable, Equatable {
         forget(at: time, &rows)
     }
 
-    private mutating func append(_ name: Name, at index: LogIndex, to owner: AgentID?) {
+    private mutating func append(
+        _ name: Name, at index: LogIndex, time: LogTime, to owner: AgentID?
+    ) {
         let number = owner?.rawValue ?? .min
         let place = shares.firstIndex { ($0.owner?.rawValue ?? .min) >= number } ?? shares.count
         if place == shares.count || shares[place].owner != owner {
             shares.insert(Share(owner: owner), at: place)
         }
-        shares[place].order.append((index, name))
+        shares[place].order.append((index, time, name))
     }
 
     private mutating func forget(at time: LogTime, _ rows: inout [RowChange]) {
         for place in shares.indices {
             while let oldest = shares[place].order.first,
-                time > kept[oldest.name]!.time.adding(milliseconds: limits.milliseconds)
+                time > oldest.time.adding(milliseconds: limits.milliseconds)
             {
                 forgetOldest(of: place, &rows)
             }
@@ -130,7 +132,7 @@ struct KeyedAnswers: Sendable, Equatable {
         try reader.expectEnd()
         let name = Name(high: UInt64(bitPattern: major), low: UInt64(bitPattern: minor))
         kept[name] = Kept(index: index, time: time, request: request, outcome: outcome)
-        append(name, at: index, to: owner)
+        append(name, at: index, time: time, to: owner)
     }
 
     /// Puts what was loaded into the order of the entries; call once after the last `load`.

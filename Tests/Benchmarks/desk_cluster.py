@@ -106,7 +106,4 @@ def _add_bot(admin: Api, number: int, members: list[Json]) -> Json:
     admin.put(f"/api/v1/projects/{project}/desk", {"welcome": "Welcome! How can we help?"})
     admin.post("/api/v1/links", {
         "code": link, "name": f"Ads {number}", "project": project, "enabled": True, "open": "web"})
-    # The first bot receives the burst, which must not be slowed down by TLS handshakes.
-    return {
-        "project": project, "token": token, "link": link, "node": number % NODES,
-        "warmConnections": 40 if number == 0 else 3}
+    return {"project": project, "token": token, "link": link, "node": number % NODES}

@@ -61,8 +61,8 @@ struct SendingPace {
         var calls: [Int64] = []
         /// How many were chosen and are not made yet.
         var chosen = 0
-        /// The chats with an upload that was chosen and has not ended.
-        var uploads: Set<Chat> = []
+        /// The chat of each upload that was chosen and has not ended.
+        var uploads: [Chat] = []
         /// When the next message would be chosen if all kept `Limits.interval`.
         var evenAt: Int64 = 0
         /// Nothing goes before this moment.
@@ -109,7 +109,7 @@ struct SendingPace {
 
     /// Counts an upload until `ended`.
     mutating func beganUpload(_ chat: Chat) {
-        bots[chat.project, default: Bot()].uploads.insert(chat)
+        bots[chat.project, default: Bot()].uploads.append(chat)
     }
 
     /// Pauses a bot.
@@ -159,7 +159,9 @@ struct SendingPace {
     /// An upload is over. When it arrived is not known, so it counts as a call made now.
     mutating func ended(_ chat: Chat, now: Int64) {
         count(chat, now: now)
-        bots[chat.project]!.uploads.remove(chat)
+        if let place = bots[chat.project]!.uploads.firstIndex(of: chat) {
+            bots[chat.project]!.uploads.remove(at: place)
+        }
         endTrial(chat)
     }
 

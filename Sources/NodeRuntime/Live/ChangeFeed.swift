@@ -158,6 +158,7 @@ final class ChangeFeed {
     private struct Appearance: Equatable {
         var name: Text
         var isAway: Bool
+        var isActive: Bool
         var limits: [Int]
         var presences: [ProjectID: Presence] = [:]
     }
@@ -167,7 +168,7 @@ final class ChangeFeed {
     private func appearanceChanged(of id: AgentID, in memberships: [ProjectID]) -> Bool {
         guard let agent = node.state.agent(id) else { return false }
         var now = Appearance(
-            name: agent.name, isAway: agent.isAway,
+            name: agent.name, isAway: agent.isAway, isActive: agent.isActive,
             limits: [Int(agent.openLimit), Int(agent.newPerMinute)])
         for project in memberships {
             now.presences[project] = node.state.presence(of: id, in: project, at: node.logTime)

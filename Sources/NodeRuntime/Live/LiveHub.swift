@@ -73,6 +73,12 @@ package final class LiveHub {
     /// Closes every console's connection, for a node that gives way; they come back by themselves.
     func closeAll() {
         for number in consoles.keys.sorted() {
+            // Part of a batch or replay is unsent, and the client may resume behind it.
+            if let console = consoles[number],
+                !console.batch.updates.isEmpty || console.cursor < console.openedAt
+            {
+                pusher.send(LiveMessage.refresh, to: console)
+            }
             consoles[number]?.socket.close(code: 1012, reason: "node is restarting")
         }
     }

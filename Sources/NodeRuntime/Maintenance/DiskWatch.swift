@@ -129,6 +129,7 @@ final class DiskWatch: @unchecked Sendable {  // other threads only carry it to 
 
     private func changed() {
         node.roomChanged(to: room)
+        node.stores.reportIndexer.setLowOnSpace(room != .ok)
         let fields: KeyValuePairs<String, LogValue> = [
             "room": .text("\(room)"), "freeBytes": .count(free ?? 0),
             "lowBelowBytes": .count(judge.mark), "fullBelowBytes": .count(judge.fullBelow),

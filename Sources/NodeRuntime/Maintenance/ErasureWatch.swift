@@ -78,7 +78,7 @@ final class ErasureWatch: @unchecked Sendable {  // other threads only carry it 
     private func compare(_ index: Int64) {
         let (search, journal) = (node.stores.search, node.stores.journal)
         let reports = node.stores.reports
-        let started = node.workers.queries.submit(on: node.loop) {
+        let started = node.workers.reports.submit(on: node.loop) {
             // One that does not read is made anew by its own thread.
             let searched = (try? search.erasedThrough()) ?? 0
             let oldest = (try? journal.oldestIndex()) ?? 0

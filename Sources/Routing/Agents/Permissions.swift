@@ -26,19 +26,27 @@ extension RoutingState {
     ///
     /// *reply*: own, waiting, and completed ones last owned. *view* and *manage*: all.
     public func canSee(_ agent: AgentID, _ id: SessionID) -> Bool {
-        guard let session = sessions[id] else { return false }
-        return canSee(agent, session)
+        guard let project = sessions.project(of: id) else { return false }
+        return canSee(agent, in: project, sessions.standing(of: id)!)
     }
 
     /// Whether an agent may find and read a session as it is.
     func canSee(_ agent: AgentID, _ session: Session) -> Bool {
-        let permissions = permissions(of: agent, in: session.project)
+        let holder = session.state == .completed ? session.lastOwner : session.owner
+        return canSee(agent, in: session.project, (session.state, holder))
+    }
+
+    private func canSee(
+        _ agent: AgentID, in project: ProjectID,
+        _ standing: @autoclosure () -> (state: Session.State, agent: AgentID?)
+    ) -> Bool {
+        let permissions = permissions(of: agent, in: project)
         if !permissions.isDisjoint(with: [.view, .manage]) { return true }
         guard permissions.contains(.reply) else { return false }
-        switch session.state {
+        let (state, holder) = standing()
+        switch state {
         case .unassigned: return true
-        case .assigned: return session.owner == agent
-        case .completed: return session.lastOwner == agent
+        case .assigned, .completed: return holder == agent
         }
     }
 }

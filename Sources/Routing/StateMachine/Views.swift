@@ -192,7 +192,9 @@ extension RoutingState {
 
     /// Whether an agent could claim this session now.
     public func canClaim(_ agent: AgentID, _ id: SessionID, at time: LogTime) -> Bool {
-        guard let session = sessions[id], canSee(agent, session) else { return false }
+        guard sessions.standing(of: id)?.state == .unassigned, let session = sessions[id],
+            canSee(agent, session)
+        else { return false }
         return claimRefusal(session, by: agent, at: time) == nil
     }
 }

@@ -9,7 +9,7 @@ extension APIServer {
     /// How long a report waits for the indexer.
     static let reportTimeout: Duration = .seconds(20)
 
-    /// Queries reports.db on the query thread once it includes everything applied so far, and
+    /// Queries reports.db on a worker thread once it includes everything applied so far, and
     /// responds to failures. If the indexer fails or times out, the request gets 503, unless it
     /// `acceptsPartial` results.
     func readReport<Value: Sendable>(
@@ -20,7 +20,7 @@ extension APIServer {
         let store = stores.reports
         func attempt(isLast: Bool) {
             awaitReports { [self] index, isTimedOut in
-                call.offLoop { () -> Result<(Value, Bool), StorageError> in
+                call.offLoop(in: workers.reports) { () -> Result<(Value, Bool), StorageError> in
                     do throws(StorageError) {
                         let isWhole = store.includes(index)
                         return .success((try body(store), isWhole && store.includes(index)))

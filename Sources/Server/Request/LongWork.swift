@@ -9,10 +9,10 @@ import Transport
 extension APICall {
     /// Runs `work` on the query thread and `completion` on the loop. Responds with any problem.
     func offLoop<Value: Sendable>(
-        _ work: @escaping @Sendable () -> Value,
+        in pool: WorkerPool? = nil, _ work: @escaping @Sendable () -> Value,
         completion: @escaping (Value) throws(Problem) -> Void
     ) {
-        let started = server.workers.queries.submit(on: server.loop, work) { value in
+        let started = (pool ?? server.workers.queries).submit(on: server.loop, work) { value in
             server.loop.paced {
                 // The state of a retired node is empty: it would report that nothing exists.
                 guard !server.node.isRetired else { return respond(Problem.ending) }

@@ -15,22 +15,28 @@ final class ClientPool {
         init(_ connection: Connection) { self.connection = connection }
     }
 
-    /// Handshakes are expensive for both sides, so a short queue must not start hundreds.
-    private static let maxOpening = 2
-
     private let loop: EventLoop
     private let address: SocketAddress
     private let tls: TLSClientContext
-    private let limit: Int
     private var idle: [Client] = []
     private var waiting: ArraySlice<(request: HTTPRequest, completion: Completion)> = []
-    private var open = 0
-    private var opening = 0
 
-    /// Opens `warm` connections at once, and up to `limit` on demand.
-    init(loop: EventLoop, address: SocketAddress, tls: TLSClientContext, warm: Int, limit: Int) {
-        (self.loop, self.address, self.tls, self.limit) = (loop, address, tls, limit)
-        for _ in 0..<warm { connect() }
+    init(loop: EventLoop, address: SocketAddress, tls: TLSClientContext) {
+        (self.loop, self.address, self.tls) = (loop, address, tls)
+    }
+
+    /// Opens connections one after another. Real clients have processors of their own for
+    /// handshakes, so the generator does them before the measurement.
+    func open(_ count: Int, completion: @escaping () -> Void) {
+        guard count > 0 else { return completion() }
+        loop.connect(to: address, tls: tls) { [self] result in
+            switch result {
+            case .success(let connection): adopt(Client(connection))
+            case .failure: waiting.popFirst()?.completion(nil)
+            }
+            dispatch()
+            open(count - 1, completion: completion)
+        }
     }
 
     /// Sends a request, adding its `Host` header.
@@ -47,23 +53,9 @@ final class ClientPool {
             client.completion = next.completion
             client.connection.write { client.machine.send(next.request, into: &$0) }
         }
-        while opening < min(waiting.count, Self.maxOpening), open + opening < limit { connect() }
-    }
-
-    private func connect() {
-        opening += 1
-        loop.connect(to: address, tls: tls) { [self] result in
-            opening -= 1
-            switch result {
-            case .success(let connection): adopt(Client(connection))
-            case .failure: waiting.popFirst()?.completion(nil)
-            }
-            dispatch()
-        }
     }
 
     private func adopt(_ client: Client) {
-        open += 1
         idle.append(client)
         client.connection.idleTimeout = nil
         client.connection.onReceive = { [self] bytes in
@@ -71,10 +63,9 @@ final class ClientPool {
             advance(client)
         }
         client.connection.onClosed = { [self] _ in
-            open -= 1
             idle.removeAll { $0 === client }
             client.completion.take()?(nil)
-            dispatch()
+            open(1) {}
         }
     }
 

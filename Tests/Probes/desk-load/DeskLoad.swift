@@ -9,7 +9,7 @@ final class DeskLoad {
         /// Telegram's default `max_connections`.
         static let webhookConnections = 40
         /// Connections to each node for clicks and API calls.
-        static let browserConnections = 256
+        static let browserConnections = 128
         static let consolesOpening = 32
         /// Consoles that have not opened by then count as disconnected.
         static let opening: Duration = .seconds(20)
@@ -46,15 +46,8 @@ final class DeskLoad {
             return address
         }
         (self.plan, self.loop, self.tls, self.addresses) = (plan, loop, tls, addresses)
-        browsers = addresses.map {
-            ClientPool(
-                loop: loop, address: $0, tls: tls, warm: 16, limit: Limits.browserConnections)
-        }
-        webhooks = plan.bots.map {
-            ClientPool(
-                loop: loop, address: addresses[$0.node], tls: tls, warm: $0.warmConnections,
-                limit: Limits.webhookConnections)
-        }
+        browsers = addresses.map { ClientPool(loop: loop, address: $0, tls: tls) }
+        webhooks = plan.bots.map { ClientPool(loop: loop, address: addresses[$0.node], tls: tls) }
         updateIDs = plan.bots.map { _ in 0 }
         botAPI = try BotAPI(loop: loop, plan: plan)
     }
@@ -67,13 +60,12 @@ final class DeskLoad {
         consoles = plan.consoles.map { Console($0, load: self) }
         var unopened = consoles[...]
         var remaining = consoles.count
-        let openingFrom = EventLoop.clock()
+        var openingFrom = EventLoop.clock()
         let starting = loop.timer { [self] in
             unopened = []
             start()
             onStart()
         }
-        starting.reschedule(after: Limits.opening)
         var openedAt: Int64?
         func openNext() {
             unopened.popFirst()?.open { [self] failure in
@@ -84,7 +76,16 @@ final class DeskLoad {
                 starting.reschedule(after: Limits.settling)
             }
         }
-        for _ in 0..<Limits.consolesOpening { openNext() }
+        var pools = browsers.count + webhooks.count
+        func poolOpened() {
+            pools -= 1
+            guard pools == 0 else { return }
+            openingFrom = EventLoop.clock()
+            starting.reschedule(after: Limits.opening)
+            for _ in 0..<Limits.consolesOpening { openNext() }
+        }
+        for pool in browsers { pool.open(Limits.browserConnections, completion: poolOpened) }
+        for pool in webhooks { pool.open(Limits.webhookConnections, completion: poolOpened) }
         loop.run()
         return Results(
             windows: plan.windows.map {

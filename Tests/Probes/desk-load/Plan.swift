@@ -6,8 +6,6 @@ struct Plan: Decodable {
         var token: String
         var link: String
         var node: Int
-        /// Webhook connections that are open before the load begins.
-        var warmConnections: Int
     }
 
     /// One browser tab of an agent or a manager.

@@ -109,6 +109,8 @@ export class Live {
     open() {
         clearTimeout(this.timer);
         this.timer = null;
+        // The newest batch may have been cut short, so the replay must not confirm it.
+        this.newest = this.after;
         const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
         const hidden = hiddenSeconds() === null ? '' : `&hidden=${hiddenSeconds()}`;
         const socket = new WebSocket(

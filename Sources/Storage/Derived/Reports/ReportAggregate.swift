@@ -12,6 +12,8 @@ protocol ReportAggregate: Sendable {
     /// Replaces the earlier contribution of a row, inside a transaction. After an error the
     /// transaction is rolled back and this value is discarded.
     mutating func take(_ change: ReportChange) throws(StorageError)
+    /// The number of buffered changes, which bounds the time that `flush` takes.
+    var buffered: Int { get }
     /// Writes buffered changes, just before the transaction commits.
     mutating func flush() throws(StorageError)
 }
@@ -49,7 +51,8 @@ final class SessionHistory {
     private static let pageItems: Int64 = 500
 
     private let id: Int64
-    private let count: Int64
+    /// The number of items.
+    let count: Int64
     private let reader: StateReader
     private var firstPage: [HistoryItem]?
 
@@ -67,11 +70,10 @@ final class SessionHistory {
         return items
     }
 
-    /// Visits every item, oldest first.
-    func forEach(_ visit: (HistoryItem) -> Void) throws(StorageError) {
-        for item in try beginning() { visit(item) }
-        for first in stride(from: Self.pageItems, to: count, by: Int(Self.pageItems)) {
-            for item in try page(from: first) { visit(item) }
+    /// Visits the items from an ordinal on, oldest first.
+    func forEach(from start: Int64 = 0, _ visit: (HistoryItem) -> Void) throws(StorageError) {
+        for first in stride(from: start, to: count, by: Int(Self.pageItems)) {
+            for item in first == 0 ? try beginning() : try page(from: first) { visit(item) }
         }
     }
 

@@ -24,6 +24,8 @@ struct ReportFile: DerivedConnection {
     private static let comparedRows = 20_000
     /// A step takes no further row after this time, because queries wait for the lock.
     private static let stepNanoseconds: Int64 = 100_000_000
+    /// Nor does it with this many buffered changes, which it still has to write.
+    private static let maxBuffered = 4_000
 
     /// The aggregates include every entry up to this log index; nil until the files were compared.
     private(set) var index: UInt64?
@@ -148,7 +150,8 @@ struct ReportFile: DerivedConnection {
             for _ in 0..<rows {
                 guard let key = keys.popFirst() else { break }
                 try read(key, reader)
-                if monotonicNanoseconds() > deadline { break }
+                let isFull = aggregates.contains { $0.buffered > Self.maxBuffered }
+                if isFull || monotonicNanoseconds() > deadline { break }
             }
         }
         for place in aggregates.indices { try aggregates[place].flush() }

@@ -19,6 +19,7 @@ public final class ReportIndexer: Sendable {
 
     private let changes: ChangedRows
     private let waiters = ReportWaiters()
+    private let pause = ReportPause()
     private let follower: Follower
 
     /// Starts the thread. `applied` is the applied index of state.db, and every later transaction
@@ -33,7 +34,7 @@ public final class ReportIndexer: Sendable {
             rest: limits.rest, restParts: search.restParts, failurePause: limits.failurePause,
             yieldParts: search.yieldParts)
         let work = ReportWork(
-            store: store, reader: reader, changes: changes, waiters: waiters,
+            store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
             batchRows: limits.batchRows)
         follower = Follower(name: "reports", work, pace, onFailure: onFailure)
     }
@@ -54,11 +55,23 @@ public final class ReportIndexer: Sendable {
     /// Ends a wait without calling its completion.
     public func cancel(_ ticket: UInt64) { waiters.remove(ticket) }
 
-    /// Makes the thread look at its files again after its pause.
-    public func poke() { follower.applied(0) }
+    /// Makes the thread look at its files again after its rest, even if disk space is low.
+    public func poke() {
+        pause.isPoked.store(true, ordering: .relaxed)
+        follower.applied(0)
+    }
+
+    /// While disk space is low, the file is only updated for a waiting report or an erasure.
+    public func setLowOnSpace(_ isLow: Bool) { pause.isLowOnSpace.store(isLow, ordering: .relaxed) }
 
     /// Ends the thread; blocks until then.
     public func close() { follower.close() }
+}
+
+/// The reasons for and against pausing the indexer.
+private final class ReportPause: Sendable {
+    let isLowOnSpace = Atomic(false)
+    let isPoked = Atomic(false)
 }
 
 /// The reports that wait for the indexer.
@@ -95,11 +108,14 @@ private struct ReportWork: Following {
     let reader: StateReader
     let changes: ChangedRows
     let waiters: ReportWaiters
+    let pause: ReportPause
     let batchRows: Int
 
     var isAwaited: Bool { !waiters.isEmpty }
 
     func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? {
+        let isPoked = pause.isPoked.exchange(false, ordering: .relaxed)
+        if pause.isLowOnSpace.load(ordering: .relaxed), !isPoked, !isAwaited { return 0 }
         do throws(StorageError) {
             let reached = try store.step(changes, reader, rows: batchRows)
             if let reached { waiters.release(through: reached) }

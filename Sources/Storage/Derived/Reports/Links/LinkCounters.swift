@@ -74,6 +74,9 @@ struct LinkCounters: Sendable {
 
     init(_ sql: StatementCache) { self.sql = sql }
 
+    /// The number of unwritten changes.
+    var buffered: Int { pending.count }
+
     /// Adds sums, which may be negative, to the buckets that contain a moment.
     mutating func add(_ sums: Sums, _ scope: Int64, _ kind: Kind, _ value: Text, at moment: Int64) {
         let level = kind.levels[0]

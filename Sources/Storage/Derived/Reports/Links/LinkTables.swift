@@ -29,6 +29,8 @@ struct LinkTables: ReportAggregate {
         }
     }
 
+    var buffered: Int { counters.buffered }
+
     mutating func flush() throws(StorageError) { try counters.flush() }
 
     private mutating func replace(

@@ -57,6 +57,7 @@ struct StatisticsTables: ReportAggregate {
 
     /// Changes of the narrowest buckets that `flush` will write.
     private var pending: [Bucket: Delta] = [:]
+    private var longHistories = LongHistories()
     private let file: String
     private let getSource, putSource, deleteSource: Statement
     private let getFacts, countFacts, putFacts, deleteFacts: Statement
@@ -94,8 +95,7 @@ struct StatisticsTables: ReportAggregate {
         switch change {
         case .click: return
         case .session(let id, let session, let history):
-            var facts = SessionFacts()
-            try history.forEach { facts.take($0) }
+            let facts = try longHistories.facts(of: id, history)
             try replace([id.rawValue, Self.sessionMinor], with: facts.all, in: session?.project)
         case .onlineSpan(let agent, let from, let span):
             let facts = span.map {
@@ -150,6 +150,8 @@ struct StatisticsTables: ReportAggregate {
             if let agent = fact.agent { add(to: agent.rawValue) }
         }
     }
+
+    var buffered: Int { pending.count }
 
     mutating func flush() throws(StorageError) {
         while !pending.isEmpty {
