@@ -37,15 +37,23 @@ package enum LiveMessage {
     package static func hello(index: LogIndex, node: NodeID) -> [UInt8] {
         JSON.encode(Message(type: "hello", index: "\(index)", node: "\(node)"))
     }
-    package static func session(_ view: API.Session, index: LogIndex) -> [UInt8] {
-        JSON.encode(Message(type: "session", index: "\(index)", session: .whole(view)))
+    /// Adds the index to a `session` or `item` message.
+    package static func indexed(_ message: [UInt8], _ index: LogIndex) -> [UInt8] {
+        let ending = ",\"index\":\"\(index.rawValue)\"}".utf8
+        var whole: [UInt8] = []
+        whole.reserveCapacity(message.count + ending.count)
+        whole += message.dropLast()
+        whole += ending
+        return whole
+    }
+    package static func session(_ view: API.Session) -> [UInt8] {
+        JSON.encode(Message(type: "session", session: .whole(view)))
     }
     package static func gone(_ id: SessionID, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "gone", index: "\(index)", session: .id(id)))
     }
-    package static func item(_ item: API.Item, of id: SessionID, index: LogIndex) -> [UInt8] {
-        JSON.encode(
-            Message(type: "item", index: "\(index)", session: .id(id), item: item))
+    package static func item(_ item: API.Item, of id: SessionID) -> [UInt8] {
+        JSON.encode(Message(type: "item", session: .id(id), item: item))
     }
     package static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "project", index: "\(index)", project: view))

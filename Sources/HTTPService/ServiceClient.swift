@@ -61,6 +61,15 @@ package final class ServiceClient {
     private let permits: (SocketAddress) -> Bool
     private var idle: [ServiceConnection] = []
     private var connections = 0
+    /// How many of them are still being opened.
+    private var opening = 0
+    private var growth: LoopTimer?
+    /// In a pool of this size, a connection usually becomes free sooner than a new one opens.
+    private static let largePool = 32
+    /// A large pool opens at most `growthStep` connections in this time. Handshakes are expensive,
+    /// so opening one for every call in a burst would delay the responses and lengthen the burst.
+    private static let growthInterval: Duration = .milliseconds(20)
+    private static let growthStep = 4
     private var waiting: [Call] = []
 
     /// A client of the server at `url`; `tls` is needed when it is `https`. It talks only to
@@ -106,7 +115,22 @@ package final class ServiceClient {
             return
         }
         waiting.append(call)
-        if connections < limits.connections { connect() }
+        grow()
+    }
+
+    private func grow() {
+        guard connections < limits.connections else { return }
+        guard connections >= Self.largePool else { return connect() }
+        guard growth == nil, opening < waiting.count else { return }
+        growth = loop.schedule(after: Self.growthInterval) { [weak self] in
+            guard let self else { return }
+            growth = nil
+            for _ in 0..<Self.growthStep
+            where opening < waiting.count && connections < limits.connections {
+                connect()
+            }
+            if !waiting.isEmpty { grow() }
+        }
     }
 
     /// Names the proxy in messages.
@@ -127,11 +151,13 @@ package final class ServiceClient {
 
     private func connect() {
         connections += 1
+        opening += 1
         dial { [weak self] result in
             guard let self else {
                 if case .success(let connection) = result { connection.close(afterFlush: false) }
                 return
             }
+            opening -= 1
             switch result {
             case .success(let connection):
                 adopt(ServiceConnection(connection, limits, route: route))
@@ -152,7 +178,7 @@ package final class ServiceClient {
             connections -= 1
             // The connections that time out are at the front.
             if let place = idle.firstIndex(where: { $0 === connection }) { idle.remove(at: place) }
-            if !waiting.isEmpty && connections < limits.connections { self.connect() }
+            if !waiting.isEmpty { grow() }
         }
         release(connection)
     }

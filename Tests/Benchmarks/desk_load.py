@@ -1,8 +1,10 @@
 """Runs `desk-load` against a fresh cluster, and measures the CPU time of every process."""
 
+import contextlib
 import dataclasses
 import json
 import math
+import os
 import resource
 import subprocess
 import tempfile
@@ -109,6 +111,7 @@ def run(load: Load, generator: Path, base: Path) -> Run:
         command = bound_to_parent([str(generator), str(path)])
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
             assert process.stdout is not None
+            _prioritise(process.pid)
             if not process.stdout.readline():
                 raise RuntimeError(f"desk-load failed to start\n{leader.log_tail()}")
             pause(start)
@@ -122,6 +125,13 @@ def run(load: Load, generator: Path, base: Path) -> Run:
             if not node.pid():
                 raise RuntimeError(f"node {node.number} exited\n{node.log_tail()}")
     return Run(load, json.loads(output), cpu[0], cpu[1:])
+
+
+def _prioritise(pid: int) -> None:
+    """Lets the generator run ahead of the nodes, as it would on a machine of its own."""
+    # Only root may do this. For other users, a late generator is flagged in the results.
+    with contextlib.suppress(PermissionError):
+        os.sched_setscheduler(pid, os.SCHED_RR, os.sched_param(1))
 
 
 def _on_one_node(consoles: list[Json], count: int) -> list[Json]:

@@ -13,9 +13,20 @@ struct PushBatch {
     enum Update {
         case agent(AgentID, changedAt: LogIndex)
         case project(ProjectID)
-        /// `hasLeft`: the session left one of the console's streams.
-        case session(SessionID, hasLeft: Bool)
+        case session(SessionID, SessionChange)
         case item(ChangeStream.ItemKey, ItemSource)
+    }
+
+    /// What happened to a session in a batch.
+    struct SessionChange {
+        var changedAt = LogIndex.zero
+        /// The session left one of the console's streams.
+        var hasLeft = false
+
+        mutating func note(at index: LogIndex, hasLeft: Bool = false) {
+            changedAt = max(changedAt, index)
+            self.hasLeft = self.hasLeft || hasLeft
+        }
     }
 
     /// Where the content of a history item comes from.
@@ -42,7 +53,7 @@ struct PushBatch {
         let end = backlogs.compactMap { $0.dropFirst(share - 1).first?.index }.min()
         var agents: [AgentID: LogIndex] = [:]
         var projects: Set<ProjectID> = []
-        var sessions: [SessionID: Bool] = [:]
+        var sessions: [SessionID: SessionChange] = [:]
         var items: [ChangeStream.ItemKey: ItemSource] = [:]
         index = cursor
         for backlog in backlogs {
@@ -52,11 +63,12 @@ struct PushBatch {
                 switch record.change {
                 case .agent(let id): agents[id] = max(agents[id] ?? .zero, record.index)
                 case .project(let id): projects.insert(id)
-                case .session(let id): sessions[id] = sessions[id] ?? false
-                case .departure(let id): sessions[id] = true
+                case .session(let id): sessions[id, default: .init()].note(at: record.index)
+                case .departure(let id):
+                    sessions[id, default: .init()].note(at: record.index, hasLeft: true)
                 case .item(let key, let row, let note):
                     if record.index <= openedAt {
-                        sessions[key.session] = sessions[key.session] ?? false
+                        sessions[key.session, default: .init()].note(at: record.index)
                     } else if record.index >= items[key]?.changedAt ?? .zero {
                         items[key] = ItemSource(changedAt: record.index, row: row, note: note)
                     }
@@ -73,8 +85,8 @@ struct PushBatch {
             all.append(.agent(id, changedAt: at))
         }
         for id in projects.sorted() { all.append(.project(id)) }
-        for (id, hasLeft) in sessions.sorted(by: { $0.key < $1.key }) {
-            all.append(.session(id, hasLeft: hasLeft))
+        for (id, change) in sessions.sorted(by: { $0.key < $1.key }) {
+            all.append(.session(id, change))
         }
         for (key, source) in items.sorted(by: { $0.key < $1.key }) {
             all.append(.item(key, source))

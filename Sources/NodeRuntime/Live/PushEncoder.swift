@@ -6,25 +6,29 @@ import Wire
 /// Turns updates into messages. It checks the viewer's permissions at the time of sending, and
 /// encodes each distinct view once for all consoles.
 ///
-/// A cached message needs no invalidation: it is at least as new as the index in its key, and any
-/// later change reaches the console in a later batch.
+/// A cached message needs no invalidation: it is at least as new as the change in its key, and any
+/// later change has another key. The batch's index is added afterwards, because busy consoles
+/// divide the same changes into different batches.
 final class PushEncoder {
     /// The cache is emptied at this size.
     static let maxBytes = 4 << 20
+    /// The cache is kept this many nanoseconds between pushes.
+    static let lifetime: Int64 = 250_000_000
 
     /// Everything on which a message's bytes depend.
     private enum View: Hashable {
         case agent(AgentID, Presence, LogIndex)
         case project(ProjectID, Permissions, LogIndex)
-        case session(SessionID, canClaim: Bool, LogIndex)
+        case session(SessionID, canClaim: Bool, changedAt: LogIndex)
         case gone(SessionID, LogIndex)
         /// `reader` is set for a private note, whose text only the author gets.
-        case item(ChangeStream.ItemKey, changedAt: LogIndex, reader: AgentID?, LogIndex)
+        case item(ChangeStream.ItemKey, changedAt: LogIndex, reader: AgentID?)
     }
 
     private unowned let node: Node
     private var cache: [View: [UInt8]] = [:]
     private var bytes = 0
+    private var clearedAt: Int64 = 0
 
     init(node: Node) { self.node = node }
 
@@ -33,7 +37,7 @@ final class PushEncoder {
         switch update {
         case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt)
         case .project(let id): project(id, for: viewer, index: index)
-        case .session(let id, let hasLeft): session(id, hasLeft: hasLeft, for: viewer, index: index)
+        case .session(let id, let change): session(id, change, for: viewer, index: index)
         case .item(let key, let source): item(key, source, for: viewer, index: index)
         }
     }
@@ -57,21 +61,22 @@ final class PushEncoder {
         }
     }
 
-    private func session(_ id: SessionID, hasLeft: Bool, for viewer: AgentID, index: LogIndex)
+    private func session(
+        _ id: SessionID, _ change: PushBatch.SessionChange, for viewer: AgentID, index: LogIndex
+    )
         -> [UInt8]?
     {
         guard node.state.canSee(viewer, id) else {
-            guard hasLeft, let project = node.state.project(of: id),
+            guard change.hasLeft, let project = node.state.project(of: id),
                 node.state.permissions(of: viewer, in: project).contains(.reply)
             else { return nil }
             return cached(.gone(id, index)) { LiveMessage.gone(id, index: index) }
         }
         let canClaim = node.state.canClaim(viewer, id, at: node.logTime)
-        return cached(.session(id, canClaim: canClaim, index)) {
+        return cached(.session(id, canClaim: canClaim, changedAt: change.changedAt)) {
             guard let session = node.state.session(id) else { return nil }
-            return LiveMessage.session(
-                node.state.view(session, for: viewer, at: node.logTime), index: index)
-        }
+            return LiveMessage.session(node.state.view(session, for: viewer, at: node.logTime))
+        }.map { LiveMessage.indexed($0, index) }
     }
 
     private func item(
@@ -80,7 +85,7 @@ final class PushEncoder {
     ) -> [UInt8]? {
         guard node.state.canSee(viewer, key.session) else { return nil }
         let reader = source.note == nil ? nil : viewer
-        return cached(.item(key, changedAt: source.changedAt, reader: reader, index)) {
+        return cached(.item(key, changedAt: source.changedAt, reader: reader)) {
             let queued = source.outbox.flatMap { node.state.outbox($0) }?.historyItem
             guard let item = queued ?? (try? HistoryItem(value: source.row)) else { return nil }
             var view = node.state.view(item, ordinal: key.ordinal)
@@ -88,8 +93,8 @@ final class PushEncoder {
                 view.text = try? PrivateNote(author: author, index: item.index, value: note)
                     .text.string
             }
-            return LiveMessage.item(view, of: key.session, index: index)
-        }
+            return LiveMessage.item(view, of: key.session)
+        }.map { LiveMessage.indexed($0, index) }
     }
 
     private func cached(_ view: View, encode: () -> [UInt8]?) -> [UInt8]? {
@@ -101,8 +106,13 @@ final class PushEncoder {
         return message
     }
 
-    /// Empties the cache.
-    func clear() {
+    /// Empties the cache, unless busy consoles may still need its messages.
+    func expire() {
+        if node.loop.now - clearedAt > Self.lifetime { clear() }
+    }
+
+    private func clear() {
+        clearedAt = node.loop.now
         cache.removeAll()
         bytes = 0
     }

@@ -93,6 +93,7 @@ final class Pusher {
     private func runSlice() {
         let start = EventLoop.clock()
         var writes: Int64 = 0
+        encoder.expire()
         while let stream = feed.takeStreamWithNews() {
             for console in stream.readers.values { enqueue(console) }
             if EventLoop.clock() - start > Limits.slice { break }
@@ -110,7 +111,6 @@ final class Pusher {
         isScheduled = false
         guard queue.isEmpty, !feed.hasNews else { return schedule() }
         queue = []
-        encoder.clear()
     }
 
     /// Sends a console its next batch or a part of it. Returns whether it wrote to the socket.
