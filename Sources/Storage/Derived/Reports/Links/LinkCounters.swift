@@ -27,14 +27,14 @@ struct LinkCounters: Sendable {
             }
         }
 
-        /// The stored levels of `TimeBuckets`, finest first. Short buckets would have about one
-        /// row per click for each property. Networks rarely repeat, so more levels would only add
-        /// writes.
+        /// The stored levels of `TimeBuckets`, finest first. Where values rarely repeat,
+        /// short buckets would have one row per click and save no reading.
         var levels: [Int] {
             switch self {
             case .clicks: [0, 1, 2, 3, 4, 5]
             case .property(.network): [3]
-            case .property, .links, .outcomes: [2, 3, 5]
+            case .property(.term), .property(.content): [2, 3, 5]
+            case .property, .links, .outcomes: [0, 2, 3, 5]
             }
         }
     }

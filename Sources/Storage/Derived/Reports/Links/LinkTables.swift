@@ -2,7 +2,7 @@ import Routing
 
 /// The link reports in reports.db: keeps the counters equal to the clicks and sessions of state.db.
 struct LinkTables: ReportAggregate {
-    static let version = 1
+    static let version = 2
     static let schema = LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema
 
     let sql: StatementCache

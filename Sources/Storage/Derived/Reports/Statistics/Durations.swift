@@ -26,6 +26,7 @@ struct Durations {
 
     mutating func add(exact milliseconds: Int64) { exact.append(milliseconds) }
 
+    @inline(__always)
     mutating func add(_ count: Int, toBin bin: Int) {
         if bin >= bins.count { bins += repeatElement(0, count: bin + 64 - bins.count) }
         bins[bin] += count

@@ -233,7 +233,7 @@ struct StatisticsTables: ReportAggregate {
                 let tally = tally(getBuckets.integer(0))
                 try decode(getBuckets.bytes(1)) { (reader) throws(WireError) in
                     try tally.counts.add(from: &reader)
-                    if precision == .binned { try StoredBins.forEach(&reader, tally.add) }
+                    if precision == .binned { try tally.addBins(from: &reader) }
                 }
             }
         }

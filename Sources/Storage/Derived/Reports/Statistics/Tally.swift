@@ -80,6 +80,7 @@ enum StoredBins {
         put((.max, 0))
     }
 
+    @inline(__always)
     static func forEach(_ reader: inout ByteReader, _ visit: (Entry) -> Void) throws(WireError) {
         var slot = 0
         while !reader.isAtEnd {
@@ -91,28 +92,43 @@ enum StoredBins {
 
 /// The facts of a project or an agent in a time range, added up.
 final class Tally {
+    private struct Measures {
+        var assignment = Durations()
+        var firstReply = Durations()
+        var resolution = Durations()
+
+        @inline(__always)
+        mutating func with(_ slot: Int, _ change: (inout Durations) -> Void) {
+            switch slot / Durations.binLimit {
+            case 0: change(&assignment)
+            case 1: change(&firstReply)
+            default: change(&resolution)
+            }
+        }
+
+        @inline(__always)
+        mutating func add(_ entry: StoredBins.Entry) {
+            with(entry.slot) { $0.add(entry.count, toBin: entry.slot % Durations.binLimit) }
+        }
+
+        mutating func add(from reader: inout ByteReader) throws(WireError) {
+            try StoredBins.forEach(&reader) { add($0) }
+        }
+    }
+
     var counts = FactCounts()
-    private var assignment = Durations()
-    private var firstReply = Durations()
-    private var resolution = Durations()
+    private var measures = Measures()
 
     /// Adds the duration of a fact, if it has one.
     func addDuration(of fact: Fact, isExact: Bool) {
         guard let slot = fact.slot else { return }
-        guard isExact else { return add((slot, 1)) }
-        with(slot) { $0.add(exact: fact.milliseconds) }
+        guard isExact else { return measures.add((slot, 1)) }
+        measures.with(slot) { $0.add(exact: fact.milliseconds) }
     }
 
-    func add(_ entry: StoredBins.Entry) {
-        with(entry.slot) { $0.add(entry.count, toBin: entry.slot % Durations.binLimit) }
-    }
-
-    private func with(_ slot: Int, _ change: (inout Durations) -> Void) {
-        switch slot / Durations.binLimit {
-        case 0: change(&assignment)
-        case 1: change(&firstReply)
-        default: change(&resolution)
-        }
+    /// Adds the `StoredBins` of a bucket. Large reports spend most of their time here.
+    func addBins(from reader: inout ByteReader) throws(WireError) {
+        try measures.add(from: &reader)
     }
 
     /// The figures that do not depend on the current time.
@@ -123,9 +139,9 @@ final class Tally {
         figures.completed = counts[.completed]
         figures.rate = .init(inTime: counts[.inTime], judged: counts[.inTime] + counts[.late])
         figures.offline = counts[.offline]
-        figures.assignment = assignment.summary
-        figures.firstReply = firstReply.summary
-        figures.resolution = resolution.summary
+        figures.assignment = measures.assignment.summary
+        figures.firstReply = measures.firstReply.summary
+        figures.resolution = measures.resolution.summary
         figures.handedOn = counts[.handedOn]
         figures.received = counts[.received]
         figures.bounces = counts[.bounced]
