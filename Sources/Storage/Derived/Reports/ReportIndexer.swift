@@ -11,6 +11,8 @@ public final class ReportIndexer: Sendable {
         public var changedRows = 250_000
         /// How long changes gather, so that a busy session is read once for many messages.
         public var rest: Duration = .seconds(2)
+        /// Unless a report waits, the thread rests this many times as long as a step took.
+        public var restParts = 4
         /// The pause after a failure.
         public var failurePause: Duration = .seconds(5)
         /// The default limits.
@@ -31,7 +33,7 @@ public final class ReportIndexer: Sendable {
         changes = ChangedRows(after: applied, limit: limits.changedRows)
         let search = SearchIndexer.Limits()
         let pace = Follower.Pace(
-            rest: limits.rest, restParts: search.restParts, failurePause: limits.failurePause,
+            rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
             yieldParts: search.yieldParts)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
