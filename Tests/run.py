@@ -158,6 +158,7 @@ def rounds_after_build():
         chaos_report)
     end_to_end = pytest_stage(
         "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
+    console = pytest_stage("console", ["-n", "3"], ["Tests/Console"])
     conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
     alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END)
     simulation = Stage(
@@ -167,7 +168,7 @@ def rounds_after_build():
         is_test=True)
     build = build_stage("build of tests", "--build-tests", prefix=IDLE)
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
-    yield [[end_to_end, alone], [build, simulation]]
+    yield [[end_to_end, console, alone], [build, simulation]]
     # After a build that failed, the tests of the one before would pass.
     yield [[chaos], [conformance], [] if build.failed else [units]]
 
@@ -186,9 +187,7 @@ def run_everything():
     fuzzer = Stage(
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
-    beside = [
-        packages, pytest_stage("tooling", [], ["Tests/Tooling"]),
-        pytest_stage("console", [], ["Tests/Console"])]
+    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"])]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
         for lanes in rounds_after_build():

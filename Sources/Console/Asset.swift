@@ -1,14 +1,43 @@
-/// The console's files, compiled into the binary, and what a node needs to serve them.
-public enum Asset {
-    /// Every file: the path a browser asks for, its type, its bytes and its entity tag. The page
-    /// itself is at `/`; the tag changes with the bytes, so nodes of one build give the same tag.
-    public static let all: [(path: String, contentType: String, bytes: [UInt8], etag: String)] =
-        files.map { name, bytes in
-            (
-                path: name == "index.html" ? "/" : "/assets/\(name)",
-                contentType: contentType(of: name), bytes: bytes, etag: etag(of: bytes)
-            )
+import Foundation
+
+/// One of the console's files, and what a node needs to serve it.
+public struct Asset: Sendable {
+    /// The path that a browser requests. The page itself is at `/`.
+    public let path: String
+    /// The media type.
+    public let contentType: String
+    /// The content.
+    public let bytes: [UInt8]
+    /// The content compressed with gzip, if the file is embedded.
+    public let gzip: [UInt8]?
+    /// Changes with the content, so nodes of one build give the same tag.
+    public let etag: String
+
+    /// The files in the binary. For work on the console, a debug build reads them from the folder
+    /// that `ROUNDHOUSE_CONSOLE_DIR` names instead.
+    public static let all: [Asset] = {
+        #if DEBUG
+            if let folder = ProcessInfo.processInfo.environment["ROUNDHOUSE_CONSOLE_DIR"] {
+                return (FileManager.default.subpaths(atPath: folder) ?? []).compactMap { name in
+                    FileManager.default.contents(atPath: "\(folder)/\(name)")
+                        .map { Asset(name: name, bytes: Array($0), gzip: nil) }
+                }
+            }
+        #endif
+        // The `EmbedAssets` build plugin generates `embeddedFiles()`.
+        return embeddedFiles().map { name, text, gzip in
+            Asset(
+                name: name, bytes: text.withUTF8Buffer { Array($0) },
+                gzip: Data(base64Encoded: gzip.description).map { Array($0) })
         }
+    }()
+
+    private init(name: String, bytes: [UInt8], gzip: [UInt8]?) {
+        path = name == "index.html" ? "/" : "/assets/\(name)"
+        contentType = Self.contentType(of: name)
+        etag = Self.etag(of: bytes)
+        (self.bytes, self.gzip) = (bytes, gzip)
+    }
 
     /// The `Content-Security-Policy` under which the page works: its own files, nothing inline.
     private static let contentSecurityPolicy = """
@@ -32,17 +61,13 @@ public enum Asset {
         return parts.joined(separator: ";")
     }
 
-    /// The files below `Assets`. The `EmbedAssets` build plugin generates `embeddedFiles()`.
-    private static var files: [(name: String, bytes: [UInt8])] {
-        embeddedFiles().map { name, text in (name, text.withUTF8Buffer { Array($0) }) }
-    }
-
     /// The media type for a file name; every text of ours is UTF-8.
     private static func contentType(of name: String) -> String {
         switch name.split(separator: ".").last {
         case "html": "text/html; charset=utf-8"
         case "css": "text/css; charset=utf-8"
         case "js": "text/javascript; charset=utf-8"
+        case "json": "application/json"
         case "svg": "image/svg+xml"
         default: "application/octet-stream"
         }

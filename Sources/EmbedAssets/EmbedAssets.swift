@@ -4,8 +4,9 @@ import PackagePlugin
 /// Build plugin that compiles every file below a target's `Assets` folder into that target, as
 /// `embeddedFiles()`. Hidden files are ignored.
 ///
-/// Each file becomes a raw string literal. SwiftPM's `embedInCode` generates byte arrays, which
-/// are far slower to compile, and its support for generated C is still experimental.
+/// Each file becomes a raw string literal, plus a gzip copy in Base64. SwiftPM's `embedInCode`
+/// generates byte arrays, which are far slower to compile, and its support for generated C is still
+/// experimental.
 @main
 struct EmbedAssets: BuildToolPlugin {
     /// Arguments: the output file, the folder, then the file paths relative to the folder.
@@ -18,11 +19,12 @@ struct EmbedAssets: BuildToolPlugin {
         shift 2
         {
             echo '@inline(never)'
-            echo 'func embeddedFiles() -> [(name: String, text: StaticString)] { ['
+            echo 'func embeddedFiles() -> [(name: String, text: StaticString, gzip: StaticString)] { ['
             for name in "$@"; do
                 printf '(#"%s"#, ####"""\n' "$name"
                 cat "$folder/$name"
-                printf '\n"""####),\n'
+                compressed=$(gzip -9n <"$folder/$name" | base64 -w0)
+                printf '\n"""####, "%s"),\n' "$compressed"
             done
             echo '] }'
         } >"$output"

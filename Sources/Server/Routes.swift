@@ -48,12 +48,7 @@ extension APIServer {
         addHookRoutes(&routes)
         routes.add(.get, "/healthz") { [unowned self] exchange, _ in respondHealth(exchange) }
         routes.add(.get, "/readyz") { [unowned self] exchange, _ in respondReady(exchange) }
-        for asset in Asset.all {
-            routes.add(.get, asset.path) { [unowned self] exchange, _ in
-                respondAsset(
-                    contentType: asset.contentType, bytes: asset.bytes, etag: asset.etag, exchange)
-            }
-        }
+        addAssetRoutes(&routes)
     }
 
     /// Adds a route for signed-in agents.
@@ -140,24 +135,6 @@ extension APIServer {
         case .found(_, let name, _): return name.hasPrefix("/api/")
         case .methodNotAllowed, .notFound: return true
         }
-    }
-
-    // MARK: Pages
-
-    private func respondAsset(
-        contentType: String, bytes: [UInt8], etag: String, _ exchange: Exchange
-    ) {
-        if exchange.request.header("If-None-Match") == Text(etag) {
-            var response = HTTPResponse(status: 304)
-            response.headers.append("ETag", etag)
-            addSecurityHeaders(&response)
-            return exchange.respond(response)
-        }
-        var response = HTTPResponse(status: 200, contentType: contentType, body: bytes)
-        response.headers.append("ETag", etag)
-        response.headers.append("Cache-Control", "no-cache")
-        addSecurityHeaders(&response)
-        exchange.respond(response)
     }
 
     /// What browsers are told about every page and answer of the console.

@@ -1,114 +1,123 @@
-"""A support office for a test: one project, agents in browsers, customers at Telegram."""
+"""A support team for a test: a real cluster, one project, agents in browsers, and customers."""
 
-from __future__ import annotations
-
-import http.cookiejar
 import itertools
-import json
-import urllib.request
 
+from driver.api import Api, Seen
+from driver.seeding import SECRET, administrator
 from playwright.sync_api import Page, expect
 
-SECRET = "a-webhook-secret-of-the-tests"
-
-
-class Client:
-    """One signed-in caller of the REST interface."""
-
-    def __init__(self, url: str, login: str, password: str):
-        self.url = url
-        jar = http.cookiejar.CookieJar(http.cookiejar.DefaultCookiePolicy())
-        self.opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(jar))
-        self.call("POST", "/api/v1/sign-in", {"login": login, "password": password})
-
-    def call(self, method: str, path: str, body=None, headers=None):
-        data = None if method == "GET" else json.dumps(body).encode()
-        request = urllib.request.Request(self.url + path, data, method=method, headers={
-            "Content-Type": "application/json", "Origin": self.url,
-            "Sec-Fetch-Site": "same-origin", **(headers or {})})
-        with self.opener.open(request, timeout=20) as response:
-            text = response.read()
-        return json.loads(text) if text else None
+# Console messages that fail a test, like any uncaught exception.
+FAULTS = ("Content Security Policy", "missing translation")
 
 
 class Office:
-    """One project, made for one test."""
+    """`admin` is the administrator's API client, `project` the first project's ID."""
 
-    def __init__(self, url, login, password, admin, chromium, run):
-        self.url = url
-        self.login, self.password = login, password
-        self.chromium = chromium
-        self.run = run
-        self.admin = admin
-        self.numbers = itertools.count(int(f"7{run}000"))
+    def __init__(self, cluster, standin, chromium, run):
+        self.cluster, self.standin, self.chromium, self.run = cluster, standin, chromium, run
+        self.url = cluster[1].url
+        self.login, self.password = "admin", cluster.admin_password
+        self.admin = administrator(self.url, self.password)
+        self.admin.seen = Seen()
+        self.numbers = itertools.count(7_000_000 + run * 100_000)
         self.contexts = []
-        self.agents: dict[str, str] = {}
-        self.members: list[dict] = []
-        self.errors: list[str] = []
+        self.errors = []
+        self.members = []
+        # Logins and IDs by the agent's name, and the bots' usernames by project.
+        self.agents, self.ids, self.bots = {}, {}, {}
+        self.chats = set()
         self.project = self.add_project(f"Desk {run}")
 
-    def add_project(self, name: str) -> str:
-        bot = next(self.numbers)
-        return self.admin.call("POST", "/api/v1/projects", {
-            "name": name, "botUsername": f"desk_{bot}_bot", "mode": "roundRobin",
-            "token": f"{bot}:AAHfiqksKZ8WmR2zSjiQ7d5ZzTjIu0WkPqY", "webhookSecret": SECRET,
-            "scope": "allAgents"})["id"]
+    def add_project(self, name: str, **settings) -> str:
+        number = next(self.numbers)
+        bot, token = f"desk_{number}_bot", f"{number}:AAHfiqksKZ8WmR2zSjiQ7d5ZzTjIu0WkPqY"
+        self.standin.post("/standin/bots", {"token": token, "username": bot})
+        project = self.admin.post("/api/v1/projects", {
+            "name": name, "botUsername": bot, "token": token, "webhookSecret": SECRET,
+            "mode": "roundRobin", "scope": "allAgents", **settings})["id"]
+        self.bots[project] = bot
+        return project
 
     def add_agent(self, name: str, permissions=("reply", "transfer"), **changes) -> str:
-        """A new account that is the last member of the project."""
+        """Creates an account and makes it the project's last member. Returns its ID."""
         login = f"{name.lower().replace(' ', '-')}-{self.run}"
-        agent = self.admin.call("POST", "/api/v1/agents", {
-            "login": login, "name": name, "password": f"{login}-password", "isAdmin": False})
-        agent = agent.get("agent", agent)["id"]
+        agent = self.admin.post("/api/v1/agents", {
+            "login": login, "name": name, "password": f"{login}-password", "isAdmin": False})["id"]
         if changes:
-            self.admin.call("PUT", f"/api/v1/agents/{agent}", changes)
+            self.admin.put(f"/api/v1/agents/{agent}", changes)
         self.members.append({"agent": agent, "permissions": list(permissions), "inScope": True})
-        self.admin.call("PUT", f"/api/v1/projects/{self.project}/members", self.members)
-        self.agents[name] = login
+        self.admin.put(f"/api/v1/projects/{self.project}/members", self.members)
+        self.agents[name], self.ids[name] = login, agent
         return agent
 
-    def customer_writes(self, name: str, text: str, user: int | None = None) -> int:
-        """A webhook as Telegram sends it; gives the customer's number."""
-        user = user or next(self.numbers)
+    def api_of(self, name: str) -> Api:
+        """An API client that is signed in as an agent."""
+        api = Api(self.url, seen=self.admin.seen)
+        api.sign_in(self.agents[name], f"{self.agents[name]}-password")
+        return api
+
+    def customer_writes(self, name: str, text, user=None, project=None, **fields) -> int:
+        """Sends a customer's message by webhook, with any further Bot API `fields`.
+
+        Returns the customer's Telegram ID. The fake Bot API accepts replies to the customer.
+        """
+        user, project = user or next(self.numbers), project or self.project
+        if (project, user) not in self.chats:
+            self.chats.add((project, user))
+            self.standin.customer_writes(self.bots[project], user, "/start")
         first, _, last = name.partition(" ")
-        chat = {"id": user, "type": "private", "first_name": first}
-        message = {"message_id": next(self.numbers), "date": 1_770_000_000, "text": text,
-                   "chat": chat, "from": {"id": user, "is_bot": False, "first_name": first,
-                                          "last_name": last, "language_code": "en",
-                                          "username": f"user_{user}"}}
-        self.admin.call("POST", f"/telegram/{self.project}",
-                        {"update_id": next(self.numbers), "message": message},
-                        {"X-Telegram-Bot-Api-Secret-Token": SECRET})
+        self.webhook({"message": {
+            "message_id": next(self.numbers), "date": 1_770_000_000,
+            "chat": {"id": user, "type": "private", "first_name": first},
+            "from": {"id": user, "is_bot": False, "first_name": first, "last_name": last,
+                     "language_code": "en", "username": f"user_{user}"},
+            **({} if text is None else {"text": text}), **fields}}, project)
         return user
 
-    def page(self, width=1440, height=900, **options) -> Page:
-        """A fresh browser, not signed in."""
-        context = self.chromium.new_context(viewport={"width": width, "height": height},
-                                            **options)
+    def webhook(self, update: dict, project=None) -> None:
+        """Sends any Telegram update."""
+        self.admin.send(
+            "POST", f"/telegram/{project or self.project}",
+            {"update_id": next(self.numbers), **update},
+            {"X-Telegram-Bot-Api-Secret-Token": SECRET})
+
+    def session_of(self, user: int) -> dict:
+        """The customer's newest session, from the administrator's export."""
+        sessions = [s for s in self.admin.export_sessions() if s["customer"]["id"] == str(user)]
+        return max(sessions, key=lambda session: int(session["id"]))
+
+    def chat(self, user: int) -> list:
+        """The messages that the customer sees in Telegram."""
+        return self.standin.chat(self.bots[self.project], user)
+
+    def page(self, width=1440, height=900, at="", **options) -> Page:
+        """A fresh browser, not signed in, at an address such as `#/admin/board`."""
+        context = self.chromium.new_context(
+            viewport={"width": width, "height": height}, **options)
         self.contexts.append(context)
         page = context.new_page()
         page.on("pageerror", lambda error: self.errors.append(str(error)))
-        page.on("console", lambda message: self.errors.append(message.text)
-                if "Content Security Policy" in message.text else None)
-        page.goto(self.url)
+        page.on("console", lambda message: self.errors.extend(
+            message.text for fault in FAULTS if fault in message.text))
+        page.goto(f"{self.url}/{at}")
         return page
 
     def sign_in(self, page: Page, login: str, password: str) -> None:
-        page.get_by_label("Login").fill(login)
-        page.get_by_label("Password").fill(password)
-        page.get_by_role("button", name="Sign in").click()
+        """Fills in the form, in any language."""
+        page.locator("#login").fill(login)
+        page.locator("#password").fill(password)
+        page.locator("#password").press("Enter")
 
     def desk_of(self, name: str, **options) -> Page:
-        """The agent's console, signed in and receiving."""
-        page = self.page(**options)
-        login = self.agents[name]
-        self.sign_in(page, login, f"{login}-password")
-        expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
-        return page
+        """The agent's console, signed in and online. `options` are those of `page`."""
+        return self._console(self.agents[name], f"{self.agents[name]}-password", options)
 
     def desk_of_admin(self, **options) -> Page:
+        return self._console(self.login, self.password, options)
+
+    def _console(self, login, password, options) -> Page:
         page = self.page(**options)
-        self.sign_in(page, self.login, self.password)
+        self.sign_in(page, login, password)
         expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
         return page
 

@@ -4,8 +4,8 @@ from playwright.sync_api import expect
 
 
 def send(page, text):
-    page.get_by_role("textbox", name="Answer").fill(text)
-    page.get_by_role("textbox", name="Answer").press("Enter")
+    page.get_by_role("textbox", name="Reply", exact=True).fill(text)
+    page.get_by_role("textbox", name="Reply", exact=True).press("Enter")
 
 
 def select(field, words):
@@ -28,19 +28,18 @@ def open_session(page, name):
     expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
 
 
-def shows(office, node, text, kind="text", **more):
-    """A customer's message of any kind comes; gives Ana's page with it open."""
+def shows(office, text, **fields):
+    """Sends a customer's message of any kind, and returns Ana's page with it open."""
     office.add_agent("Ana")
     page = office.desk_of("Ana")
-    node.do(lambda desk: desk.customer_writes(
-        office.project, 77, "Marta Kowalska", text, kind=kind, **more))
+    office.customer_writes("Marta Kowalska", text, user=77, **fields)
     open_session(page, "Marta Kowalska")
     return page
 
 
 def tell_desk(office, **changes):
-    """Changes what the project's desk says and files by."""
-    office.admin.call("PUT", f"/api/v1/projects/{office.project}/desk", changes)
+    """Changes the project's automatic messages, canned replies or tags."""
+    office.admin.put(f"/api/v1/projects/{office.project}/desk", changes)
 
 
 def hold(page, address):

@@ -51,7 +51,7 @@ def test_a_session_is_handled_without_a_mouse(desk):
     desk.keyboard.press("j")
     expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
     desk.keyboard.press("r")
-    expect(desk.get_by_role("textbox", name="Answer")).to_be_focused()
+    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_be_focused()
     desk.keyboard.type("Typed, with j and e in it")
     desk.keyboard.press("Shift+Enter")
     desk.keyboard.type("second line")
@@ -114,4 +114,4 @@ def test_text_grows_without_loss(office):
     open_session(page, "First One")
     wide = "document.documentElement.scrollWidth > document.documentElement.clientWidth"
     assert page.evaluate(wide) is False
-    expect(page.get_by_role("textbox", name="Answer")).to_be_in_viewport()
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_be_in_viewport()

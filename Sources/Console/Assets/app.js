@@ -161,11 +161,16 @@ function otherNodes() {
 }
 
 function readRoute() {
-    const parts = location.hash.replace(/^#\/?/, '').split('/');
+    const [path, search] = location.hash.replace(/^#\/?/, '').split('?');
+    const parts = path.split('/');
+    const query = new URLSearchParams(search);
     const area = parts[0] === 'admin' || LISTS.includes(parts[0]) ? parts[0] : 'mine';
     state.route = area === 'admin'
-        ? { area, id: null, part: parts[1] || 'projects', item: parts[2] ?? null }
-        : { area, id: parts[1] || null, part: null };
+        ? {
+            area, id: null, part: parts[1] || 'projects', item: parts[2] ?? null,
+            tab: parts[3] ?? null, query,
+        }
+        : { area, id: parts[1] || null, part: null, query };
 }
 
 function route() {

@@ -22,7 +22,7 @@ def open_project(page, office):
 def test_who_saves_second_is_told_and_may_load_what_is_there(page, office):
     form = open_project(page, office)
     form.get_by_label("Seats").fill("2")
-    office.admin.call("PUT", f"/api/v1/projects/{office.project}", {"seats": 4})
+    office.admin.put(f"/api/v1/projects/{office.project}", {"seats": 4})
     form.get_by_role("button", name="Save", exact=True).click()
     alert = form.get_by_role("alert")
     expect(alert).to_contain_text("changed this resource after you loaded it")
@@ -74,7 +74,7 @@ def test_an_agent_that_was_changed_meanwhile_is_not_overwritten(page, office):
     page.get_by_role("link", name="Agents").click()
     page.get_by_role("row").filter(has_text=office.agents["Ana"]).get_by_role(
         "button", name="Edit").click()
-    office.admin.call("PUT", f"/api/v1/agents/{agent}", {"openLimit": 7})
+    office.admin.put(f"/api/v1/agents/{agent}", {"openLimit": 7})
     dialog = page.get_by_role("dialog")
     dialog.get_by_label("New sessions a minute at most").fill("3")
     dialog.get_by_role("button", name="Save").click()

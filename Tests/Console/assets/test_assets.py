@@ -1,13 +1,12 @@
 """The console's files keep the rules that the browser's policy and the house set."""
 
+import gzip
 import re
 
 import pytest
-from mock_node import ROOM, policy
-
-FOLDER = ROOM / "Assets"
-ASSETS = sorted(path for path in FOLDER.rglob("[!.]*") if path.is_file())
-SCRIPTS = [path for path in ASSETS if path.suffix == ".js"]
+from asset_files import FILES as ASSETS
+from asset_files import FOLDER, SCRIPTS
+from driver.api import request
 
 
 def test_every_file_can_be_embedded_unchanged():
@@ -19,13 +18,26 @@ def test_every_file_can_be_embedded_unchanged():
 
 def test_every_reference_exists():
     for path in ASSETS:
-        for name in re.findall(r"""['"]/assets/([^'"]+)""", path.read_text()):
+        for name in re.findall(r"""['"]/assets/([^'"$]+)['"]""", path.read_text()):
             assert FOLDER / name in ASSETS, f"{path.name} names {name}"
 
 
-def test_the_policy_allows_nothing_but_own_files():
-    assert "default-src 'none'" in policy()
-    assert "unsafe" not in policy() and "http" not in policy() and "*" not in policy()
+def test_the_policy_allows_nothing_but_own_files(office):
+    policy = request(office.url, "GET", "/").headers["Content-Security-Policy"]
+    assert "default-src 'none'" in policy
+    assert "unsafe" not in policy and "http" not in policy and "*" not in policy
+
+
+def test_files_are_compressed_for_clients_that_accept_it(office):
+    def get(encoding, **headers):
+        return request(
+            office.url, "GET", "/assets/app.js", {"Accept-Encoding": encoding, **headers})
+
+    plain, packed = get("gzip;q=0, br"), get("br, gzip")
+    assert plain.body == (FOLDER / "app.js").read_bytes() == gzip.decompress(packed.body)
+    assert packed.headers["Content-Encoding"] == "gzip"
+    assert get("gzip", **{"If-None-Match": packed.headers["ETag"]}).status == 304
+    assert get("identity", **{"If-None-Match": packed.headers["ETag"]}).status == 200
 
 
 @pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: path.name)

@@ -5,9 +5,8 @@ import pathlib
 import re
 
 import pytest
-from mock_node import ROOM
+from asset_files import FOLDER as ASSETS
 
-ASSETS = ROOM / "Assets"
 # The layers that each layer may import besides itself. "entry" is the top of the Assets folder.
 LOWER_LAYERS = {
     "entry": {"inbox", "admin", "state", "lib"},

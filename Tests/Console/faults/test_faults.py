@@ -73,7 +73,7 @@ def test_who_is_out_of_reach_is_told_apart(desk, node, code, fact, told, says, i
     expect(desk.get_by_role("complementary", name="Details and reasons")).to_contain_text(fact)
     expect(desk.locator(".event", has_text=told)).to_be_visible()
     expect(desk.locator(".composer .closed")).to_contain_text(says)
-    answer = desk.get_by_role("textbox", name="Answer")
+    answer = desk.get_by_role("textbox", name="Reply", exact=True)
     if is_open:
         expect(answer).to_be_visible()
     else:
@@ -92,7 +92,7 @@ def test_an_uncertain_message_is_repeated_only_by_a_person(desk, node):
 
 
 def test_a_lost_connection_is_said_and_everything_missed_arrives_once(desk, node, office):
-    desk.get_by_role("textbox", name="Answer").fill("a draft")
+    desk.get_by_role("textbox", name="Reply", exact=True).fill("a draft")
     before = node.desk.index
     node.cut()
     expect(desk.locator(".banner")).to_contain_text("Connection lost, read-only.")
@@ -110,7 +110,7 @@ def test_a_lost_connection_is_said_and_everything_missed_arrives_once(desk, node
     expect(desk.locator(".banner")).to_be_hidden()
     expect(desk.get_by_text("Said meanwhile", exact=True)).to_have_count(1)
     expect(desk.locator(".message.theirs")).to_have_count(3)
-    expect(desk.get_by_role("textbox", name="Answer")).to_have_value("a draft")
+    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("a draft")
     assert int(node.connects[-1]) <= before + 1
     assert int(node.connects[-1]) > int(node.connects[0])
 
@@ -172,7 +172,7 @@ def test_who_writes_goes_on_while_the_page_reads_everything_anew(desk, node):
             return plain(...all);
         };
     }""")
-    answer = desk.get_by_role("textbox", name="Answer")
+    answer = desk.get_by_role("textbox", name="Reply", exact=True)
     answer.press_sequentially("The ")
     refresh(node)
     answer.page.keyboard.type("bee came back", delay=80)
@@ -187,7 +187,7 @@ def test_letters_for_an_answer_that_went_away_are_no_commands(office, node):
     office.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
     page.clock.set_fixed_time(1_800_000_000)
-    page.get_by_role("textbox", name="Answer").press_sequentially("We ")
+    page.get_by_role("textbox", name="Reply", exact=True).press_sequentially("We ")
     other = node.do(lambda state: state.add_agent("wei", "Wei", "wei-password"))["id"]
     [session] = node.desk.sessions.values()
     node.do(lambda state: state.own(session, other))
@@ -278,7 +278,7 @@ def test_a_conflict_names_the_owner(desk, node):
 @pytest.mark.parametrize("next_one, draft", [("Ana", "half a thought"), ("Mia", "")])
 def test_an_ended_sign_in_leads_to_the_form_and_keeps_its_agents_draft(
         desk, node, office, next_one, draft):
-    desk.get_by_role("textbox", name="Answer").fill("half a thought")
+    desk.get_by_role("textbox", name="Reply", exact=True).fill("half a thought")
     if next_one not in office.agents:
         office.add_agent(next_one, permissions=("view", "reply", "manage"))
 

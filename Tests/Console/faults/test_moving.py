@@ -39,8 +39,8 @@ def desk(office, node, other):
 
 
 def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, other):
-    desk.get_by_role("textbox", name="Answer").fill("half a sentence, “ä 猫”")
-    style(desk.get_by_role("textbox", name="Answer"), "猫", "Control+b")
+    desk.get_by_role("textbox", name="Reply", exact=True).fill("half a sentence, “ä 猫”")
+    style(desk.get_by_role("textbox", name="Reply", exact=True), "猫", "Control+b")
     hash_before = desk.evaluate("location.hash")
     node.cut()
     expect(desk.locator(".banner")).to_contain_text("goes on at another node")
@@ -48,7 +48,7 @@ def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, o
     expect(desk.locator(".belief")).to_have_text("Receiving")
     assert desk.evaluate("location.hash") == hash_before
     assert "move" not in desk.url
-    expect(desk.get_by_role("textbox", name="Answer")).to_have_value("half a sentence, “ä 猫”")
+    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("half a sentence, “ä 猫”")
     expect(desk.get_by_role("group", name="Preview").locator("strong")).to_have_text("猫")
     expect(desk.locator(".notice", has_text="You go on at localhost")).to_be_visible()
     send(desk, "And the rest")
@@ -56,13 +56,13 @@ def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, o
 
 
 def test_a_node_that_loses_its_quorum_as_the_page_arrives_costs_no_draft(desk, node, other):
-    desk.get_by_role("textbox", name="Answer").fill("half a sentence")
+    desk.get_by_role("textbox", name="Reply", exact=True).fill("half a sentence")
     refusal = {"code": "no_quorum", "title": "No quorum"}
     desk.route("**/sign-in/move", lambda route: route.fulfill(status=503, json=refusal), times=1)
     node.cut()
     desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
     desk.get_by_role("button", name="Try again").click()
-    expect(desk.get_by_role("textbox", name="Answer")).to_have_value("half a sentence")
+    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("half a sentence")
 
 
 def test_what_was_sent_as_the_node_died_is_looked_for_at_the_next(desk, node, other):

@@ -53,7 +53,7 @@ def test_canned_replies_are_offered_for_the_session_that_asked(desk, office):
     let_go()
     desk.get_by_role("button", name="Canned").click()
     desk.get_by_role("dialog").get_by_role("button", name="Thanks").click()
-    expect(desk.get_by_role("textbox", name="Answer")).to_have_value("Thank you Second One")
+    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("Thank you Second One")
 
 
 def test_of_two_searches_the_second_is_shown(desk, office):

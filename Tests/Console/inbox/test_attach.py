@@ -30,7 +30,7 @@ def choose(page, *files):
 
 
 def answer(page):
-    return page.get_by_role("textbox", name="Answer")
+    return page.get_by_role("textbox", name="Reply", exact=True)
 
 
 def strip(page):

@@ -253,11 +253,11 @@ def test_a_draft_survives_switching_sessions(office):
     office.customer_writes("First One", "Hello")
     office.customer_writes("Second One", "Hello")
     open_session(page, "First One")
-    page.get_by_role("textbox", name="Answer").fill("half a thought")
+    page.get_by_role("textbox", name="Reply", exact=True).fill("half a thought")
     open_session(page, "Second One")
-    expect(page.get_by_role("textbox", name="Answer")).to_have_value("")
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_have_value("")
     open_session(page, "First One")
-    expect(page.get_by_role("textbox", name="Answer")).to_have_value("half a thought")
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_have_value("half a thought")
 
 
 def test_long_histories_load_in_pages_without_jumping(office):
@@ -307,7 +307,7 @@ def test_what_customers_write_stays_text(office):
 def test_the_project_switch_narrows_the_lists(office):
     agent = office.add_agent("Ana")
     other = office.add_project(f"Other {office.run}")
-    office.admin.call("PUT", f"/api/v1/projects/{other}/members", [
+    office.admin.put(f"/api/v1/projects/{other}/members", [
         {"agent": agent, "permissions": ["reply"], "inScope": True}])
     page = office.desk_of("Ana")
     office.customer_writes("Marta Kowalska", "Hello")

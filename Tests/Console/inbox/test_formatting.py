@@ -15,7 +15,7 @@ class Composer:
         self.node = node
         self.page = shows(office, node, "Hello")
         self.keys = self.page.keyboard
-        self.field = self.page.get_by_role("textbox", name="Answer")
+        self.field = self.page.get_by_role("textbox", name="Reply", exact=True)
         self.preview = self.page.get_by_role("group", name="Preview")
         self.count = 0
 

@@ -134,7 +134,7 @@ def test_an_agent_answers_one_of_the_messages(office, node):
     asked.get_by_role("button", name="Reply").click()
     bar = page.locator(".composer .answers")
     expect(bar).to_contain_text("In reply to: Red or blue?")
-    expect(page.get_by_role("textbox", name="Answer")).to_be_focused()
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_be_focused()
     bar.get_by_role("button", name="Do not answer this message").click()
     expect(bar).to_be_hidden()
     asked.hover()

@@ -21,7 +21,7 @@ def had(node, project, agent, name):
 
 def join(office, project, *agents):
     """These alone are in a project's list."""
-    office.admin.call("PUT", f"/api/v1/projects/{project}/members", [
+    office.admin.put(f"/api/v1/projects/{project}/members", [
         {"agent": agent, "permissions": ["reply"], "inScope": True} for agent in agents])
 
 

@@ -107,5 +107,5 @@ def test_a_message_that_failed_is_taken_back(office, node):
 def test_the_customer_is_told_that_somebody_types_now_and_then(office, node):
     page = shows(office, node, "Hello")
     with page.expect_response("**/typing"):
-        page.get_by_role("textbox", name="Answer").press_sequentially("typing away")
+        page.get_by_role("textbox", name="Reply", exact=True).press_sequentially("typing away")
     assert node.do(lambda desk: desk.typed) == 1

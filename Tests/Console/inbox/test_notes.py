@@ -35,8 +35,8 @@ def test_who_writes_a_note_goes_on_when_the_session_is_tagged(office):
     open_session(page, "Marta Kowalska")
     note = about(page).get_by_role("textbox")
     note.press_sequentially("Likes ")
-    session = office.admin.call("GET", "/api/v1/sessions?list=all")["items"][0]["id"]
-    office.admin.call("POST", f"/api/v1/sessions/{session}/tags", {"add": ["vip"]})
+    session = office.admin.get("/api/v1/sessions?list=all")["items"][0]["id"]
+    office.admin.post(f"/api/v1/sessions/{session}/tags", {"add": ["vip"]})
     expect(about(page).get_by_role("button", name="vip")).to_have_attribute("aria-pressed", "true")
     page.keyboard.type("tea")
     expect(note).to_have_value("Likes tea")
@@ -89,7 +89,7 @@ def test_a_canned_reply_is_filled_in_and_can_be_edited(office):
     open_session(page, "Marta Kowalska")
     page.get_by_role("button", name="Canned").click()
     page.get_by_role("dialog").get_by_role("button", name="Thanks").click()
-    box = page.get_by_role("textbox", name="Answer")
+    box = page.get_by_role("textbox", name="Reply", exact=True)
     expect(box).to_have_value("Thank you Marta Kowalska. Ana")
     box.press("Enter")
     expect(page.locator(".message.ours")).to_contain_text("Thank you Marta Kowalska. Ana")
@@ -116,7 +116,7 @@ def test_a_manager_writes_the_desks_texts(office):
 
 def tell_rules(office, *rules):
     """What the project does not want said: (text, direction, action)."""
-    office.admin.call("PUT", f"/api/v1/projects/{office.project}/moderation", {"rules": [
+    office.admin.put(f"/api/v1/projects/{office.project}/moderation", {"rules": [
         {"text": text, "match": "word", "direction": direction, "action": action}
         for text, direction, action in rules]})
 
@@ -127,7 +127,7 @@ def test_a_text_that_a_rule_speaks_of_is_confirmed_before_it_is_sent(office):
     page = office.desk_of("Ana")
     office.customer_writes("Marta Kowalska", "Hello")
     open_session(page, "Marta Kowalska")
-    box = page.get_by_role("textbox", name="Answer")
+    box = page.get_by_role("textbox", name="Reply", exact=True)
     box.fill("The price is 5")
     box.press("Enter")
     dialog = page.get_by_role("dialog", name="Send it all the same?")

@@ -34,7 +34,7 @@ FILE_PASTES = [
 
 def test_text_wins_over_its_picture_and_files_over_their_names(office, node):
     page = shows(office, node, "Hello")
-    field = page.get_by_role("textbox", name="Answer")
+    field = page.get_by_role("textbox", name="Reply", exact=True)
     attached = page.get_by_role("list", name="Attached").get_by_role("listitem")
     for texts in TEXT_PASTES:
         assert field.evaluate(PASTE, [texts, *PICTURE]), texts
@@ -85,7 +85,7 @@ def confirm_in_every_order(field):
 
 def test_enter_that_ends_a_composition_submits_nothing(office, node):
     page = shows(office, node, "Hello")
-    confirm_in_every_order(page.get_by_role("textbox", name="Answer"))
+    confirm_in_every_order(page.get_by_role("textbox", name="Reply", exact=True))
     expect(page.locator(".message.ours .text")).to_have_text("日本語")
     page.get_by_role("button", name="Search").click()
     confirm_in_every_order(page.get_by_role("dialog").get_by_label("Words"))
@@ -96,7 +96,7 @@ def test_enter_that_ends_a_composition_submits_nothing(office, node):
 
 def test_a_real_composition_keeps_its_style_and_its_escape_key(office, node):
     page = shows(office, node, "Hello")
-    field = page.get_by_role("textbox", name="Answer")
+    field = page.get_by_role("textbox", name="Reply", exact=True)
     field.fill("a ")
     field.press("Control+b")
     browser = page.context.new_cdp_session(page)

@@ -56,7 +56,7 @@ def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(
     desk.standin.post(f"/standin/customers/{user}/send", {"bot": desk.bot, "text": "/start"})
     session = desk.session_of(user)
     page.goto(f"{desk.cluster[1].url}/#/mine/{session['id']}")
-    answer = page.get_by_role("textbox", name="Answer")
+    answer = page.get_by_role("textbox", name="Reply", exact=True)
     expect(answer).to_be_visible()
     answer.fill("a draft that nobody sent")
     desk.cluster[1].kill()

@@ -58,7 +58,7 @@ def user(desk, page):
 
 @pytest.fixture
 def field(page, user):
-    return page.get_by_role("textbox", name="Answer")
+    return page.get_by_role("textbox", name="Reply", exact=True)
 
 
 def expect_received(desk, user, *expected):

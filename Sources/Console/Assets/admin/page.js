@@ -1,22 +1,83 @@
-// Helpers shared by the admin pages: page header, table and reload.
+// The parts from which pages are built.
 
+import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
+import { manages, state } from '../state/store.js';
 
-/** Shows anew what was changed. Where it can't be read, it is said that what is shown is old. */
-export const again = (open) => open()
-    .catch((problem) => alertOf(problem, 'Not read again: what you see is old'));
+/** Reloads a page after a change, and warns if the data shown stays out of date. */
+export const again = (open) => open().catch((problem) => alertOf(problem, t('page.notReloaded')));
 
-/** The head of a page: its title, a sentence, and what can be started from it. */
+/** The head of a page: its title, a sentence, and its main actions. */
 export function pageHead(title, text, ...actions) {
     return h('header.pagehead', h('div', h('h1', title), text && h('p', text)),
         h('div.actions', actions));
 }
 
-/** A table with named columns; cells are texts or elements. */
-export function table(label, columns, rows, empty) {
-    if (!rows.length) return h('div.empty', h('p.title', empty[0]), h('p', empty[1]));
+/** A box with a heading. */
+export const card = (title, ...content) => h('section.card', h('h2', title), ...content);
+
+/** Takes the place of content that does not exist yet, and says how to get some. */
+export const empty = (title, text, action) => h('div.empty', h('p.title', title), h('p', text),
+    action);
+
+/** A short status. `tone` is 'good', 'warn', 'bad' or 'plain'. */
+export const pill = (text, tone = 'plain') => h(`span.pill.${tone}`, text);
+
+/** Key figures, as [name, value, remark]. */
+export function tiles(figures) {
+    return h('dl.tiles', figures.map(([name, value, remark]) => h('div',
+        h('dt', name), h('dd', value), remark && h('dd.remark', remark))));
+}
+
+/** Links to the sections of a page, as [address, name, whether it is the current one]. */
+export function tabs(label, links) {
+    return h('nav.pagetabs', { 'aria-label': label }, links.map(([href, name, isCurrent]) =>
+        h('a', { href, 'aria-current': isCurrent ? 'page' : null }, name)));
+}
+
+/**
+ * A table. A column is its name, or { name, isNumeric }; a column without a name holds actions.
+ * `whenEmpty` has the arguments of `empty`.
+ */
+export function table(label, columns, rows, whenEmpty) {
+    if (!rows.length) return empty(...whenEmpty);
+    const cell = (tag, at) => (columns[at]?.isNumeric ? `${tag}.numeric` : tag);
+    const names = columns.map((column, at) => h(cell('th', at), { scope: 'col' },
+        (column.name ?? column) || h('span.unseen', t('common.actions'))));
     return h('div.tablebox', { role: 'region', 'aria-label': label, tabindex: '0' },
-        h('table', h('thead', h('tr', columns.map((name) => h('th', { scope: 'col' }, name)))),
-            h('tbody', rows.map((cells) => h('tr', cells.map((cell) => h('td', cell)))))));
+        h('table', h('thead', h('tr', names)), h('tbody', rows.map((cells) =>
+            h('tr', cells.map((content, at) => h(cell('td', at), content)))))));
+}
+
+/** The projects that the signed-in agent manages. */
+export const managedProjects = () => state.me.projects.filter(({ id }) => manages(id));
+
+/** A parameter in the page's address, such as `project` in `#/admin/board?project=2`. */
+export const parameter = (name) => state.route.query.get(name);
+
+/** Stores filters in the page's address, without opening the page again. */
+export function setParameters(values) {
+    const { query } = state.route;
+    for (const [name, value] of Object.entries(values)) {
+        if (value) query.set(name, value);
+        else query.delete(name);
+    }
+    const search = String(query);
+    history.replaceState(null, '', location.hash.split('?')[0] + (search && `?${search}`));
+}
+
+/** A filter for one managed project, kept in the address. Returns { node, id() }. */
+export function projectFilter(changed) {
+    const projects = managedProjects();
+    const chosen = [parameter('project'), state.project]
+        .find((id) => projects.some((each) => each.id === id)) ?? projects[0]?.id;
+    const control = select(projects.map((each) => [each.id, each.name]), chosen, {
+        onchange: () => {
+            setParameters({ project: control.value });
+            changed();
+        },
+    });
+    return { node: field(t('common.project'), control), id: () => control.value };
 }

@@ -3,7 +3,8 @@
 import { again, pageHead, table } from './page.js';
 import { get, itemsIn, post, remove } from '../lib/api.js';
 import { ask, field, formDialog, secretDialog, select } from '../lib/dialog.js';
-import { full, h, icon } from '../lib/dom.js';
+import { h, icon } from '../lib/dom.js';
+import { full } from '../lib/format.js';
 import { alertOf, tell } from '../lib/notice.js';
 import { state } from '../state/store.js';
 

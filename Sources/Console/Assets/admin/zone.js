@@ -1,6 +1,7 @@
 // The time zone of reports: the viewer's own, unless they choose another.
 
 import { field, select } from '../lib/dialog.js';
+import { locale, t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
 
 const DAY = 86_400_000;
@@ -23,7 +24,7 @@ export function zoneField(changed) {
         choose('zone', control.value === OWN ? '' : control.value);
         changed?.();
     });
-    return field('Time zone', control);
+    return field(t('range.zone'), control);
 }
 
 /** The date and time of a moment in the zone. */
@@ -55,11 +56,11 @@ function offset(at) {
 /** The formatters of a zone, or null if the browser does not know it. */
 function format(timeZone) {
     if (!formats.has(timeZone)) {
-        const make = (options) => new Intl.DateTimeFormat('en-GB', { timeZone, ...options });
+        const make = (tag, options) => new Intl.DateTimeFormat(tag, { timeZone, ...options });
         try {
             formats.set(timeZone, {
-                full: make({ dateStyle: 'medium', timeStyle: 'medium' }),
-                numeric: make({
+                full: make(locale, { dateStyle: 'medium', timeStyle: 'medium' }),
+                numeric: make('en-GB', {
                     year: 'numeric', month: 'numeric', day: 'numeric', hour: 'numeric',
                     minute: 'numeric', second: 'numeric', hourCycle: 'h23',
                 }),

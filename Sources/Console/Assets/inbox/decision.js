@@ -1,6 +1,7 @@
 // Why this agent, or why nobody yet: each candidate with every reason.
 
-import { full, h, icon } from '../lib/dom.js';
+import { h, icon } from '../lib/dom.js';
+import { full } from '../lib/format.js';
 import { state } from '../state/store.js';
 import { causeText, reasonTexts } from '../lib/words.js';
 

@@ -1,6 +1,7 @@
 // The lists of sessions.
 
-import { face, h, icon, reconcile, set, since } from '../lib/dom.js';
+import { face, h, icon, reconcile, set } from '../lib/dom.js';
+import { since } from '../lib/format.js';
 import { trouble } from '../lib/notice.js';
 import { folded, searchDialog } from './search.js';
 import { loadList } from '../state/sessions.js';

@@ -1,7 +1,8 @@
 // The right column: the customer, where they came from, and why the session is where it is.
 
 import { blockersCard, decisionCard } from './decision.js';
-import { full, h, icon, reconcile } from '../lib/dom.js';
+import { h, icon, reconcile } from '../lib/dom.js';
+import { full } from '../lib/format.js';
 import { eraseButton } from './erase.js';
 import { aboutRow } from './notes.js';
 import { isMine, project, session, state, talk } from '../state/store.js';

@@ -3,7 +3,8 @@
 
 import { get, itemsIn } from '../lib/api.js';
 import { dialog, field, select } from '../lib/dialog.js';
-import { full, h, since } from '../lib/dom.js';
+import { h } from '../lib/dom.js';
+import { full, since } from '../lib/format.js';
 import { explain } from '../lib/notice.js';
 import { enclosureName } from './conversation/places.js';
 import { project, state } from '../state/store.js';

@@ -1,6 +1,7 @@
 // Modal dialogs on the browser's own <dialog>: focus stays inside, Escape closes.
 
 import { h, icon } from './dom.js';
+import { t } from './i18n.js';
 import { notSaved } from './conflict.js';
 import { inform, tell } from './notice.js';
 
@@ -12,7 +13,7 @@ export function dialog(title, ...content) {
     const node = h('dialog', { 'aria-labelledby': id, onclose: () => node.remove() },
         h('header', h('h2', { id }, title),
             h('button.bare', {
-                type: 'button', 'aria-label': 'Close', onclick: () => node.close(),
+                type: 'button', 'aria-label': t('common.close'), onclick: () => node.close(),
             }, icon('close'))),
         ...content);
     document.body.append(node);
@@ -45,7 +46,7 @@ export function formDialog(title, fields, { verb, submit, reload, isDanger = fal
             }
         },
     }, fields, said, h('footer',
-        h('button', { type: 'button', onclick: () => node.close() }, 'Cancel'), button));
+        h('button', { type: 'button', onclick: () => node.close() }, t('common.cancel')), button));
     const node = dialog(title, form);
     return node;
 }
@@ -54,7 +55,7 @@ export function formDialog(title, fields, { verb, submit, reload, isDanger = fal
 export function ask(title, text, verb) {
     return new Promise((resolve) => {
         const node = dialog(title, h('p', text), h('footer',
-            h('button', { type: 'button', onclick: () => node.close() }, 'Cancel'),
+            h('button', { type: 'button', onclick: () => node.close() }, t('common.cancel')),
             h('button.danger', {
                 type: 'button', onclick: () => { resolve(true); node.close(); },
             }, verb)));
@@ -69,18 +70,19 @@ export function secretDialog(title, words, label, value) {
         onfocus: () => text.select(),
     });
     const node = dialog(title, h('p', words), text, h('footer',
-        h('button', { type: 'button', onclick: () => copy(text) }, icon('copy'), 'Copy'),
-        h('button.primary', { type: 'button', onclick: () => node.close() }, 'Done')));
+        h('button', { type: 'button', onclick: () => copy(text) }, icon('copy'), t('common.copy')),
+        h('button.primary', { type: 'button', onclick: () => node.close() }, t('common.done'))));
     text.focus();
 }
 
-async function copy(text) {
+/** Copies the value of a text field. */
+export async function copy(text) {
     try {
         await navigator.clipboard.writeText(text.value);
-        tell('Copied');
+        tell(t('common.copied'));
     } catch {
         text.select();
-        inform('Copy it by hand', { detail: 'The browser does not let the page do it.' });
+        inform(t('common.copyBlocked'), { detail: t('common.copyBlockedDetail') });
     }
 }
 

@@ -1,4 +1,4 @@
-// Elements, keyed rows, icons, and how times read. Text only ever enters the page as text nodes.
+// Elements, keyed rows and icons. Text only ever enters the page as text nodes.
 
 import { firstCharacters } from './text.js';
 
@@ -140,6 +140,17 @@ const PATHS = {
     code: 'M5.5 4.5 2 8l3.5 3.5M10.5 4.5 14 8l-3.5 3.5',
     pre: 'M2 2.5h12v11H2zM6.5 6l-2 2 2 2M9.5 6l2 2-2 2',
     blockquote: 'M3 3v10M6.5 4.5h7M6.5 8h7M6.5 11.5H11',
+    chart: 'M2.5 2.5v11h11M5.5 11V8M8.5 11V5M11.5 11V7',
+    pulse: 'M1.5 8.5h3l2-5 3 9 2-4h3',
+    note: 'M3 2.5h10v7l-4 4H3zM9 13.5v-4h4',
+    person: 'M8 7.5A2.7 2.7 0 1 0 8 2a2.7 2.7 0 0 0 0 5.5ZM2.8 14c0-2.7 2.3-4.2 5.2-4.2'
+        + 's5.2 1.5 5.2 4.2',
+    bell: 'M4 11V7a4 4 0 0 1 8 0v4l1.2 1.5H2.8zM6.8 14.3h2.4',
+    key: 'M5 13.5a3 3 0 1 0 0-6 3 3 0 0 0 0 6ZM7.2 8.3 13 2.5M11 4.5l2 2',
+    download: 'M8 2.5V10M5 7l3 3 3-3M3 13.5h10',
+    trash: 'M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.7 9h6.6l.7-9',
+    block: 'M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12ZM3.8 3.8l8.4 8.4',
+    right: 'm6 3 5 5-5 5',
     clear: 'M3 3h9M7.8 3 5.5 13M10 9.5l4 4M14 9.5l-4 4',
 };
 
@@ -166,47 +177,10 @@ export function face(name, key = name) {
     return h(`span.face.hue${hash % 6}`, { 'aria-hidden': 'true' }, text || '?');
 }
 
-const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-const DAY = new Intl.DateTimeFormat('en-GB', { weekday: 'long', day: 'numeric', month: 'long' });
-const FULL = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
-const SHORT = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short' });
-
-/** "14:05". */
-export function clock(at) {
-    return CLOCK.format(new Date(at));
+/** Loads a style sheet for a page that is not part of the first load. */
+export function loadStyles(href) {
+    return new Promise((resolve) => {
+        document.head.append(
+            h('link', { rel: 'stylesheet', href, onload: resolve, onerror: resolve }));
+    });
 }
-
-/** "Saturday 21 November", "Today" or "Yesterday". */
-export function day(at) {
-    const midnight = new Date().setHours(0, 0, 0, 0);
-    const distance = midnight - new Date(at).setHours(0, 0, 0, 0);
-    if (distance <= 0) return 'Today';
-    return distance <= 90_000_000 ? 'Yesterday' : DAY.format(new Date(at));
-}
-
-/** Date and time in full, for tooltips and details. */
-export function full(at) {
-    return FULL.format(new Date(at));
-}
-
-function sinceText(at) {
-    const seconds = Math.max(0, (Date.now() - new Date(at)) / 1000);
-    if (seconds < 45) return 'now';
-    if (seconds < 3570) return `${Math.round(seconds / 60)} min`;
-    if (seconds < 86_400) return `${Math.round(seconds / 3600)} h`;
-    return SHORT.format(new Date(at));
-}
-
-/** A short "how long ago" that keeps itself current. */
-export function since(at) {
-    const node = h('time', { datetime: at, title: full(at) }, sinceText(at));
-    node.dataset.since = at;
-    return node;
-}
-
-setInterval(() => {
-    for (const node of document.querySelectorAll('time[data-since]')) {
-        const text = sinceText(node.dataset.since);
-        if (node.textContent !== text) node.textContent = text;
-    }
-}, 15_000);

@@ -1,6 +1,7 @@
 // Short notices in the corner: what happened, and what to do.
 
 import { h, icon } from './dom.js';
+import { t } from './i18n.js';
 
 const STAYS = 6_000;
 const MOST = 4;
@@ -14,7 +15,7 @@ function show(kind, title, detail, action) {
         action && h('button.quiet', {
             type: 'button', onclick: () => { close(); action.run(); },
         }, action.name),
-        h('button.bare', { type: 'button', 'aria-label': 'Dismiss', onclick: close },
+        h('button.bare', { type: 'button', 'aria-label': t('common.dismiss'), onclick: close },
             icon('close')));
     host.append(node);
     while (host.children.length > MOST) host.firstChild.remove();
@@ -39,7 +40,7 @@ export function alertOf(problem, what) {
 /** One or two sentences: what happened, what to do. */
 export function explain(problem, withTitle = true) {
     const parts = [withTitle && problem.title, problem.detail, problem.hint].filter(Boolean);
-    const sentences = parts.map((part) => (/[.!?]$/.test(part) ? part : `${part}.`));
+    const sentences = parts.map((part) => (/[.!?。！？]$/.test(part) ? part : `${part}.`));
     return [...new Set(sentences)].join(' ');
 }
 
@@ -47,5 +48,5 @@ export function explain(problem, withTitle = true) {
 export function trouble(problem, retry) {
     return h('div.trouble', { role: 'alert' },
         icon('warn'), h('p.title', problem.title), h('p', explain(problem, false)),
-        retry && h('button', { type: 'button', onclick: retry }, 'Try again'));
+        retry && h('button', { type: 'button', onclick: retry }, t('common.retry')));
 }

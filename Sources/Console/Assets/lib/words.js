@@ -1,6 +1,6 @@
 // The words for the codes of the interface: reasons, causes, modes, presence, kinds of messages.
 
-import { clock, day, full } from './dom.js';
+import { clock, day, full } from './format.js';
 
 const LABELS = {
     deactivated: 'Account deactivated', cannotReply: 'May not reply here', overSeat: 'No seat',

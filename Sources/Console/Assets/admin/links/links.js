@@ -3,7 +3,8 @@
 import { again, pageHead, table } from '../page.js';
 import { get, itemsIn, post, put } from '../../lib/api.js';
 import { field, formDialog, select } from '../../lib/dialog.js';
-import { full, h, icon } from '../../lib/dom.js';
+import { h, icon } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 import { address, copy } from './address.js';
 import { openLink } from './linkpage.js';
 import { openComparison } from './linkreport.js';

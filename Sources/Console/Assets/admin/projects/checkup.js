@@ -1,7 +1,8 @@
 // The checkup of a project: ten checks with verdict, evidence and what to do.
 
 import { call, get } from '../../lib/api.js';
-import { full, h, icon, set } from '../../lib/dom.js';
+import { h, icon, set } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 import { explain, trouble } from '../../lib/notice.js';
 
 const VERDICTS = {

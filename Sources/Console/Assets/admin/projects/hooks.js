@@ -3,7 +3,8 @@
 import { again } from '../page.js';
 import { call, get, itemsIn, post, put } from '../../lib/api.js';
 import { field, formDialog, secretDialog } from '../../lib/dialog.js';
-import { full, h, icon } from '../../lib/dom.js';
+import { h, icon } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 import { alertOf, tell } from '../../lib/notice.js';
 
 const EVENTS = [['session.assigned', 'A session is given to an agent'],

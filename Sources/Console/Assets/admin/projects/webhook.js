@@ -2,7 +2,8 @@
 
 import { call } from '../../lib/api.js';
 import { ask, field } from '../../lib/dialog.js';
-import { full, h } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 import { explain, tell } from '../../lib/notice.js';
 
 const SLOW = { timeout: 40_000 };

@@ -24,7 +24,7 @@ const TYPING = 4_500;
 /** Builds the composer; gives { node, draw, opened, focus }. */
 export function openComposer({ onSent }) {
     const text = h('textarea', {
-        rows: 2, 'aria-label': 'Answer', dir: 'auto', onkeydown: keyed, onpaste: pasted,
+        rows: 2, 'aria-label': 'Reply', dir: 'auto', onkeydown: keyed, onpaste: pasted,
     });
     const editor = openEditor(text, typed);
     const attachments = openAttachments({ onChanged: () => drawHint() });

@@ -2,7 +2,8 @@
 
 import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
-import { face, h, icon, reconcile, since } from '../../lib/dom.js';
+import { face, h, icon, reconcile } from '../../lib/dom.js';
+import { since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';

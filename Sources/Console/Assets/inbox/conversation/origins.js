@@ -1,6 +1,7 @@
 // The parts of a customer's message that somebody else wrote: forwarded and quoted content.
 
-import { full, h } from '../../lib/dom.js';
+import { h } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
 
 function sender({ name, username, signature, sentAt }) {
     const parts = [name, username && `@${username}`, signature].filter(Boolean);

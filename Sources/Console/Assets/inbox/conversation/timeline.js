@@ -2,7 +2,8 @@
 
 import { answer } from '../actions.js';
 import { decisionCard } from '../decision.js';
-import { clock, day, full, h, icon } from '../../lib/dom.js';
+import { h, icon } from '../../lib/dom.js';
+import { clock, day, full } from '../../lib/format.js';
 import { fileOf } from './files.js';
 import { formatted } from './format.js';
 import { resend } from '../../state/load.js';

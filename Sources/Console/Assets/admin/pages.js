@@ -1,0 +1,66 @@
+// The pages under `#/admin/`, and who may open each. A page's module is loaded when it is opened.
+
+import { manages, state } from '../state/store.js';
+
+const anyone = () => true;
+const manager = () => manages();
+const administrator = () => state.me.agent.isAdmin;
+
+/**
+ * By the name in the address. `load` gives a function (page element, item, tab) that fills the
+ * page and may return a function that stops it. A page without a `group` is not in the navigation.
+ */
+export const PAGES = {
+    notes: {
+        group: 'work', icon: 'note', may: anyone,
+        load: async () => (await import('./notes.js')).openNotes,
+    },
+    board: {
+        group: 'team', icon: 'pulse', may: manager,
+        load: async () => (await import('./board/board.js')).openBoard,
+    },
+    numbers: {
+        group: 'team', icon: 'chart', may: manager,
+        load: async () => (await import('./reports/reports.js')).openReports,
+    },
+    assignments: {
+        group: 'team', icon: 'list', may: manager,
+        load: async () => (await import('./assignments.js')).openAssignments,
+    },
+    links: {
+        group: 'team', icon: 'link', may: manager,
+        load: async () => (await import('./links/links.js')).openLinks,
+    },
+    whatif: {
+        group: 'team', icon: 'reopen', may: manager,
+        load: async () => (await import('./whatif.js')).openWhatIf,
+    },
+    projects: {
+        group: 'settings', icon: 'bot', may: manager,
+        load: async () => (await import('./projects/projects.js')).openProjects,
+    },
+    agents: {
+        group: 'settings', icon: 'people', may: administrator,
+        load: async () => (await import('./agents.js')).openAgents,
+    },
+    tokens: {
+        group: 'settings', icon: 'key', may: administrator,
+        load: async () => (await import('./tokens.js')).openTokens,
+    },
+    audit: {
+        group: 'settings', icon: 'clock', may: manager,
+        load: async () => (await import('./audit.js')).openAudit,
+    },
+    cluster: {
+        group: 'settings', icon: 'cluster', may: administrator,
+        load: async () => (await import('./cluster.js')).openCluster,
+    },
+    account: {
+        may: anyone,
+        load: async () => (await import('./account.js')).openAccount,
+    },
+    setup: {
+        may: administrator,
+        load: async () => (await import('./setup/setup.js')).openSetup,
+    },
+};

@@ -1,0 +1,71 @@
+// Dates, durations and numbers in the page's language.
+
+import { h } from './dom.js';
+import { locale, t } from './i18n.js';
+
+/** How often the texts of `since` are brought up to date, in milliseconds. */
+const REFRESH = 15_000;
+
+/** A function that formats a moment. Creating a formatter is slow, so that waits for its use. */
+function dateFormat(options) {
+    let format = null;
+    return (at) => {
+        format ??= new Intl.DateTimeFormat(locale, options);
+        return format.format(new Date(at));
+    };
+}
+
+const weekday = dateFormat({ weekday: 'long', day: 'numeric', month: 'long' });
+const shortDay = dateFormat({ day: 'numeric', month: 'short' });
+const NUMBER = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
+
+/** "14:05". */
+export const clock = dateFormat({ hour: '2-digit', minute: '2-digit' });
+
+/** Date and time in full, for tooltips and details. */
+export const full = dateFormat({ dateStyle: 'medium', timeStyle: 'medium' });
+
+/** "12,345" or "1.5". */
+export const number = (value) => NUMBER.format(value);
+
+/** "97%" for 0.97. */
+export const percent = (share) => `${Math.round(share * 100)}%`;
+
+/** Whether a moment is in the browser's current day. */
+export const isToday = (at) => new Date(at).toDateString() === new Date().toDateString();
+
+/** "Saturday 21 November", "Today" or "Yesterday". */
+export function day(at) {
+    const distance = new Date().setHours(0, 0, 0, 0) - new Date(at).setHours(0, 0, 0, 0);
+    if (distance <= 0) return t('time.today');
+    return distance <= 90_000_000 ? t('time.yesterday') : weekday(at);
+}
+
+/** "45 s", "12 min", "1.5 h" or "3 d" for a number of seconds. */
+export function duration(seconds) {
+    const tenths = (unit) => Math.round(seconds / unit * 10) / 10;
+    if (seconds < 59.5) return t('time.seconds', { count: Math.round(seconds) });
+    if (seconds < 3570) return t('time.minutes', { count: Math.round(seconds / 60) });
+    if (seconds < 172_800) return t('time.hours', { count: tenths(3600) });
+    return t('time.days', { count: tenths(86_400) });
+}
+
+function sinceText(at) {
+    const seconds = (Date.now() - new Date(at)) / 1000;
+    if (seconds < 60) return t('time.underMinute');
+    if (seconds < 3600) return t('time.minutes', { count: Math.floor(seconds / 60) });
+    if (seconds < 86_400) return t('time.hours', { count: Math.floor(seconds / 3600) });
+    return shortDay(at);
+}
+
+/** A short "how long ago" that keeps itself current. */
+export function since(at) {
+    return h('time', { datetime: at, title: full(at), 'data-since': at }, sinceText(at));
+}
+
+setInterval(() => {
+    for (const node of document.querySelectorAll('time[data-since]')) {
+        const text = sinceText(node.dataset.since);
+        if (node.textContent !== text) node.textContent = text;
+    }
+}, REFRESH);
