@@ -14,7 +14,7 @@ PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
-.PHONY: bench-desk bench-reports limits fuzz lint format clean venv
+.PHONY: bench-console bench-desk bench-reports limits fuzz lint format clean venv
 
 help:
 	@echo 'make run            run a three-node demo with simulated customers; stop it with Ctrl-C'
@@ -27,6 +27,7 @@ help:
 	@echo 'make bench          compare with etcd, nginx and a small bot; see docs/internals/benchmarks.md'
 	@echo 'make bench-desk     measure replies and live updates with 20 bots and 200 agents'
 	@echo 'make bench-reports  time reports with SESSIONS=1000000 sessions and with a tenth'
+	@echo 'make bench-console  compare the console with release 0.1.0: first load and script time'
 	@echo 'make scale          measure the restart of a node with SESSIONS=1000000 sessions'
 	@echo 'make catchup        measure how fast a node catches up on ENTRIES=1000000 missed log entries'
 	@echo 'make crowd          compare routing speed with SESSIONS=1000000 sessions and with none'
@@ -95,6 +96,9 @@ bench-desk: build
 bench-reports: build
 	@$(PROBES) state-filler
 	@python3 Tests/Benchmarks/report_speed.py --sessions $(SESSIONS)
+
+bench-console: build venv
+	@previous=$$(cluster/build-previous) && $(PYTHON) Tests/Benchmarks/console_speed.py "$$previous"
 
 scale: build
 	@$(PROBES) state-filler
