@@ -1,80 +1,91 @@
-"""The card with a project's hooks."""
+"""The tab with a project's outgoing webhooks."""
 
 import pytest
+from accessibility import violations
+from driver.waiting import wait_until
+from EndToEnd.support.hook_receiver import Receiver
 from playwright.sync_api import expect
-
-URL = "https://crm.invalid/hooks?of=roundhouse"
 
 
 @pytest.fixture
-def card(office):
-    office.add_agent("Ana")
-    page = office.desk_of_admin()
-    page.get_by_role("link", name="Manage").click()
-    page.get_by_role("link", name=f"Desk {office.run}").click()
-    found = page.locator("section.card", has=page.get_by_role("heading", name="Hooks", exact=True))
-    expect(found.get_by_role("button", name="Add a hook")).to_be_visible()
-    return found
+def receiver():
+    made = Receiver()
+    yield made
+    made.close()
 
 
-def add(card):
-    """Adds a hook for clicks alone; gives the secret that is shown."""
-    page = card.page
-    card.get_by_role("button", name="Add a hook").click()
-    form = page.get_by_role("dialog", name="New hook")
-    form.get_by_label("Address").fill(URL)
-    form.get_by_label("A session is given to an agent").uncheck()
-    form.get_by_label("A session ends").uncheck()
-    form.get_by_role("button", name="Add the hook").click()
-    return take_secret(page)
+def open_tab(office):
+    return office.desk_of_admin(at=f"#/admin/projects/{office.project}/webhooks")
+
+
+def click(scope, name):
+    scope.get_by_role("button", name=name, exact=True).click()
+
+
+def add(page, url):
+    """Submits a webhook for clicks only."""
+    click(page, "New webhook")
+    page.get_by_label("Endpoint URL").fill(url)
+    page.get_by_label("Session assigned").uncheck()
+    page.get_by_label("Session completed").uncheck()
+    click(page, "Create webhook")
 
 
 def take_secret(page):
-    """Reads the secret and closes the dialog."""
-    shown = page.get_by_role("dialog", name="The hook’s secret")
-    secret = shown.get_by_label("Secret").input_value()
-    shown.get_by_role("button", name="Close").click()
-    expect(shown).to_have_count(0)
+    shown = page.get_by_role("dialog", name="Signing secret", exact=True)
+    secret = shown.get_by_role("textbox").input_value()
+    click(shown, "Done")
     return secret
 
 
-def test_a_hook_is_added_and_its_secret_shown_once(card):
-    secret = add(card)
+def test_a_webhook_is_created_tested_changed_and_deleted(new_office, receiver):
+    page = open_tab(new_office(hooks={"allowPrivate": True}))
+    # The secret is shown even if the list cannot be loaded afterwards.
+    expect(page.get_by_text("No webhooks yet")).to_be_visible()
+    page.route("**/hooks", lambda route: route.abort() if route.request.method == "GET"
+               else route.continue_())
+    add(page, receiver.url)
+    secret = take_secret(page)
     assert secret.startswith("rhs_")
-    row = card.locator(".hooks li")
-    expect(row).to_contain_text(URL)
-    expect(row).to_contain_text("Somebody clicks on a link")
-    expect(row).not_to_contain_text("A session ends")
-    expect(row).not_to_contain_text(secret)
-    card.page.reload()
-    expect(card.locator(".hooks li")).to_contain_text("On, 0 waiting")
+    page.unroute("**/hooks")
+    page.reload()
+    card, dialog = page.locator(".ps-hook"), page.get_by_role("dialog")
+    expect(card).to_contain_text("Link clicked")
+    expect(card).not_to_contain_text("Session completed")
+    expect(card).not_to_contain_text(secret)
+
+    receiver.answers = [500] * 100
+    click(card, "Send test event")
+    expect(card.get_by_role("row", name="Test event")).to_contain_text("Retrying", timeout=10_000)
+    expect(card).to_contain_text("500")
+    assert violations(page) == []
+    click(card, "Skip")
+    click(dialog, "Skip")
+    expect(card).to_contain_text("0 pending, 1 skipped")
+    receiver.answers = []
+    click(card, "Send test event")
+    wait_until("the test event arrives", lambda: receiver.events() == ["ping"])
+
+    click(card, "Edit")
+    page.get_by_label("Session completed").check()
+    click(dialog, "Save")
+    expect(card).to_contain_text("Session completed")
+    click(card, "Disable")
+    expect(card.get_by_role("button", name="Send test event")).to_have_count(0)
+    click(card, "Enable")
+    expect(card).to_contain_text("Active")
+    click(card, "New secret")
+    click(dialog, "Replace secret")
+    assert take_secret(page) != secret
+    page.reload()
+    click(card, "Delete")
+    click(dialog, "Delete")
+    expect(page.get_by_text("No webhooks yet")).to_be_visible()
 
 
-@pytest.mark.mock
-def test_a_secret_is_shown_also_where_the_hooks_are_not_read_again(card):
-    card.page.route("**/hooks", lambda route: route.abort() if route.request.method == "GET"
-                    else route.continue_())
-    assert add(card).startswith("rhs_")
-    expect(card.page.locator(".notice")).to_contain_text("Not read again")
-    expect(card.page.get_by_role("dialog")).to_have_count(0)
-
-
-def test_a_hook_is_changed_turned_off_renewed_and_removed(card):
-    first = add(card)
-    row = card.locator(".hooks li")
-    row.get_by_role("button", name="Change").click()
-    form = card.page.get_by_role("dialog", name="Change the hook")
-    form.get_by_label("A session ends").check()
-    form.get_by_role("button", name="Save").click()
-    expect(row).to_contain_text("A session ends; Somebody clicks on a link")
-    row.get_by_role("button", name="New secret").click()
-    assert take_secret(card.page) != first
-    row.get_by_role("button", name="Turn off").click()
-    expect(row).to_contain_text("Off, 0 kept")
-    expect(row.get_by_role("button", name="Try it")).to_have_count(0)
-    row.get_by_role("button", name="Turn on").click()
-    expect(row.get_by_role("button", name="Try it")).to_be_visible()
-    row.get_by_role("button", name="Remove").click()
-    card.page.get_by_role("dialog", name="Remove the hook?").get_by_role(
-        "button", name="Remove").click()
-    expect(row).to_have_count(0)
+def test_a_refused_address_is_explained_at_its_field(office, receiver):
+    page = open_tab(office)
+    add(page, receiver.url)
+    expect(page.locator(".ps-error")).to_contain_text("This address is private")
+    expect(page.get_by_label("Endpoint URL")).to_be_focused()
+    assert violations(page) == []

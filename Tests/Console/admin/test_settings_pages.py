@@ -1,166 +1,294 @@
-"""Settings that others change, too; API tokens; what-if."""
+"""The project list and the tabs of a project's settings."""
 
 import re
 
-import pytest
+from accessibility import violations
 from playwright.sync_api import expect
 
 
-@pytest.fixture
-def page(office):
-    office.add_agent("Ana")
-    made = office.desk_of_admin()
-    made.get_by_role("link", name="Manage").click()
-    return made
+def open_tab(office, tab, **options):
+    return office.desk_of_admin(at=f"#/admin/projects/{office.project}/{tab}", **options)
 
 
-def open_project(page, office):
-    page.get_by_role("link", name=f"Desk {office.run}").click()
-    return page.locator("form.card", has=page.get_by_role("heading", name="Settings"))
+def go(page, tab):
+    page.get_by_role("navigation", name="Project settings").get_by_role("link", name=tab).click()
 
 
-def test_who_saves_second_is_told_and_may_load_what_is_there(page, office):
-    form = open_project(page, office)
-    form.get_by_label("Seats").fill("2")
-    office.admin.put(f"/api/v1/projects/{office.project}", {"seats": 4})
-    form.get_by_role("button", name="Save", exact=True).click()
-    alert = form.get_by_role("alert")
-    expect(alert).to_contain_text("changed this resource after you loaded it")
-    expect(alert.locator(".changes")).to_contain_text("seats")
-    alert.get_by_role("button", name="Load what is there now").click()
-    expect(form.get_by_label("Seats")).to_have_value("4")
-    form.get_by_label("Seats").fill("3")
-    form.get_by_role("button", name="Save", exact=True).click()
-    expect(page.locator(".notice", has_text="Project saved")).to_be_visible()
+def button(page, name):
+    return page.get_by_role("button", name=name, exact=True)
 
 
-def test_one_s_own_second_save_is_no_conflict(page, office):
-    form = open_project(page, office)
-    for seats in ("2", "5"):
-        form.get_by_label("Seats").fill(seats)
-        form.get_by_role("button", name="Save", exact=True).click()
-        expect(page.locator(".notice", has_text="Project saved").last).to_be_visible()
-        expect(form.locator(".said")).to_be_empty()
-    for card, verb in (("Texts and tags", "Save texts"), ("Not to be said", "Save rules")):
-        box = page.locator("form.card", has=page.get_by_role("heading", name=card))
-        for _ in range(2):
-            box.get_by_role("button", name=verb).click()
-            expect(box.locator(".said")).to_be_empty()
+def field(page, label):
+    return page.get_by_label(label, exact=True)
 
 
-def test_a_double_click_saves_once(page, office):
-    form = open_project(page, office)
+def save(page):
+    button(page, "Save").click()
+    expect(page.locator(".ps-savebar")).to_be_hidden()
+
+
+def refused(page, control, words):
+    """Saves, and expects an error at a control."""
+    button(page, "Save").click()
+    expect(control).to_have_accessible_description(re.compile(words))
+    expect(control).to_have_attribute("aria-invalid", "true")
+
+
+def stored(office, part=""):
+    return office.admin.without_index().get(f"/api/v1/projects/{office.project}{part}")
+
+
+def drag(page, start, end):
+    page.mouse.move(*start)
+    page.mouse.down()
+    page.mouse.move(*end, steps=3)
+    page.mouse.up()
+
+
+def point(element, across=0.5, down=0.5):
+    box = element.bounding_box()
+    return box["x"] + box["width"] * across, box["y"] + box["height"] * down
+
+
+def test_the_list_leads_to_settings_that_save_only_what_was_edited(office):
+    path = f"/api/v1/projects/{office.project}"
+    office.admin.put(path, {"goneSeconds": 3601, "assignOffline": {"afterSeconds": 90}})
+    page = office.desk_of_admin(at="#/admin/projects")
+    card = page.locator(".ps-projects li")
+    expect(card).to_contain_text(f"@{office.bots[office.project]}")
+    expect(card).to_contain_text("Round robin")
+    expect(card.get_by_role("link", name="problem")).to_have_attribute(
+        "href", f"#/admin/projects/{office.project}/checkup")
+    expect(page.get_by_role("link", name="New project")).to_have_attribute("href", "#/admin/setup")
+    card.get_by_role("link", name=f"Desk {office.run}").click()
     sent = []
-    page.on("request", lambda request: sent.append(request.url) if request.method == "PUT"
-            else None)
-    form.get_by_label("Seats").fill("2")
-    form.get_by_role("button", name="Save", exact=True).dblclick()
-    expect(page.locator(".notice", has_text="Project saved")).to_be_visible()
-    expect(form.locator(".said")).to_be_empty()
-    assert len(sent) == 1
+    page.on("request", lambda r: sent.append(r.post_data_json) if r.method == "PUT" else None)
 
+    field(page, "Project name").fill("Shop")
+    field(page, "Keep link clicks for: unit").select_option("days")
+    refused(page, field(page, "Keep link clicks for"), "Enter a duration")
+    field(page, "Keep link clicks for").fill("30")
+    button(page, "Save").dblclick()
+    expect(page.get_by_role("heading", name="Shop", level=1)).to_be_visible()
+    assert sent == [{"name": "Shop", "clickRetentionDays": 30}]
+    field(page, "Bot username").fill("no")
+    refused(page, field(page, "Bot username"), "such as shop_bot")
+    button(page, "Discard").click()
 
-@pytest.mark.mock
-def test_what_was_saved_is_not_called_unsaved_because_nothing_could_be_read_then(page, office):
-    form = open_project(page, office)
+    go(page, "Routing")
+    expect(field(page, "Delay")).to_have_value("90")
+    expect(field(page, "Choose among online agents")).to_be_hidden()
+    field(page, "Mode").select_option("Online first")
+    field(page, "Choose among online agents").select_option("At random")
+    field(page, "Delay: unit").select_option("minutes")
+    field(page, "Hidden tab counts as online for: unit").select_option("No time limit")
+    save(page)
+    field(page, "Claim only").check()
+    expect(field(page, "Mode")).to_be_hidden()
+    field(page, "Messages per customer per minute").fill("30")
+    save(page)
+
+    go(page, "Automation")
+    expect(field(page, "Auto-complete after")).to_have_value("24")
+    expect(field(page, "Auto-complete after: unit")).to_have_value("hours")
+    field(page, "Auto-complete after: unit").select_option("Never")
+    field(page, "Reassign without a first reply after: unit").select_option("minutes")
+    field(page, "Reassign without a first reply after").fill("1.5")
+    field(page, "Maximum reassignments").fill("")
+    refused(page, field(page, "Maximum reassignments"), "0 to 100")
+    assert violations(page) == []
+    field(page, "Maximum reassignments").fill("3")
+    # A saved change stays saved when the account cannot be read afterwards.
     page.route("**/api/v1/me", lambda route: route.abort())
-    form.get_by_role("button", name="Save", exact=True).click()
-    expect(page.locator(".notice", has_text="Project saved")).to_be_visible()
-    expect(form.locator(".said")).to_be_empty()
+    save(page)
+    expected = {
+        "mode": "onlineFirst", "balance": "random", "assignOffline": {"afterSeconds": 5400},
+        "hiddenGraceSeconds": None, "claimOnly": True, "messagesPerMinute": 30,
+        "autoCompleteSeconds": None, "firstReplySeconds": 90, "firstReplyMoves": 3,
+        "goneSeconds": 3601, "clickRetentionDays": 30}
+    project = stored(office)
+    assert {name: project.get(name) for name in expected} == expected
 
 
-def test_an_agent_that_was_changed_meanwhile_is_not_overwritten(page, office):
-    agent = office.members[0]["agent"]
-    page.get_by_role("link", name="Agents").click()
-    page.get_by_role("row").filter(has_text=office.agents["Ana"]).get_by_role(
-        "button", name="Edit").click()
-    office.admin.put(f"/api/v1/agents/{agent}", {"openLimit": 7})
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_label("New sessions a minute at most").fill("3")
-    dialog.get_by_role("button", name="Save").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("changed this resource after you loaded it")
-    dialog.get_by_role("button", name="Load what is there now").click()
-    expect(dialog).to_have_count(0)
-    expect(page.get_by_role("row").filter(has_text=office.agents["Ana"])).to_contain_text("7 open")
+def test_unsaved_edits_and_concurrent_changes_are_protected(office):
+    page = open_tab(office, "team")
+    seats = field(page, "Seats")
+    seats.fill("2")
+    for leave in (lambda: go(page, "Routing"), lambda: page.evaluate("location.hash = '#/mine'")):
+        leave()
+        page.get_by_role("dialog").get_by_role("button", name="Cancel").click()
+        expect(page).to_have_url(re.compile("/team$"))
+        expect(seats).to_have_value("2")
+    page.once("dialog", lambda dialog: dialog.dismiss())
+    with page.expect_event("dialog") as asked:
+        page.evaluate("setTimeout(() => location.reload())")
+    assert asked.value.type == "beforeunload"
+
+    office.admin.put(f"/api/v1/projects/{office.project}", {"seats": 4})
+    button(page, "Save").click()
+    alert = page.locator(".ps-savebar").get_by_role("alert")
+    expect(alert).to_contain_text("seats")
+    expect(seats).to_have_value("2")
+    alert.get_by_role("button").click()
+    expect(seats).to_have_value("4")
+    seats.fill("3")
+    save(page)
+    seats.fill("9")
+    go(page, "Routing")
+    button(page, "Discard changes").click()
+    expect(field(page, "Mode")).to_be_visible()
+    assert stored(office)["seats"] == 3
 
 
-def test_timers_limits_and_hours_are_set_and_shown_again(page, office):
-    form = open_project(page, office)
-    form.get_by_label("Sessions are only claimed, never given").check()
-    form.get_by_label("First reply due after (s)").fill("120")
-    form.get_by_label("Completed by itself after (s)").fill("")
-    form.get_by_label("Messages of one customer taken in a minute").fill("30")
-    form.get_by_label("Time zone").fill("Europe/Vienna")
-    form.get_by_role("button", name="Add a span").click()
-    form.get_by_label("Closes").fill("24:00")
-    form.get_by_role("button", name="Save", exact=True).click()
-    expect(page.locator(".notice", has_text="Project saved")).to_be_visible()
-    page.reload()
-    expect(form.get_by_label("Sessions are only claimed, never given")).to_be_checked()
-    expect(form.get_by_label("First reply due after (s)")).to_have_value("120")
-    expect(form.get_by_label("Messages of one customer taken in a minute")).to_have_value("30")
-    expect(form.get_by_label("Time zone")).to_have_value("Europe/Vienna")
-    expect(form.get_by_label("Day", exact=True)).to_have_value("mon")
-    expect(form.get_by_label("Closes")).to_have_value("24:00")
+def test_a_manager_orders_and_tags_the_team_and_makes_a_pool(office):
+    office.add_agent("Mia", permissions=("manage",))
+    ana, wei = office.add_agent("Ana"), office.add_agent("Wei")
+    office.admin.post("/api/v1/agents", {
+        "login": "noor", "name": "Noor", "password": "noor-password", "isAdmin": False})
+    page = office.desk_of("Mia", at=f"#/admin/projects/{office.project}/team", height=1300)
+    rows, names = page.locator(".ps-roster > li"), page.locator(".ps-name .title")
+    handle = page.get_by_role("button", name="Reorder Wei")
+    drag(page, point(handle), point(rows.first, down=0.1))
+    expect(names).to_have_text(["Wei", "Mia", "Ana"])
+    handle.press("ArrowDown")
+    expect(handle).to_be_focused()
+    button(page, "Move Ana up").click()
+    expect(names).to_have_text(["Mia", "Ana", "Wei"])
+    button(page, "Move Wei up").click()
+    field(page, "Account to add").select_option("Noor")
+    button(page, "Add member").click()
+    field(page, "Seats").fill("2")
+    expect(rows.last).to_contain_text("No seat")
+    field(page, "Agent scope").select_option("Specified agents")
+    field(page, "Wei: In scope").uncheck()
+    field(page, "Ana: Manage").check()
+    field(page, "Ana: Skills").fill("Billing")
+    field(page, "Ana: Languages").fill("German")
+    refused(page, field(page, "Ana: Languages"), "not a language code")
+    field(page, "Ana: Languages").fill("de, pt-BR")
+    save(page)
+    project = stored(office)
+    members = {each["agent"]["name"]: each for each in project["members"]}
+    assert list(members) == ["Mia", "Wei", "Ana", "Noor"]
+    assert (project["seats"], project["scope"]) == (2, "specifiedAgents")
+    assert set(members["Ana"]["tags"]) == {"billing", "lang:de", "lang:pt-br"}
+    assert "manage" in members["Ana"]["permissions"] and not members["Wei"]["inScope"]
+
+    go(page, "Pools")
+    button(page, "New pool").click()
+    field(page, "Pool name").fill("Billing")
+    button(page, "Create pool").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Choose at least one member")
+    assert violations(page) == []
+    page.keyboard.press("Escape")
+    page.get_by_role("dialog", name="Discard unsaved").get_by_role("button", name="Cancel").click()
+    field(page, "Member tags").fill("billing")
+    button(page, "Create pool").click()
+    expect(page.get_by_role("row", name="Billing")).to_contain_text("Ana")
+    button(page, "Edit Billing").click()
+    page.get_by_role("checkbox", name="Wei").check()
+    field(page, "Open to the whole team after: unit").select_option("minutes")
+    field(page, "Open to the whole team after").fill("5")
+    button(page, "Save").click()
+    expect(page.get_by_role("row", name="Billing")).to_contain_text("5 min")
+    assert {each["id"] for each in stored(office, "/pools")["items"][0]["members"]} == {ana, wei}
+    button(page, "Delete Billing").click()
+    button(page, "Delete").click()
+    expect(page.get_by_text("No pools yet")).to_be_visible()
+
+    office.customer_writes("Marta Kowalska", "Hello")
+    session = "/api/v1/sessions/" + office.admin.get("/api/v1/sessions?list=all")["items"][0]["id"]
+    version = office.admin.get(session)["version"]
+    office.api_of("Ana").post(f"{session}/claim", {"version": version})
+    go(page, "Team")
+    button(page, "Remove Ana").click()
+    field(page, "Hand open sessions to").select_option("Wei")
+    save(page)
+    assert office.admin.get(session)["owner"]["id"] == wei
 
 
-def test_a_token_is_shown_once_and_revoked(page, office):
-    name = f"Billing {office.run}"
-    page.get_by_role("link", name="API tokens").click()
-    page.get_by_role("button", name="New token").click()
-    dialog = page.get_by_role("dialog")
-    dialog.get_by_label("Name").fill(name)
-    dialog.get_by_label("Read: ").uncheck()
-    dialog.get_by_role("button", name="Make token").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("Choose one scope at least.")
-    dialog.get_by_label("Sessions: ").check()
-    dialog.get_by_label("Ends").fill("2090-01-31T12:00")
-    dialog.get_by_role("button", name="Make token").click()
-    token = page.get_by_role("textbox", name="The token")
-    expect(token).to_have_value(re.compile("^rh_"))
-    page.get_by_role("button", name="Done").click()
-    row = page.get_by_role("row").filter(has_text=name)
-    expect(row).to_contain_text("Sessions")
-    expect(row).to_contain_text("31 Jan 2090")
-    expect(page.get_by_text("rh_")).to_have_count(0)
-    page.get_by_role("button", name=f"Revoke {name}").click()
-    page.get_by_role("dialog").get_by_role("button", name="Revoke").click()
-    expect(row).to_have_count(0)
+def test_hours_are_painted_and_typed_and_start_in_the_browsers_zone(office):
+    page = open_tab(office, "hours", timezone_id="Europe/Vienna", height=1300)
+    field(page, "Use business hours").check()
+    expect(field(page, "Time zone")).to_have_value("Europe/Vienna")
+    field(page, "Friday: opens").fill("21:10")
+    field(page, "Friday: closes").fill("2")
+    days = page.locator(".ps-track")
+    drag(page, point(days.nth(5), 10.2 / 24), point(days.nth(6), 13.7 / 24))
+    drag(page, point(days.nth(0), 12.2 / 24), point(days.nth(0), 12.7 / 24))
+    button(page, "Add a period on Tuesday").click()
+    button(page, "Add holiday").click()
+    refused(page, field(page, "Tuesday: opens").last, "Enter a time")
+    expect(field(page, "Holiday date")).to_have_attribute("aria-invalid", "true")
+    assert violations(page) == []
+    assert stored(office)["hours"] is None
+    field(page, "Tuesday: opens").last.fill("1830")
+    field(page, "Tuesday: closes").last.fill("24:00")
+    field(page, "Holiday date").fill("2030-12-25")
+    save(page)
+    hours = stored(office)["hours"]
+    assert hours["zone"] == "Europe/Vienna" and hours["holidays"][0]["date"] == "2030-12-25"
+    assert ["{day} {from}-{to}".format(**span) for span in hours["week"]] == [
+        "mon 09:00-12:00", "mon 13:00-17:00", "tue 09:00-17:00", "tue 18:30-24:00",
+        "wed 09:00-17:00", "thu 09:00-17:00", "fri 21:10-02:00", "sat 10:00-14:00",
+        "sun 10:00-14:00"]
+    field(page, "Use business hours").uncheck()
+    save(page)
+    assert stored(office)["hours"] is None
 
 
-@pytest.mark.mock
-def test_a_what_if_sends_what_is_other_and_shows_both_sides(page, office, node):
-    office.add_agent("Wei")
-    page.reload()
-    page.get_by_role("link", name="What if").click()
-    page.get_by_role("button", name="Play it again").click()
-    expect(page.get_by_text("customers would have waited as long")).to_be_visible()
-    assert node.desk.questions[-1]["changes"] == {}
-    page.get_by_label("Mode").select_option("Online first")
-    page.get_by_label("Seats").fill("2")
-    page.get_by_label("Give to agents who are not receiving").select_option("After a time")
-    page.get_by_label("Wei: Open at most").fill("5")
-    page.get_by_label("Ana takes part").uncheck()
-    page.get_by_role("button", name="Play it again").click()
-    expect(page.get_by_text("1 session would have come to other agents")).to_be_visible()
-    asked = node.desk.questions[-1]["changes"]
-    assert asked["mode"] == "onlineFirst" and asked["seats"] == 2
-    assert asked["assignOffline"] == {"afterSeconds": 60}
-    assert [each["agent"] for each in asked["members"]] == [office.members[1]["agent"]]
-    assert asked["agents"] == [{"agent": office.members[1]["agent"], "openLimit": 5}]
-    row = page.get_by_role("row").filter(has_text="Waited (median)")
-    expect(row).to_contain_text("40 s")
-    expect(row).to_contain_text("−20 s")
-    expect(page.get_by_role("link", name="40", exact=True)).to_have_attribute(
-        "href", "#/all/40")
+def test_messages_tags_and_moderation_rules_are_edited(office):
+    page = open_tab(office, "messages")
+    field(page, "Welcome").fill("Hello {customer}")
+    for tag in ("vip", "vip"):
+        button(page, "Add tag").click()
+        page.keyboard.type(tag)
+    button(page, "Add canned reply").click()
+    page.keyboard.type("Thanks")
+    refused(page, field(page, "Reply text"), "Fill in")
+    expect(field(page, "Tag name").last).to_have_accessible_description(re.compile("in use"))
+    field(page, "Tag name").last.fill("refund")
+    field(page, "Reply text").fill("Thank you")
+    save(page)
+    field(page, "Privacy notice").fill("We keep your messages.")
+    save(page)
+    desk = stored(office, "/desk")
+    assert (desk["welcome"], desk["tags"]) == ("Hello {customer}", ["vip", "refund"])
+    assert desk["cannedReplies"] == [{"name": "Thanks", "text": "Thank you"}]
+
+    go(page, "Moderation")
+    button(page, "Add rule").click()
+    field(page, "Words or pattern").fill("赌" * 22)
+    refused(page, field(page, "Words or pattern"), "66 bytes")
+    field(page, "Words or pattern").fill("casino")
+    field(page, "Action").select_option("Block")
+    save(page)
+    assert stored(office, "/moderation")["rules"] == [
+        {"text": "casino", "match": "word", "direction": "both", "action": "block"}]
+    button(page, "Remove rule").click()
+    save(page)
+    assert stored(office, "/moderation")["rules"] == []
 
 
-@pytest.mark.mock
-def test_what_a_what_if_cannot_do_is_said(page, office):
-    page.get_by_role("link", name="What if").click()
-    page.route("**/what-if?*", lambda route: route.fulfill(status=409, json={
-        "type": "about:blank", "status": 409, "code": "journal_begins_later",
-        "title": "The journal begins later",
-        "detail": "It begins on Monday.", "hint": "Ask about a later time."}))
-    page.get_by_role("button", name="Play it again").click()
-    expect(page.locator("form.card").get_by_role("alert")).to_contain_text("It begins on Monday.")
+def test_a_new_token_is_checked_with_telegram_before_it_is_saved(office):
+    bot = office.bots[office.project]
+    token = f"{bot.split('_')[1]}:{'n' * 35}"
+    page = open_tab(office, "telegram")
+    expect(page.locator(".ps-facts")).to_contain_text("Delivered to")
+    versions = [stored(office)["etag"]]
+    field(page, "New bot token").fill(token)
+    refused(page, field(page, "New bot token"), "does not accept this token")
+    assert stored(office)["etag"] == versions[0]
+    office.standin.post(f"/standin/bots/{bot}/revoke", {"token": token})
+    save(page)
+    versions.append(stored(office)["etag"])
+
+    office.standin.post(f"/standin/bots/{bot}/faults", {
+        "method": "getMe", "effect": "fail", "code": 502, "count": 100})
+    token = token[:-1] + "x"
+    office.standin.post(f"/standin/bots/{bot}/revoke", {"token": token})
+    field(page, "New bot token").fill(token)
+    button(page, "Save").click()
+    button(page, "Save anyway").click()
+    expect(page.locator(".ps-savebar")).to_be_hidden()
+    assert len({*versions, stored(office)["etag"]}) == 3

@@ -1,124 +1,125 @@
-// Where a project's events are posted to, and how that goes.
+// The Webhooks tab: a project's outgoing webhooks and their pending deliveries.
 
-import { again } from '../page.js';
-import { call, get, itemsIn, post, put } from '../../lib/api.js';
-import { field, formDialog, secretDialog } from '../../lib/dialog.js';
+import { again, empty, pill, table } from '../page.js';
+import { get, post, put, remove } from '../../lib/api.js';
+import { ask } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
-import { full } from '../../lib/format.js';
+import { full, number } from '../../lib/format.js';
+import { has, t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
+import { facts, section } from './form.js';
+import { deleteHook, editHook, renewSecret } from './hookdialogs.js';
 
-const EVENTS = [['session.assigned', 'A session is given to an agent'],
-    ['session.completed', 'A session ends'], ['link.clicked', 'Somebody clicks on a link']];
+const MAX_HOOKS = 8;
+const REFRESH = 3000;
+/** The pending deliveries shown at first, and the most that one request lists. */
+const PAGE = 10;
+const MAX_SHOWN = 1000;
 
-/** The card with all hooks. */
-export async function openHooks(project) {
-    const list = h('ul.hooks');
-    const page = { list, read: () => get(`/projects/${project}/hooks`) };
-    await refresh(page);
-    return h('section.card', h('h2', 'Hooks'),
-        h('p.hint', 'Events are posted to these addresses, signed and in their order, again and '
-            + 'again for a day until the receiver takes them.'),
-        list, h('footer', h('button', {
-            type: 'button', onclick: () => edit(page, project, null),
-        }, icon('plus'), 'Add a hook')));
+const eventName = (event) => (has(`projects.event.${event}`)
+    ? t(`projects.event.${event}`) : event);
+
+function status({ enabled, failures }) {
+    if (!enabled) return pill(t('projects.hooks.off'));
+    return failures ? pill(t('projects.hooks.failing'), 'bad')
+        : pill(t('projects.hooks.on'), 'good');
 }
 
-async function refresh(page) {
-    const hooks = itemsIn((await page.read()).data);
-    page.list.replaceChildren(...hooks.map((hook) => row(page, hook)));
-    page.list.hidden = hooks.length === 0;
-    return hooks;
+const hookFacts = (hook) => facts([
+    [t('projects.hooks.events'), hook.events.map((each) => [pill(eventName(each)), ' '])],
+    [t('projects.hooks.deliveries'), t('projects.hooks.counts', hook)],
+    [t('projects.hooks.lastDelivered'), hook.lastDelivered && full(hook.lastDelivered)],
+    [t('projects.lastError'), hook.lastError
+        && t('projects.errorAt', { error: hook.lastError, at: full(hook.lastFailed) })],
+    [t('projects.hooks.nextTry'), hook.enabled && hook.nextTry && full(hook.nextTry)],
+]);
+
+/** Deliveries go out in order, so only the first has been attempted. */
+function deliveryTable(hook, button) {
+    const stateOf = (isFirst) => {
+        if (!hook.enabled) return pill(t('projects.hooks.paused'));
+        return isFirst && hook.failures ? pill(t('projects.hooks.retrying'), 'warn')
+            : pill(t('projects.hooks.queued'));
+    };
+    const skip = async ({ id }) => {
+        if (await ask(t('projects.hooks.skipTitle'), t('projects.hooks.skipText'),
+            t('projects.hooks.skip'))) await remove(`/hooks/${hook.id}/deliveries/${id}`);
+    };
+    return table(t('projects.hooks.pendingFor', hook), [
+        t('projects.hooks.event'), t('projects.hooks.created'), t('common.status'),
+        { name: t('projects.hooks.attempts'), isNumeric: true }, '',
+    ], hook.pending.map((each, at) => [
+        eventName(each.event), full(each.at), stateOf(at === 0),
+        number(at === 0 ? hook.failures : 0),
+        h('div.ps-inline', button(each.id, t('projects.hooks.skip'), () => skip(each))),
+    ]));
 }
 
-function row(page, hook) {
-    const does = (name, what) => h('button', {
-        type: 'button',
-        onclick: async () => {
-            try {
-                await what();
-                await refresh(page);
-            } catch (problem) {
-                alertOf(problem);
-            }
-        },
-    }, name);
+function hookCard(hook, refresh, showMore) {
     const path = `/hooks/${hook.id}`;
-    return h('li', h('p.title', hook.url),
-        h('dl.facts', facts(hook).map(([name, text]) => h('div', h('dt', name), h('dd', text)))),
-        h('p.actions',
-            h('button', {
-                type: 'button', onclick: () => edit(page, hook.project, hook),
-            }, 'Change'),
-            does(hook.enabled ? 'Turn off' : 'Turn on',
-                () => put(path, { enabled: !hook.enabled }, hook.etag)),
-            hook.enabled && does('Try it', async () => {
-                await post(`${path}/ping`, {});
-                tell('Posted', { detail: 'How it went is shown when the page is read again.' });
+    const button = (key, name, run) => h('button', {
+        type: 'button', 'data-key': `${hook.id}-${key}`,
+        onclick: () => Promise.resolve(run()).catch(alertOf).then(refresh),
+    }, name);
+    const opener = (key, name, open) => h('button',
+        { type: 'button', 'data-key': `${hook.id}-${key}`, onclick: open }, name);
+    const shown = hook.pending.length;
+    return h('section.card.ps-stack.ps-hook', h('header', h('h3', hook.url), status(hook)),
+        hookFacts(hook), shown > 0 && deliveryTable(hook, button),
+        h('div.ps-inline',
+            hook.waiting > shown && shown < MAX_SHOWN
+                && button('more', t('common.loadMore'), showMore),
+            hook.enabled && button('ping', t('projects.hooks.ping'), async () => {
+                await post(`${path}/ping`);
+                tell(t('projects.hooks.pinged'));
             }),
-            does('New secret', async () => showSecret((await post(`${path}/secret`, {})).data)),
-            h('button', { type: 'button', onclick: () => remove(page, hook) }, 'Remove')));
+            opener('edit', t('common.edit'), () => editHook(hook.project, hook, refresh)),
+            button('switch',
+                hook.enabled ? t('projects.hooks.disable') : t('projects.hooks.enable'),
+                () => put(path, { enabled: !hook.enabled }, hook.etag)),
+            opener('secret', t('projects.hooks.renew'), () => renewSecret(hook, refresh)),
+            opener('delete', t('common.delete'), () => deleteHook(hook, refresh))));
 }
 
-function facts(hook) {
-    const names = EVENTS.filter(([key]) => hook.events.includes(key)).map(([, name]) => name);
-    const shown = [['Told when', names.join('; ')],
-        ['Now', hook.enabled ? `On, ${hook.waiting} waiting` : `Off, ${hook.waiting} kept`],
-        ['Delivered', String(hook.delivered)]];
-    if (hook.givenUp) shown.push(['Given up', String(hook.givenUp)]);
-    if (hook.dropped) shown.push(['Dropped: too many waited', String(hook.dropped)]);
-    if (hook.lastError) {
-        const when = hook.lastFailed ? `, ${full(hook.lastFailed)}` : '';
-        shown.push(['Last error', `${hook.lastError}${when}`]);
+export async function hooksTab({ project }) {
+    const list = h('div.ps-stack');
+    const refresh = () => again(load);
+    const add = h('button', { type: 'button', onclick: () => editHook(project.id, null, refresh) },
+        icon('plus'), t('projects.hooks.new'));
+    let limit = PAGE;
+    let shown = null;
+    let turn = 0;
+
+    async function withPending(hook) {
+        const path = `/hooks/${hook.id}/deliveries?limit=${limit}`;
+        return { ...hook, pending: hook.waiting ? (await get(path)).data.items : [] };
     }
-    if (hook.nextTry) shown.push(['Next try', full(hook.nextTry)]);
-    return shown;
-}
 
-/** The form for a hook's address and events; without a hook it makes one. */
-function edit(page, project, hook) {
-    const url = h('input', {
-        type: 'url', required: true, maxlength: 1024, value: hook?.url ?? '', spellcheck: 'false',
-    });
-    const boxes = EVENTS.map(([key]) => h('input', {
-        type: 'checkbox', checked: hook ? hook.events.includes(key) : true, value: key,
-    }));
-    const choices = h('fieldset', h('legend', 'Told when'),
-        EVENTS.map(([, name], place) => h('label.check', boxes[place], name)));
-    formDialog(hook ? 'Change the hook' : 'New hook', [field('Address', url), choices], {
-        verb: hook ? 'Save' : 'Add the hook',
-        reload: () => again(async () => {
-            const hooks = await refresh(page);
-            const there = hooks.find((each) => each.id === hook.id);
-            if (there) edit(page, project, there);
-        }),
-        submit: async () => {
-            const events = boxes.filter((box) => box.checked).map((box) => box.value);
-            const body = { url: url.value.trim(), events };
-            const { data } = hook ? await put(`/hooks/${hook.id}`, body, hook.etag)
-                : await post(`/projects/${project}/hooks`, body);
-            // Nobody gives the secret out again, so it waits for nothing.
-            if (hook) tell('Hook saved');
-            else showSecret(data);
-            again(() => refresh(page));
-        },
-    });
-}
+    async function load() {
+        const mine = ++turn;
+        const { data } = await get(`/projects/${project.id}/hooks`);
+        const hooks = await Promise.all(data.items.map(withPending));
+        if (mine !== turn || JSON.stringify(hooks) === shown) return;
+        shown = JSON.stringify(hooks);
+        const { key } = document.activeElement.dataset;
+        const showMore = () => { limit = Math.min(MAX_SHOWN, limit * 2); };
+        list.replaceChildren(...hooks.map((hook) => hookCard(hook, refresh, showMore)));
+        if (!hooks.length) {
+            list.append(empty(t('projects.hooks.none'), t('projects.hooks.noneText')));
+        }
+        add.disabled = hooks.length >= MAX_HOOKS;
+        if (key) list.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
+    }
 
-/** Shows a secret, which no node gives out again. */
-function showSecret(hook) {
-    if (!hook.secret) return;
-    secretDialog('The hook’s secret', 'Give it to the receiver now: it is never shown again.',
-        'Secret', hook.secret);
-}
+    async function poll() {
+        if (!list.isConnected) return;
+        // The connection banner already reports an unreachable node.
+        if (!document.hidden) await load().catch(() => {});
+        setTimeout(poll, REFRESH);
+    }
 
-function remove(page, hook) {
-    const waits = hook.waiting ? ` ${hook.waiting} events that wait for it are lost.` : '';
-    formDialog('Remove the hook?', [h('p', `Nothing is posted to ${hook.url} any more.${waits}`)], {
-        verb: 'Remove', isDanger: true,
-        submit: async () => {
-            await call('DELETE', `/hooks/${hook.id}`, {}, { etag: hook.etag });
-            again(() => refresh(page));
-            tell('Hook removed');
-        },
-    });
+    await load();
+    setTimeout(poll, REFRESH);
+    return h('div.ps-stack',
+        section(t('projects.hooks.title'), t('projects.hooks.text'), h('div.ps-list', add)), list);
 }

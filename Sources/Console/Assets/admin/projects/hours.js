@@ -1,108 +1,87 @@
-// When a project is open: a zone, spans of the week, holidays and closures.
+// The Business hours tab: time zone, weekly hours, holidays and closures.
 
-import { field, select } from '../../lib/dialog.js';
-import { h, icon } from '../../lib/dom.js';
 import { zoneNames } from '../zone.js';
+import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { choice, line, rowList, toggle } from './controls.js';
+import { row, section } from './form.js';
+import { options, projectForm, saveSettings } from './projectform.js';
+import { checked, reject } from './validation.js';
+import { DAYS } from './week.js';
+import { weekEditor } from './weekgrid.js';
 
-const DAYS = [['mon', 'Monday'], ['tue', 'Tuesday'], ['wed', 'Wednesday'], ['thu', 'Thursday'],
-    ['fri', 'Friday'], ['sat', 'Saturday'], ['sun', 'Sunday']];
 const LOCAL_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d$/;
-const OUTSIDE = [['route', 'Give sessions all the same'], ['hold', 'Hold them until it opens']];
-
-/** The controls, filled in: { node, value() }; a value without a zone is "always open". */
-export function hoursField(hours) {
-    const zones = h('datalist', { id: 'zones' },
-        zoneNames().map((value) => h('option', { value })));
-    const zone = h('input', {
-        value: hours?.zone ?? '', list: 'zones', spellcheck: 'false', autocapitalize: 'none',
-        placeholder: 'Always open',
-    });
-    const outside = select(OUTSIDE, hours?.outside ?? 'route');
-    const week = list('ul.spans', hours?.week, spanRow, 'span',
-        (rows) => ({ day: nextDay(rows), from: '09:00', to: '17:00' }));
-    const holidays = list('ul.spans.dates', hours?.holidays, holidayRow, 'holiday');
-    const closures = list('ul.spans.dates', hours?.closures, closureRow, 'closure');
-    return {
-        node: h('div.hours',
-            field('Time zone', zone, 'For example Europe/Vienna. Empty: always open.'),
-            field('Outside the hours', outside), zones,
-            h('p.hint', 'Weekly hours. A span such as 21:00 to 02:00 ends on the next day.'),
-            week.nodes,
-            h('p.hint', 'Holidays. The project is closed from midnight to midnight.'),
-            holidays.nodes,
-            h('p.hint', 'Closures. The project is closed between two times in its time zone.'),
-            closures.nodes),
-        value: () => (zone.value.trim() ? {
-            zone: zone.value.trim(), outside: outside.value, week: week.value(),
-            holidays: holidays.value(), closures: closures.value(),
-        } : { zone: '', outside: outside.value, week: [] }),
-    };
-}
-
-/** Rows that can be added and removed. `make` turns an entry into { controls, value() }. */
-function list(spec, entries, make, noun, fresh = () => ({})) {
-    const rows = h(spec);
-    const values = new WeakMap();
-    const append = (entry) => {
-        const { controls, value } = make(entry);
-        const row = h('li', controls, h('button.bare', {
-            type: 'button', 'aria-label': `Remove the ${noun}`,
-            onclick: () => {
-                row.remove();
-                add.focus();
-            },
-        }, icon('close')));
-        values.set(row, value);
-        rows.append(row);
-        return controls[0];
-    };
-    const add = h('button', { type: 'button', onclick: () => append(fresh(rows)).focus() },
-        icon('plus'), `Add a ${noun}`);
-    for (const entry of entries ?? []) append(entry);
-    return { nodes: [rows, add], value: () => [...rows.children].map((row) => values.get(row)()) };
-}
-
-/** The day after the last one named. */
-function nextDay(spans) {
-    const last = spans.lastElementChild?.querySelector('select').value;
-    const at = DAYS.findIndex(([day]) => day === last);
-    return DAYS[(at + 1) % DAYS.length][0];
-}
-
-function spanRow(span) {
-    const day = select(DAYS, span.day, { 'aria-label': 'Day' });
-    const [from, to] = [time(span.from, 'Opens'), time(span.to, 'Closes')];
-    return {
-        controls: [day, from, to],
-        value: () => ({ day: day.value, from: from.value, to: to.value }),
-    };
-}
+const OWN_ZONE = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+const ALWAYS_OPEN = { zone: '', week: [] };
+const SUGGESTED = {
+    zone: OWN_ZONE, week: DAYS.slice(0, 5).map((day) => ({ day, from: '09:00', to: '17:00' })),
+};
 
 function holidayRow(holiday) {
-    const date = h('input', {
-        type: 'date', required: true, max: '9999-12-31', value: holiday.date ?? '',
-        'aria-label': 'Date of the holiday',
-    });
-    const yearly = h('input', { type: 'checkbox', checked: Boolean(holiday.yearly) });
+    const date = line(holiday.date, (text) => !text && t('projects.error.date'),
+        { type: 'date', max: '9999-12-31', 'aria-label': t('projects.hours.holidayDate') });
+    const yearly = toggle(holiday.yearly);
     return {
-        controls: [date, h('label.check', yearly, 'Every year')],
-        value: () => ({ date: date.value, yearly: yearly.checked }),
+        node: [date.node, h('label.check', yearly.node, t('projects.hours.yearly'))],
+        value: () => ({ date: date.value(), yearly: yearly.value() }),
     };
 }
 
 function closureRow(closure) {
-    const [from, to] = [moment(closure.from, 'Closed from'), moment(closure.to, 'Closed until')];
-    return { controls: [from, to], value: () => ({ from: from.value, to: to.value }) };
+    const momentError = (text) => {
+        const year = new Date(text).getFullYear();
+        return !(year >= 1970 && year <= 2100) && t('projects.error.moment');
+    };
+    // The API also accepts times with an offset, which a datetime-local input would discard.
+    const moment = (value, label, check) => line(value, check, {
+        type: !value || LOCAL_TIME.test(value) ? 'datetime-local' : 'text',
+        max: '9999-12-31T23:59', 'aria-label': label,
+    });
+    const from = moment(closure.from, t('projects.hours.closedFrom'), momentError);
+    const to = moment(closure.to, t('projects.hours.closedUntil'), (text) => momentError(text)
+        || from.input.type === to.input.type && new Date(text) <= new Date(from.value())
+            && t('projects.error.order'));
+    return {
+        node: [from.node, '–', to.node], value: () => ({ from: from.value(), to: to.value() }),
+    };
 }
 
-/** The API also accepts times with an offset, which a datetime-local input would discard. */
-const moment = (value, label) => h('input', {
-    type: !value || LOCAL_TIME.test(value) ? 'datetime-local' : 'text', required: true,
-    max: '2100-12-31T23:59', value: value ?? '', 'aria-label': label,
-});
-
-/** A browser's own field for times knows no 24:00, the end of the day. */
-const time = (value, label) => h('input', {
-    value, required: true, size: 5, inputmode: 'numeric', 'aria-label': label, placeholder: '17:30',
-    pattern: '([01][0-9]|2[0-3]):[0-5][0-9]|24:00',
-});
+export function hoursTab(view) {
+    let zone = null;
+    return projectForm(view, (fields, project) => {
+        const hours = project.hours ?? SUGGESTED;
+        const isOn = toggle(project.hours);
+        const names = [...new Set([hours.zone, OWN_ZONE, 'UTC', ...zoneNames()])].sort();
+        zone = choice(names.map((name) => [name, name]), hours.zone);
+        const outside = choice(options('outside', ['route', 'hold']), hours.outside ?? 'route');
+        const week = weekEditor(hours.week);
+        checked(week.button, week.error);
+        const holidays = rowList(hours.holidays ?? [], {
+            kind: 'dates', make: holidayRow, fresh: () => ({ date: '' }), max: 366,
+            add: t('projects.hours.addHoliday'), remove: t('projects.hours.removeHoliday'),
+        });
+        const closures = rowList(hours.closures ?? [], {
+            kind: 'dates', make: closureRow, fresh: () => ({ from: '', to: '' }), max: 100,
+            add: t('projects.hours.addClosure'), remove: t('projects.hours.removeClosure'),
+        });
+        fields.track('hours', {
+            value: () => (isOn.value() ? {
+                zone: zone.value(), outside: outside.value(), week: week.value(),
+                holidays: holidays.value(), closures: closures.value(),
+            } : ALWAYS_OPEN),
+        });
+        const rows = [row('zone', zone), row('outside', outside)];
+        const cards = [
+            section(t('projects.hours.week'), t('projects.hours.weekText'), week.node),
+            section(t('projects.hours.holidays'), t('projects.hours.holidaysText'), holidays.node),
+            section(t('projects.hours.closures'), t('projects.hours.closuresText'), closures.node),
+        ];
+        fields.onEdit(() => {
+            for (const node of [...rows, ...cards]) node.hidden = !isOn.value();
+        });
+        return [section(t('projects.tab.hours'), null, row('hours', isOn), rows), ...cards];
+    }, (changes) => saveSettings(view, changes).catch((problem) => {
+        if (problem.code !== 'invalid' || !/zone/.test(problem.detail)) throw problem;
+        return reject(zone.input, t('projects.error.zone'));
+    }));
+}

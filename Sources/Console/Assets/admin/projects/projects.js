@@ -1,56 +1,78 @@
-// Projects: the list, and one project's settings, members, webhook and checkup.
+// The list of projects, and the way into one project's settings.
 
-import { again, pageHead, table } from '../page.js';
-import { get, itemsIn } from '../../lib/api.js';
-import { openCheckup } from './checkup.js';
-import { openDeskBook } from './deskbook.js';
-import { h, icon } from '../../lib/dom.js';
-import { openHooks } from './hooks.js';
-import { openMembers } from './members.js';
-import { openModeration } from './moderation.js';
-import { MODES, settingsForm } from './projectform.js';
+import { empty, pageHead, pill } from '../page.js';
+import { get } from '../../lib/api.js';
+import { face, h, icon, loadStyles } from '../../lib/dom.js';
+import { number } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
 import { state } from '../../state/store.js';
-import { webhookCard } from './webhook.js';
+import { openProject } from './project.js';
 
-/** Shows the list, or one project ("new" for the empty form). */
-export async function openProjects(page, id) {
-    if (id) return openProject(page, id === 'new' ? null : id);
-    const projects = itemsIn((await get('/projects')).data);
-    const isAdmin = state.me.agent.isAdmin;
-    page.replaceChildren(
-        pageHead('Projects', 'Each project is one bot with its rules and its agents.',
-            isAdmin && h('a.button.primary', { href: '#/admin/projects/new' }, icon('plus'),
-                'New project')),
-        table('Projects', ['Name', 'Bot', 'Mode', 'Scope', 'Seats', 'Members'],
-            projects.map((each) => [
-                h('a', { href: `#/admin/projects/${each.id}` }, each.name),
-                each.botUsername ? `@${each.botUsername}` : '—',
-                MODES.find(([key]) => key === each.mode)?.[1] ?? each.mode,
-                each.scope === 'specifiedAgents' ? 'Specified agents' : 'All agents',
-                each.seats ? String(each.seats) : 'No limit',
-                each.members ? String(each.members.length) : '',
-            ]),
-            ['No projects yet', 'Create one with the token that BotFather gave you.']));
-    return null;
+await loadStyles('/assets/admin/projects/projects.css');
+
+function verdict({ checks, deliveries, clocks }) {
+    const total = (name) => [...checks, deliveries, clocks]
+        .filter((check) => check?.verdict === name).length;
+    if (total('problem')) return pill(t('projects.problems', { count: total('problem') }), 'bad');
+    if (total('warning')) return pill(t('projects.warnings', { count: total('warning') }), 'warn');
+    // The bot and its webhook cannot be checked while Telegram is unreachable.
+    return checks[0].verdict === 'unknown' ? pill(t('projects.unchecked'))
+        : pill(t('projects.healthy'), 'good');
 }
 
-async function openProject(page, id) {
-    const found = id ? (await get(`/projects/${id}`)).data : {
-        name: '', botUsername: '', mode: 'roundRobin', balance: 'roundRobin',
-        assignOffline: null, scope: 'allAgents', seats: null, members: [],
+/** Fills in health links as they scroll into view, one at a time: each checkup calls Telegram. */
+function healthLoader() {
+    let queue = Promise.resolve();
+    const check = async (link) => {
+        if (!link.isConnected) return;
+        link.replaceChildren(await get(`/projects/${link.dataset.project}/checkup`)
+            .then(({ data }) => verdict(data), () => pill(t('projects.unchecked'))));
     };
-    const reload = () => again(() => openProject(page, id));
-    const parts = [
-        pageHead(id ? found.name : 'New project',
-            id ? `@${found.botUsername}` : 'A bot, and how its sessions are shared out.',
-            h('a.button', { href: '#/admin/projects' }, 'All projects')),
-        settingsForm(id, found, reload),
-    ];
-    if (id) {
-        parts.push(await openMembers(id, found, reload), await openDeskBook(id, reload),
-            await openModeration(id, reload), webhookCard(id, found), await openHooks(id),
-            openCheckup(id));
-    }
-    page.replaceChildren(...parts);
-    return null;
+    const observer = new IntersectionObserver((entries) => {
+        for (const { target } of entries.filter((each) => each.isIntersecting)) {
+            observer.unobserve(target);
+            queue = queue.then(() => check(target));
+        }
+    });
+    return observer;
+}
+
+function projectCard(project, observer) {
+    const address = `#/admin/projects/${project.id}`;
+    const health = h('a', { href: `${address}/checkup`, 'data-project': project.id },
+        pill(t('projects.checking')));
+    observer.observe(health);
+    const mode = project.claimOnly ? t('projects.label.claimOnly')
+        : t(`projects.option.mode.${project.mode}`);
+    const fact = (name, value) => h('div', h('dt', name), h('dd', value));
+    return h('li.card',
+        h('header', face(project.name, project.id),
+            h('div', h('h2', h('a', { href: address }, project.name)),
+                h('p.hint', `@${project.botUsername}`))),
+        h('dl', fact(t('projects.label.mode'), mode),
+            fact(t('projects.team.members'), number(project.members.length)),
+            fact(t('projects.health'), health)));
+}
+
+/** Shows the list, or a tab of the project with this ID. */
+export async function openProjects(page, id, tab) {
+    const { isAdmin } = state.me.agent;
+    if (id === 'new') return location.replace(isAdmin ? '#/admin/setup' : '#/admin/projects');
+    if (id) return openProject(page, id, tab);
+    const projects = [];
+    let cursor = null;
+    do {
+        const { data } = await get(`/projects${cursor ? `?cursor=${cursor}` : ''}`);
+        projects.push(...data.items);
+        cursor = data.next;
+    } while (cursor);
+    const create = isAdmin
+        && h('a.button.primary', { href: '#/admin/setup' }, icon('plus'), t('projects.new'));
+    const observer = healthLoader();
+    page.replaceChildren(
+        pageHead(t('nav.page.projects'), t('projects.text'), projects.length > 0 && create),
+        projects.length ? h('ul.ps-projects', projects.map((each) => projectCard(each, observer)))
+            : h('section.ps-welcome', icon('bot'),
+                empty(t('projects.none'), t('projects.noneText'), create)));
+    return () => observer.disconnect();
 }

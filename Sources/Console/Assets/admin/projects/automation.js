@@ -1,0 +1,24 @@
+// The Automation tab: the timers that reassign, complete and reopen sessions.
+
+import { t } from '../../lib/i18n.js';
+import { DAY, count, period } from './controls.js';
+import { section } from './form.js';
+import { projectForm } from './projectform.js';
+
+const max = 365 * DAY;
+
+export function automationTab(view) {
+    return projectForm(view, (fields, project) => {
+        const timer = (name) => fields.row(name,
+            period(project[name] || null, { max, off: [0, t('projects.never')] }));
+        return [
+            section(t('projects.section.reassignment'), null,
+                timer('firstReplySeconds'),
+                fields.row('firstReplyMoves', count(project.firstReplyMoves, 100, false),
+                    () => fields.value('firstReplySeconds') !== 0),
+                timer('goneSeconds')),
+            section(t('projects.section.completion'), null,
+                timer('autoCompleteSeconds'), timer('reopenSeconds')),
+        ];
+    });
+}

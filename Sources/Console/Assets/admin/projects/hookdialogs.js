@@ -1,0 +1,76 @@
+// The dialogs that create, edit and delete an outgoing webhook, and replace its secret.
+
+import { call, post, put } from '../../lib/api.js';
+import { formDialog, secretDialog } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { tell } from '../../lib/notice.js';
+import { line, urlError } from './controls.js';
+import { settingsDialog } from './form.js';
+import { checked, reject } from './validation.js';
+
+const EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
+
+function showSecret({ secret }) {
+    secretDialog(t('projects.hooks.secretTitle'), t('projects.hooks.secretText'),
+        t('projects.hooks.secret'), secret);
+}
+
+/** Edits a webhook of the project with this ID, or creates one if `hook` is null. */
+export function editHook(project, hook, refresh) {
+    const url = line(hook?.url ?? '', urlError, { inputmode: 'url' });
+    const boxes = EVENTS.map((value) =>
+        h('input', { type: 'checkbox', value, checked: hook?.events.includes(value) ?? true }));
+    const events = () => boxes.filter((box) => box.checked).map((box) => box.value);
+    checked(boxes[0], () => !events().length && t('projects.error.noEvents'));
+    settingsDialog(hook ? t('projects.hooks.edit') : t('projects.hooks.new'), (fields) => [
+        fields.row('hookURL', url),
+        fields.track('events', {
+            node: h('fieldset', h('legend', t('projects.hooks.events')),
+                boxes.map((box) => h('label.check', box, t(`projects.event.${box.value}`)))),
+            value: events,
+        }),
+    ], {
+        verb: hook ? t('common.save') : t('projects.hooks.create'),
+        reload: refresh,
+        submit: async () => {
+            const body = { url: url.value(), events: events() };
+            try {
+                if (hook) await put(`/hooks/${hook.id}`, body, hook.etag);
+                else showSecret((await post(`/projects/${project}/hooks`, body)).data);
+            } catch (problem) {
+                if (problem.code === 'private_address') {
+                    return reject(url.input, t('projects.error.privateAddress'));
+                }
+                if (problem.code !== 'invalid' || !/url/i.test(problem.detail)) throw problem;
+                return reject(url.input, t('projects.error.hookURL'));
+            }
+            if (hook) tell(t('projects.hooks.saved'));
+            refresh();
+        },
+    });
+}
+
+export function renewSecret(hook, refresh) {
+    formDialog(t('projects.hooks.renewTitle'), h('p', t('projects.hooks.renewText')), {
+        verb: t('projects.hooks.renewVerb'), isDanger: true,
+        submit: async () => {
+            showSecret((await post(`/hooks/${hook.id}/secret`)).data);
+            refresh();
+        },
+    });
+}
+
+export function deleteHook(hook, refresh) {
+    formDialog(t('projects.hooks.deleteTitle'), [
+        h('p', t('projects.hooks.deleteText', hook)),
+        hook.waiting > 0 && h('p', t('projects.hooks.deleteLoses', { count: hook.waiting })),
+    ], {
+        verb: t('common.delete'), isDanger: true, reload: refresh,
+        submit: async () => {
+            await call('DELETE', `/hooks/${hook.id}`, {}, { etag: hook.etag });
+            tell(t('projects.hooks.deleted'));
+            refresh();
+        },
+    });
+}

@@ -1,0 +1,68 @@
+// The Messages tab: automatic messages, canned replies and session tags.
+
+import { get, put } from '../../lib/api.js';
+import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { line, paragraph, rowList } from './controls.js';
+import { section, settingsForm } from './form.js';
+import { textError } from './validation.js';
+
+const AUTOMATIC = ['welcome', 'privacyNotice', 'nobodyAvailable', 'outOfHours'];
+const TEXT_BYTES = 4096;
+/** The server's placeholders, which the catalogues would take for their own. */
+const PLACEHOLDERS = Object.fromEntries(['customer', 'agent', 'project', 'minutes']
+    .map((name) => [name, `{${name}}`]));
+
+/** A name that must differ from the others that `all` returns. */
+function uniqueName(value, label, all) {
+    return line(value, (text) => textError(text, 64)
+        || all().filter((each) => each === text).length > 1 && t('projects.error.duplicate'),
+    { dir: 'auto', 'aria-label': label, placeholder: label });
+}
+
+function build(fields, desk) {
+    const replies = rowList(desk.cannedReplies, {
+        kind: 'replies', max: 100, fresh: () => ({ name: '', text: '' }),
+        add: t('projects.messages.addReply'), remove: t('projects.messages.removeReply'),
+        make: (reply) => {
+            const name = uniqueName(reply.name, t('projects.messages.replyName'),
+                () => replies.value().map((each) => each.name));
+            const label = t('projects.messages.replyText');
+            const text = paragraph(reply.text, TEXT_BYTES, true,
+                { rows: 2, 'aria-label': label, placeholder: label });
+            return {
+                node: [name.node, text.node],
+                value: () => ({ name: name.value(), text: text.value() }),
+            };
+        },
+    });
+    const tags = rowList(desk.tags, {
+        kind: 'tags', max: 64, fresh: () => '',
+        add: t('projects.messages.addTag'), remove: t('projects.messages.removeTag'),
+        make: (tag) => uniqueName(tag, t('projects.messages.tagName'), () => tags.value()),
+    });
+    const wait = desk.expectedWaitSeconds;
+    return [
+        section(t('projects.messages.automatic'),
+            t('projects.messages.automaticText', PLACEHOLDERS),
+            AUTOMATIC.map((name) => fields.row(name, paragraph(desk[name], TEXT_BYTES, false))),
+            h('p.hint', wait === null ? t('projects.messages.noWait', PLACEHOLDERS)
+                : t('projects.messages.wait',
+                    { ...PLACEHOLDERS, count: Math.max(1, Math.ceil(wait / 60)) }))),
+        section(t('projects.messages.replies'), t('projects.messages.repliesText', PLACEHOLDERS),
+            fields.track('cannedReplies', replies)),
+        section(t('projects.messages.tags'), t('projects.messages.tagsText'),
+            fields.track('tags', tags)),
+    ];
+}
+
+export async function messagesTab({ project, reload }) {
+    const path = `/projects/${project.id}/desk`;
+    let { data } = await get(path);
+    return settingsForm({
+        build: (fields) => build(fields, data), reload,
+        save: async (changes) => {
+            ({ data } = await put(path, changes, data.etag));
+        },
+    });
+}

@@ -1,0 +1,39 @@
+// The Routing tab: how sessions are assigned and claimed.
+
+import { t } from '../../lib/i18n.js';
+import { DAY, choice, count, period, toggle } from './controls.js';
+import { section } from './form.js';
+import {
+    BALANCES, MODES, OFFLINE, offlineValue, options, projectForm, saveSettings,
+} from './projectform.js';
+
+function build(fields, project) {
+    const delay = project.assignOffline?.afterSeconds;
+    const offline = delay === undefined ? project.assignOffline ?? 'default' : 'after';
+    const isAutomatic = () => !fields.value('claimOnly');
+    return [
+        section(t('projects.section.assignment'), t('projects.section.assignmentText'),
+            fields.row('claimOnly', toggle(project.claimOnly)),
+            fields.row('mode', choice(MODES, project.mode), isAutomatic),
+            fields.row('balance', choice(BALANCES, project.balance),
+                () => isAutomatic() && fields.value('mode') === 'onlineFirst'),
+            fields.row('assignOffline', choice(OFFLINE, offline), isAutomatic),
+            fields.row('offlineDelay', period(delay ?? 300, { max: 7 * DAY }),
+                () => isAutomatic() && fields.value('assignOffline') === 'after'),
+            fields.row('hiddenGraceSeconds', period(project.hiddenGraceSeconds,
+                { max: DAY, off: [-1, t('projects.forever')] }))),
+        section(t('projects.section.queue'), null,
+            fields.row('claim', choice(options('claim', ['any', 'head']), project.claim)),
+            fields.row('messagesPerMinute', count(project.messagesPerMinute, 10_000))),
+    ];
+}
+
+export function routingTab(view) {
+    return projectForm(view, build, ({ offlineDelay, ...changes }, fields) => {
+        if (offlineDelay !== undefined || changes.assignOffline) {
+            changes.assignOffline = offlineValue(
+                fields.value('assignOffline'), fields.value('offlineDelay'));
+        }
+        return saveSettings(view, changes);
+    });
+}

@@ -1,0 +1,128 @@
+// The Telegram tab: the bot token, and whether updates arrive by webhook or by long polling.
+
+import { call, get } from '../../lib/api.js';
+import { ask } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
+import { full, number } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { trouble } from '../../lib/notice.js';
+import { choice, line, urlError } from './controls.js';
+import { facts, section } from './form.js';
+import { options, projectForm, saveSettings } from './projectform.js';
+import { reject } from './validation.js';
+
+/** For requests that wait for Telegram. */
+const SLOW = { timeout: 40_000 };
+
+function destination({ url, intake, problem }) {
+    if (url === null) return t('projects.telegram.unknown', { problem });
+    if (url) return url;
+    return intake === 'polling' ? t('projects.telegram.polling') : t('projects.telegram.nowhere');
+}
+
+function registration({ by, gone, at, confirmed }) {
+    if (!confirmed) return t('projects.telegram.unconfirmed', { at: full(at) });
+    if (by) return t('projects.telegram.byAgent', { name: by.name, at: full(at) });
+    return gone === null ? t('projects.telegram.found', { at: full(at) })
+        : t('projects.telegram.byFailover', { node: String(gone), at: full(at) });
+}
+
+const statusFacts = (data) => facts([
+    [t('projects.telegram.destination'), destination(data)],
+    [t('projects.telegram.node'), data.nodes.join(', ')],
+    [t('projects.telegram.pending'), data.pending !== null && number(data.pending)],
+    [t('projects.lastError'), data.lastError
+        && t('projects.errorAt', { error: data.lastError, at: full(data.lastErrorAt) })],
+    [t('projects.telegram.pollingError'), data.pollingError],
+    [t('projects.telegram.syncError'), data.syncError],
+    [t('projects.telegram.registered'),
+        data.pointed && data.intake !== 'polling' && registration(data.pointed)],
+]);
+
+/** Telegram's view of the connection. The form does not wait for it. */
+function statusCard(path) {
+    const content = h('div');
+    const load = async () => {
+        content.replaceChildren(h('p.hint', { role: 'status' }, t('common.loading')));
+        content.replaceChildren(await call('GET', `${path}/webhook`, undefined, SLOW)
+            .then(({ data }) => statusFacts(data), (problem) => trouble(problem)));
+    };
+    load();
+    return section(t('projects.telegram.status'), null, h('div.ps-list', content,
+        h('button', { type: 'button', onclick: load }, icon('reopen'), t('projects.refresh'))));
+}
+
+/** Whether to save a new token. Throws if Telegram rejects it. */
+async function isTokenAccepted(token, project) {
+    try {
+        await call('POST', '/bots/check', { token, project }, SLOW);
+        return true;
+    } catch (problem) {
+        if (problem.status !== 502) throw problem;
+        return ask(t('projects.telegram.uncheckedTitle'), t('projects.telegram.uncheckedText'),
+            t('projects.telegram.saveAnyway'));
+    }
+}
+
+/** Returns false if the user keeps another program's webhook. */
+async function startPolling(path) {
+    const { data } = await call('GET', `${path}/webhook`, undefined, SLOW);
+    if (data.foreign && !await ask(t('projects.telegram.foreignTitle'),
+        t('projects.telegram.foreignText', data), t('projects.telegram.foreignRemove'))) {
+        return false;
+    }
+    await call('POST', `${path}/polling`, { confirm: data.foreign }, SLOW);
+    return true;
+}
+
+export function telegramTab(view) {
+    const path = `/projects/${view.project.id}`;
+    let tokenField = null;
+
+    function build(fields, project) {
+        const kept = t('projects.telegram.unchanged');
+        const isWebhook = () => fields.value('intake') === 'webhook';
+        tokenField = line('', () => null, {
+            type: 'password', autocomplete: 'new-password', placeholder: project.hasToken && kept,
+        });
+        const urlField = line('', (text) => {
+            if (!isWebhook()) return text && t('projects.error.urlUnused');
+            return (text || fields.isChanged('intake')) && urlError(text);
+        }, { inputmode: 'url', placeholder: project.intake !== 'polling' && kept });
+        const secret = line('', (text) => !/^[\w-]{0,256}$/.test(text)
+            && t('projects.error.secret'), { placeholder: kept });
+        return [
+            statusCard(path),
+            section(t('projects.telegram.connection'), null,
+                fields.row('token', tokenField),
+                fields.row('intake',
+                    choice(options('intake', ['polling', 'webhook']), project.intake ?? 'webhook')),
+                fields.row('webhookURL', urlField, isWebhook),
+                fields.row('webhookSecret', secret, isWebhook)),
+        ];
+    }
+
+    async function save({ intake, webhookURL, ...settings }) {
+        const { token } = settings;
+        try {
+            if (token && !await isTokenAccepted(token, view.project.id)) return false;
+            await saveSettings(view, settings);
+        } catch (problem) {
+            if (!token || !['invalid_token', 'invalid', 'other_bot'].includes(problem.code)) {
+                throw problem;
+            }
+            return reject(tokenField.input, problem.code === 'other_bot'
+                ? t('projects.error.otherBot') : t('projects.error.token'));
+        }
+        if (intake === 'polling' && !await startPolling(path)) return false;
+        if (webhookURL) await call('POST', `${path}/webhook`, { url: webhookURL }, SLOW);
+        if (intake || webhookURL) {
+            // The switch has succeeded even if the project cannot be read now.
+            view.show(await get(path).then(({ data }) => data,
+                () => ({ ...view.project, intake: intake ?? view.project.intake })));
+        }
+        return true;
+    }
+
+    return projectForm(view, build, save);
+}
