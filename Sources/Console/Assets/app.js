@@ -15,6 +15,7 @@ import {
     LISTS, changed, isUnanswered, listed, project, reset, state, watch,
 } from './state/store.js';
 import { applyTheme } from './lib/theme.js';
+import { holdsRoute, mayLeave } from './lib/unsaved.js';
 
 const page = document.getElementById('page');
 let view = null;
@@ -77,6 +78,7 @@ function leave(message, { isChosen = false } = {}) {
 }
 
 async function signOut() {
+    if (!await mayLeave()) return;
     try {
         await post('/sign-out');
     } catch (problem) {
@@ -174,6 +176,7 @@ function readRoute() {
 }
 
 function route() {
+    if (holdsRoute(route)) return;
     const was = state.route.area;
     readRoute();
     const main = document.getElementById('main');

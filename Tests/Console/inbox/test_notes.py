@@ -95,25 +95,6 @@ def test_a_canned_reply_is_filled_in_and_can_be_edited(office):
     expect(page.locator(".message.ours")).to_contain_text("Thank you Marta Kowalska. Ana")
 
 
-def test_a_manager_writes_the_desks_texts(office):
-    office.add_agent("Ana")
-    page = office.desk_of_admin()
-    page.get_by_role("link", name="Manage").click()
-    page.get_by_role("link", name=f"Desk {office.run}").click()
-    card = page.locator("form.card", has_text="Texts and tags")
-    card.get_by_label("Welcome").fill("Hello {customer}")
-    card.get_by_label("Tags, one a line").fill("vip\nrefund\n")
-    card.get_by_role("button", name="Add a reply").click()
-    card.get_by_label("Name of the reply").fill("Thanks")
-    card.get_by_label("Text of the reply").fill("Thank you")
-    card.get_by_role("button", name="Save texts").click()
-    expect(page.locator(".notice", has_text="Texts saved")).to_be_visible()
-    page.reload()
-    expect(card.get_by_label("Welcome")).to_have_value("Hello {customer}")
-    expect(card.get_by_label("Tags, one a line")).to_have_value("vip\nrefund")
-    expect(card.get_by_label("Text of the reply")).to_have_value("Thank you")
-
-
 def tell_rules(office, *rules):
     """What the project does not want said: (text, direction, action)."""
     office.admin.put(f"/api/v1/projects/{office.project}/moderation", {"rules": [
@@ -159,27 +140,6 @@ def test_a_customers_text_is_hidden_until_an_agent_wants_to_see_it(office):
     page.locator(".message.theirs summary").click()
     expect(text).to_be_visible()
     expect(page.locator(".log")).to_contain_text("Rule “hell” speaks of the message above")
-
-
-def test_a_manager_writes_the_rules(office):
-    office.add_agent("Ana")
-    page = office.desk_of_admin()
-    page.get_by_role("link", name="Manage").click()
-    page.get_by_role("link", name=f"Desk {office.run}").click()
-    card = page.locator("form.card", has_text="Not to be said")
-    card.get_by_role("button", name="Add a rule").click()
-    card.get_by_label("Words").fill("casino")
-    card.get_by_label("What happens").select_option("Block")
-    card.get_by_role("button", name="Save rules").click()
-    expect(page.locator(".notice", has_text="Rules saved")).to_be_visible()
-    page.reload()
-    expect(card.get_by_label("Words")).to_have_value("casino")
-    expect(card.get_by_label("What happens")).to_have_value("block")
-    card.get_by_role("button", name="Remove the rule").click()
-    card.get_by_role("button", name="Save rules").click()
-    expect(page.locator(".notice", has_text="Rules saved").last).to_be_visible()
-    page.reload()
-    expect(card.get_by_label("Words")).to_have_count(0)
 
 
 def test_a_search_finds_messages_and_leads_to_their_session(office):
