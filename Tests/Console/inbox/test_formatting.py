@@ -1,19 +1,18 @@
 """Formatting in the composer: toolbar, shortcuts, preview, and entities that follow edits."""
 
 import pytest
-from accessibility import CONTRAST, NAMES
+from accessibility import violations
+from chatting import Chat
 from playwright.sync_api import expect
-from steps import open_session, select, shows, style
-
-pytestmark = pytest.mark.mock
+from steps import open_session, select, style
 
 
 class Composer:
     """Ana's composer in an open session."""
 
-    def __init__(self, office, node):
-        self.node = node
-        self.page = shows(office, node, "Hello")
+    def __init__(self, office):
+        self.chat = Chat(office)
+        self.page = self.chat.page
         self.keys = self.page.keyboard
         self.field = self.page.get_by_role("textbox", name="Reply", exact=True)
         self.preview = self.page.get_by_role("group", name="Preview")
@@ -27,16 +26,15 @@ class Composer:
         self.field.press("Enter")
         self.count += 1
         expect(self.page.locator(".message.ours:not(.pending)")).to_have_count(self.count)
-        item = self.node.do(lambda desk: [
-            item for items in desk.history.values() for item in items if item.get("outbox")])[-1]
+        item = self.chat.received(self.count)[-1]
         return item["text"], sorted(
             tuple(each[key] for key in ("type", "offset", "length", "url", "language")
                   if key in each) for each in item.get("entities") or [])
 
 
 @pytest.fixture
-def composer(office, node):
-    return Composer(office, node)
+def composer(office):
+    return Composer(office)
 
 
 def test_each_style_has_a_button_a_shortcut_and_a_preview(composer):
@@ -129,6 +127,10 @@ def test_links_are_added_checked_edited_and_removed(composer):
     address = composer.page.get_by_label("Address")
     composer.field.fill("See here or there")
     style(composer.field, "here", "Control+k")
+    address.press("Escape")
+    expect(composer.field).to_have_js_property("selectionEnd", 8)
+    expect(composer.page.locator("dialog")).to_have_count(0)
+    composer.keys.press("Control+k")
     for bad in ("javascript:alert(1)", "ana@example.com", "two words.com"):
         address.fill(bad)
         address.press("Enter")
@@ -161,7 +163,7 @@ def test_blocks_cover_whole_lines_and_monospace_replaces_other_styles(composer):
     style(composer.field, "b\nend", "Control+b")
     style(composer.field, "a:\n ", "Control+Shift+M")
     expect(composer.button("Code block")).to_have_attribute("aria-pressed", "true")
-    composer.page.get_by_role("button", name="Language").click()
+    composer.page.get_by_role("button", name="Set language").click()
     composer.page.get_by_role("textbox", name="Language").fill("python")
     composer.keys.press("Enter")
     style(composer.field, "\ne", "Control+Backslash")
@@ -195,7 +197,7 @@ def test_too_much_formatting_is_refused_and_the_draft_is_kept(composer):
 def test_the_toolbar_is_one_tab_stop_and_accessible(composer):
     composer.field.fill("word")
     select(composer.field, "word")
-    for key in ("Tab", "e", "ArrowLeft", "ArrowRight", "ArrowRight", "Space"):
+    for key in ("Tab", "ArrowLeft", "ArrowRight", "ArrowRight", "Space"):
         composer.keys.press(key)
     expect(composer.field).to_be_focused()
     composer.keys.press("Tab")
@@ -203,6 +205,5 @@ def test_the_toolbar_is_one_tab_stop_and_accessible(composer):
     expect(composer.page.get_by_role("button", name="Attach files")).to_be_focused()
     for scheme in ("light", "dark"):
         composer.page.emulate_media(color_scheme=scheme)
-        assert composer.page.evaluate(CONTRAST) == []
-    assert composer.page.evaluate(NAMES) == []
+        assert violations(composer.page) == []
     assert composer.send() == ("word", [("italic", 0, 4)])

@@ -1,72 +1,67 @@
-"""What customers send, through the page: albums, places, contacts, answers, changes."""
+"""What customers send, through the page: albums, places, contacts, quotes and edits."""
 
-import pytest
+from chatting import PHOTO, Chat, set_rules
 from playwright.sync_api import expect
-from steps import open_session, send, shows
-
-pytestmark = pytest.mark.mock
+from steps import open_session, send
 
 
-def adds(node, kind, **more):
-    """Something more happens in the only session."""
-    node.do(lambda desk: desk.item(next(iter(desk.sessions)), kind, "customer", **more))
-
-
-def hides(node):
-    """A rule hides the item before."""
-    node.do(lambda desk: desk.item(next(iter(desk.sessions)), "moderated", "system", moderation={
-        "action": "confirm", "rule": "secret", "version": "1"}))
-
-
-def test_an_edit_that_a_rule_hides_is_shown_on_demand_alone(office, node):
-    page = shows(office, node, "Hello", number="5")
-    adds(node, "edited", text="a secret word", messageKind="text", of="0", ofNumber="5")
-    hides(node)
-    change = page.locator(".event .change")
-    expect(change.get_by_text("A rule of the project hides this message")).to_be_visible()
-    expect(change.get_by_text("a secret word")).to_be_hidden()
-    change.get_by_text("Show it").click()
-    expect(change.get_by_text("a secret word")).to_be_visible()
-
-
-def test_an_edit_tells_which_message_and_shows_its_new_picture(office, node):
-    page = shows(office, node, "The old words", number="5")
-    adds(node, "edited", text="The new words", messageKind="photo", ofNumber="5",
-         file={"hasThumbnail": True})
-    change = page.locator(".event .change")
+def test_an_edit_quotes_the_original_and_shows_its_new_picture(office):
+    chat = Chat(office)
+    number = chat.send(**PHOTO, caption="The old words")
+    chat.act("edit", message_id=number, **PHOTO, caption="The new words")
+    change = chat.page.locator(".event .change")
     expect(change.locator(".quote")).to_contain_text("The old words")
     expect(change.locator(".text")).to_have_text("The new words")
     expect(change.locator("img")).to_have_js_property("naturalWidth", 1)
-    expect(page.locator(".log")).to_contain_text("The customer changed a message")
+    expect(chat.page.locator(".log")).to_contain_text("The customer edited a message")
 
 
-def test_a_link_used_in_the_middle_of_a_session_is_told(office, node):
-    page = shows(office, node, "Hello")
-    adds(node, "message", text="/start", messageKind="text", source="Spring sale")
-    bubbles = page.locator(".message.theirs .bubble")
+def test_a_rule_hides_edits_quotations_and_origins(office):
+    set_rules(office, ("secret", "in", "confirm"))
+    chat = Chat(office)
+    page = chat.page
+    chat.act("edit", message_id=chat.first, text="a secret word")
+    change = page.locator(".event .change")
+    expect(change.get_by_text("Hidden by a moderation rule")).to_be_visible()
+    expect(change.get_by_text("a secret word")).to_be_hidden()
+    change.get_by_text("Show message").click()
+    expect(change.get_by_text("a secret word")).to_be_visible()
+    origin = {"type": "hidden_user", "date": 1_770_000_000, "sender_user_name": "Bo Lind"}
+    number = chat.send(text="another secret", fields={"forward_origin": origin})
+    chat.send(text="Well?", reply_to=number)
+    quote = page.locator(".message.theirs").last.locator(".quote")
+    expect(quote).to_have_text("In reply to: Message hidden by a moderation rule")
+    expect(page.locator(".bubble.forwarded .origin")).to_contain_text("Bo Lind")
+    expect(page.locator(".bubble.forwarded .origin")).to_be_hidden()
+
+
+def test_a_link_used_in_the_middle_of_a_session_is_named(office):
+    chat = Chat(office)
+    link = office.admin.post("/api/v1/links", {"name": "Spring sale", "project": office.project})
+    chat.act("click", url=link["url"])
+    bubbles = chat.page.locator(".message.theirs .bubble")
     expect(bubbles).to_have_count(2)
-    expect(bubbles.last).to_contain_text("Came by the link Spring sale")
-    expect(bubbles.first).not_to_contain_text("Came by")
+    expect(bubbles.last).to_contain_text("From the link Spring sale")
+    expect(bubbles.first).not_to_contain_text("From the link")
 
 
-def test_an_album_is_one_bubble_with_its_caption_once(office, node):
-    photo = {"kind": "photo", "file": {"hasThumbnail": True}, "album": "97"}
-    page = shows(office, node, "Look at these", **photo)
-    for _ in range(2):
-        node.do(lambda desk: desk.customer_writes(
-            office.project, 77, "Marta Kowalska", "", **photo))
-    node.do(lambda desk: desk.customer_writes(
-        office.project, 77, "Marta Kowalska", "", **{**photo, "album": "98"}))
-    bubbles = page.locator(".message.theirs .bubble")
-    expect(bubbles).to_have_count(2)
-    expect(bubbles.first.locator(".album img")).to_have_count(3)
-    expect(bubbles.first.locator(".text")).to_have_text("Look at these")
+def test_an_album_is_one_bubble_with_its_caption_once(office):
+    chat = Chat(office)
+    for album, caption in [("97", "Look at these"), ("97", ""), ("97", ""), ("98", "")]:
+        chat.send(**PHOTO, media_group_id=album, caption=caption)
+    bubbles = chat.page.locator(".message.theirs .bubble")
+    expect(bubbles).to_have_count(3)
+    expect(bubbles.nth(1).locator(".album img")).to_have_count(3)
+    expect(bubbles.nth(1).locator(".text")).to_have_text("Look at these")
     expect(bubbles.last.locator("img")).to_have_count(1)
 
 
-def test_a_place_leads_to_a_map_and_a_number_can_be_copied(office, node):
-    page = shows(office, node, "", kind="venue", location={
-        "latitude": 52.520008, "longitude": 13.404954, "title": "Café", "address": "Street 1"})
+def test_places_contacts_and_unsupported_messages(office):
+    chat = Chat(office)
+    page = chat.page
+    chat.send(kind="venue", value={
+        "location": {"latitude": 52.520008, "longitude": 13.404954},
+        "title": "Café", "address": "Street 1"})
     place = page.locator(".message.theirs .enclosure")
     expect(place).to_contain_text("Café")
     expect(place).to_contain_text("52.52001, 13.40495")
@@ -75,41 +70,28 @@ def test_a_place_leads_to_a_map_and_a_number_can_be_copied(office, node):
         "href",
         "https://www.openstreetmap.org/?mlat=52.520008&mlon=13.404954#map=16/52.520008/13.404954")
     expect(link).to_have_attribute("rel", "noopener noreferrer")
-    node.do(lambda desk: desk.customer_writes(
-        office.project, 77, "Marta Kowalska", "", kind="contact",
-        contact={"phoneNumber": "+49 30 1234", "firstName": "Zoë", "lastName": "Q"}))
-    person = page.locator(".message.theirs .enclosure").last
-    expect(person).to_contain_text("Zoë Q")
-    expect(person).to_contain_text("+49 30 1234")
-    expect(person.get_by_role("button", name="Copy")).to_be_visible()
-
-
-def test_a_place_that_moves_is_one_line(office, node):
-    page = shows(office, node, "", kind="location", number="5", location={
-        "latitude": 1, "longitude": 2, "live": True})
-    adds(node, "edited", text="", messageKind="location", ofNumber="5", location={
-        "latitude": 1.5, "longitude": 2, "live": True})
-    expect(page.locator(".log")).to_contain_text("The place that the customer sent moved")
+    chat.send(kind="contact", value={
+        "phone_number": "+49 30 1234", "first_name": "Zoë", "last_name": "Q"})
+    expect(place.last).to_contain_text("Zoë Q")
+    expect(place.last).to_contain_text("+49 30 1234")
+    expect(place.last.get_by_role("button", name="Copy")).to_be_visible()
+    live = {"latitude": 1, "longitude": 2, "live_period": 900}
+    number = chat.send(kind="location", value=live)
+    chat.act("edit", message_id=number, kind="location", value={**live, "latitude": 1.5})
+    expect(page.locator(".log")).to_contain_text("The customer's live location changed")
     expect(page.locator(".event .change .enclosure")).to_contain_text("1.50000, 2.00000")
+    chat.send(kind="hologram", value={"size": 1})
+    expect(page.locator(".event .unsupported")).to_have_text("hologram")
+    expect(page.locator(".message.theirs")).to_have_count(4)
 
 
-def test_what_is_not_supported_is_named_and_is_no_bubble(office, node):
-    page = shows(office, node, "", kind="poll", unsupported=True)
-    expect(page.locator(".message.theirs")).to_have_count(0)
-    expect(page.locator(".event .unsupported")).to_have_text("unsupported: poll")
-    expect(page.locator(".session", has_text="Marta Kowalska")).to_contain_text(
-        "unsupported: poll")
-
-
-def test_a_quotation_leads_to_the_message_that_is_answered(office, node):
-    page = shows(office, node, "Where is my parcel?", number="5")
+def test_a_quotation_leads_to_the_original(office):
+    chat = Chat(office, "Where is my parcel?")
     for number in range(30):
-        node.do(lambda desk, number=number: desk.customer_writes(
-            office.project, 77, "Marta Kowalska", f"Line {number}"))
-    node.do(lambda desk: desk.customer_writes(
-        office.project, 77, "Marta Kowalska", "This one", replyToNumber="5"))
-    asked = page.locator(".message.theirs").first
-    quote = page.locator(".message.theirs").last.locator(".quote")
+        chat.send(text=f"Line {number}")
+    chat.send(text="This one", reply_to=chat.first)
+    asked = chat.page.locator(".message.theirs").first
+    quote = chat.page.locator(".message.theirs").last.locator(".quote")
     expect(quote).to_contain_text("Where is my parcel?")
     expect(asked).not_to_be_in_viewport()
     quote.click()
@@ -117,79 +99,64 @@ def test_a_quotation_leads_to_the_message_that_is_answered(office, node):
     expect(asked).to_be_focused()
 
 
-def test_a_quotation_says_nothing_that_a_rule_hides(office, node):
-    page = shows(office, node, "Hello", number="4")
-    adds(node, "message", text="a secret word", messageKind="text", number="5")
-    hides(node)
-    adds(node, "message", text="Well?", messageKind="text", number="6", replyToNumber="5")
-    quote = page.locator(".message.theirs").last.locator(".quote")
-    expect(quote).to_contain_text("A message that a rule hides")
-    expect(quote).not_to_contain_text("secret word")
-
-
-def test_an_agent_answers_one_of_the_messages(office, node):
-    page = shows(office, node, "Red or blue?", number="5")
-    asked = page.locator(".message.theirs")
+def test_an_agent_quotes_a_message_and_the_quote_stays_with_its_session(office):
+    chat = Chat(office, "Red or blue?")
+    page = chat.page
+    office.customer_writes("Luis Ortega", "Hi")
+    asked, bar = page.locator(".message.theirs"), page.locator(".composer .answers")
     asked.hover()
     asked.get_by_role("button", name="Reply").click()
-    bar = page.locator(".composer .answers")
     expect(bar).to_contain_text("In reply to: Red or blue?")
-    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_be_focused()
-    bar.get_by_role("button", name="Do not answer this message").click()
+    expect(chat.field).to_be_focused()
+    bar.get_by_role("button", name="Remove the quote").click()
     expect(bar).to_be_hidden()
-    asked.hover()
-    asked.get_by_role("button", name="Reply").click()
-    send(page, "Blue")
-    expect(bar).to_be_hidden()
-    ours = page.locator(".message.ours")
-    expect(ours.locator(".quote")).to_contain_text("Red or blue?")
-    [items] = node.do(lambda desk: list(desk.history.values()))
-    [answer] = [item for item in items if item.get("outbox")]
-    [question] = [item for item in items if item.get("number") == "5"]
-    assert answer["replyTo"] == question["ordinal"]
-
-
-def test_what_an_answer_answers_stays_with_its_session(office, node):
-    page = shows(office, node, "Red or blue?", number="5")
-    node.do(lambda desk: desk.customer_writes(office.project, 78, "Luis Ortega", "Hi"))
-    asked = page.locator(".message.theirs")
     asked.hover()
     asked.get_by_role("button", name="Reply").click()
     open_session(page, "Luis Ortega")
-    expect(page.locator(".composer .answers")).to_be_hidden()
+    expect(bar).to_be_hidden()
     open_session(page, "Marta Kowalska")
-    expect(page.locator(".composer .answers")).to_contain_text("Red or blue?")
+    expect(bar).to_contain_text("Red or blue?")
+    send(page, "Blue")
+    expect(bar).to_be_hidden()
+    expect(page.locator(".message.ours .quote")).to_contain_text("Red or blue?")
+    assert chat.received(1)[0]["reply_to"] == chat.first
 
 
-def test_other_peoples_words_stand_apart_from_the_customers(office, node):
-    origin = {"type": "channel", "name": "Parcel News", "username": "parcels"}
-    page = shows(office, node, "Is this true?", forwardedFrom={"type": "user", "name": "<b>Bo</b>"},
-                 externalReply={"origin": origin, "summary": "Photo"}, quote="Free delivery")
-    bubble = page.locator(".bubble.forwarded")
+def test_other_peoples_words_stand_apart_from_the_customers(office):
+    chat = Chat(office)
+    channel = {"id": -100, "type": "channel", "title": "Parcel News", "username": "parcels"}
+    chat.send(text="Is this true?", fields={
+        "forward_origin": {"type": "hidden_user", "sender_user_name": "<b>Bo</b>"},
+        "external_reply": {
+            "origin": {"type": "channel", "chat": channel}, "photo": [{"file_id": "P"}]},
+        "quote": {"text": "Free delivery", "position": 0}})
+    bubble = chat.page.locator(".bubble.forwarded")
     expect(bubble.locator("> .origin")).to_have_text("Forwarded from <b>Bo</b>")
     expect(bubble.locator(".cited p")).to_have_text(
         ["In reply to Parcel News @parcels", "Photo", "Free delivery"])
     expect(bubble.locator(".text")).to_have_text("Is this true?")
-    hides(node)
-    expect(bubble.get_by_text("Free delivery")).to_be_hidden()
 
 
-def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(office, node):
-    page = shows(office, node, "Payment: 12.05 EUR", kind="successful_payment", summary=True,
-                 number="5", writtenAt="2024-03-05T12:00:00.000Z")
-    expect(page.locator(".bubble .summary")).to_have_text("Summary: Payment: 12.05 EUR")
-    expect(page.locator(".bubble time")).to_contain_text("5 March")
-    adds(node, "reaction", text="Reacted with 👍", summary=True, ofNumber="5")
+def test_a_summary_a_reaction_and_the_time_of_writing_are_shown(office):
+    chat = Chat(office)
+    page = chat.page
+    number = chat.send(
+        kind="successful_payment", value={"currency": "EUR", "total_amount": 1205},
+        date=office.chat(chat.user)[0]["date"] - 3 * 86_400)
+    bubble = page.locator(".bubble", has=page.locator(".summary"))
+    expect(bubble).to_contain_text("Summary: Payment: 12.05 EUR")
+    expect(bubble.locator("time[title^=Written]")).to_contain_text("day")
+    chat.act("react", message_id=number, emoji=["👍"])
     expect(page.locator(".event", has_text="Reacted with 👍").locator(".quote")).to_contain_text(
         "Payment: 12.05 EUR")
 
 
-def test_shortening_keeps_characters_whole(office, node):
+def test_shortening_keeps_characters_whole(office):
     family = "👨‍👩‍👧‍👦"
-    page = shows(office, node, family * 100, number="5")
-    adds(node, "message", text="This one", messageKind="text", replyToNumber="5")
-    expect(page.locator(".bubble .quote")).to_have_text(f"In reply to: {family * 90}…")
-    assert page.evaluate("""async (family) => {
+    chat = Chat(office, family * 100)
+    chat.send(text="This one", reply_to=chat.first)
+    expect(chat.page.locator(".bubble .quote")).to_have_text(f"In reply to: {family * 90}…")
+    assert chat.page.evaluate("""async (family) => {
         const { face } = await import('/assets/lib/dom.js');
         const { plainName } = await import('/assets/state/upload.js');
         return [face(`🇩🇪 ${family}`).textContent, plainName(`${family.repeat(20)}.tar.gz`)];

@@ -1,11 +1,9 @@
 """Slow uploads, and files above Telegram's download limit."""
 
-import pytest
+from chatting import reply_box
 from playwright.sync_api import expect
 from steps import shows
-from test_attach import answer, choose, paper, strip
-
-pytestmark = pytest.mark.mock
+from test_attach import choose, paper, strip
 
 # The request never leaves the browser, so the test decides when it makes progress.
 HOLD_UPLOADS = """() => {
@@ -25,22 +23,23 @@ LARGE_FILE = """async (hasLocalFiles) => {
 }"""
 
 
-def test_an_upload_fails_only_when_it_stalls(office, node):
-    page = shows(office, node, "Hello")
+def test_an_upload_fails_only_when_it_stalls(office):
+    page = shows(office, "Hello")
     page.route("**/files?*", lambda _: None)
     page.evaluate(HOLD_UPLOADS)
     page.clock.install()
     choose(page, paper())
     with page.expect_request("**/files?*"):
-        answer(page).press("Enter")
+        reply_box(page).press("Enter")
     for _ in range(6):
         page.clock.fast_forward(100_000)
         page.evaluate(PROGRESS)
     assert page.evaluate("[held.readyState, held.timeout]") == [1, 0]
     page.clock.fast_forward(121_000)
-    expect(strip(page)).to_contain_text("The node did not answer")
+    expect(strip(page).get_by_role("alert")).to_be_visible()
+    assert page.evaluate("held.readyState") == 0
 
 
-def test_a_large_file_has_a_link_only_with_a_local_bot_api_server(office, node):
-    page = shows(office, node, "Hello")
+def test_a_large_file_has_a_link_only_with_a_local_bot_api_server(office):
+    page = shows(office, "Hello")
     assert [page.evaluate(LARGE_FILE, is_local) for is_local in (False, True)] == [0, 1]

@@ -35,8 +35,8 @@ def page(chromium, desk):
     context = chromium.new_context(permissions=["clipboard-read", "clipboard-write"])
     page = context.new_page()
     page.goto(desk.cluster[1].url)
-    page.get_by_label("Login").fill(desk.seeded.agents[0]["login"])
-    page.get_by_label("Password").fill("password of Ana")
+    page.locator("#login").fill(desk.seeded.agents[0]["login"])
+    page.locator("#password").fill("password of Ana")
     page.get_by_role("button", name="Sign in").click()
     expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
     yield page
@@ -82,7 +82,7 @@ def test_a_canned_reply_and_its_placeholders_arrive_unchanged(desk, page, user, 
     field.press("Control+b")
     field.press_sequentially("News")
     page.get_by_role("button", name="Canned").click()
-    page.get_by_role("button", name="greet").click()
+    page.get_by_role("option", name="greet").click()
     field.press("Enter")
     expect_received(desk, user, (
         "News\nHi _nika_,\n**welcome**", [{"type": "bold", "offset": 0, "length": 4}]))
@@ -130,11 +130,11 @@ def test_an_edit_keeps_the_text_and_moves_the_formatting(desk, page, user, field
     message = page.locator(".message.ours")
     expect(message.locator(".delivery")).to_have_text("Sent")
     message.hover()
-    message.get_by_role("button", name="Change").click()
+    message.get_by_role("button", name="Edit").click()
     dialog = page.get_by_role("dialog")
     expect(dialog.get_by_role("group", name="Preview").locator("u")).to_have_text("now")
     dialog.get_by_label("Text").press("Control+Home")
     page.keyboard.insert_text("🎉 **x** ")
-    dialog.get_by_role("button", name="Change", exact=True).click()
+    dialog.get_by_role("button", name="Save").click()
     expect_received(desk, user, (
         r"🎉 **x** \\files\share _a_ now", [{"type": "underline", "offset": 27, "length": 3}]))

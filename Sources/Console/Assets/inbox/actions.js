@@ -1,199 +1,188 @@
-// What one can do with a session: claim, transfer, give back, complete, reopen.
+// The actions on a session: claim, take over, transfer, unassign, complete and reopen, with Undo.
 
 import { post } from '../lib/api.js';
-import { ask, field, formDialog } from '../lib/dialog.js';
-import { h } from '../lib/dom.js';
-import { loadTalk, refreshBlockers, reply } from '../state/load.js';
+import { cancel, defer, deferred } from '../state/deferred.js';
+import { ask } from '../lib/dialog.js';
+import { t } from '../lib/i18n.js';
+import { loadTalk, refreshBlockers } from '../state/load.js';
 import { alertOf, inform, tell } from '../lib/notice.js';
 import {
-    absorbSession, changed, forgetSession, isErased, isMine, isWritable, may, maySee, project,
-    session as latest, state, talk,
+    LISTS, absorbSession, forgetSession, isErased, isMine, isWritable, listed, may, maySee, project,
+    session as latest, state,
 } from '../state/store.js';
-import { presenceName, reasonTexts } from '../lib/words.js';
 
-const FAILED = {
-    claim: 'Not claimed', 'give-back': 'Not given back', complete: 'Not completed',
-    reopen: 'Not reopened', transfer: 'Not transferred',
+const ICONS = {
+    claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
+    complete: 'check', reopen: 'reopen',
 };
+/** Routing accepts no session whose customer is unreachable for one of these reasons. */
+const OUT_OF_REACH = ['blockedBot', 'deactivated'];
 
-/** The actions open to this agent for a session: [{ verb, name, icon, key, isMain }]. */
+const isOnline = (agent) => state.agents.get(agent?.id)?.presence === 'receiving';
+
+/** The actions that this agent may take: [{ verb, name, icon, isMain, isOff }]. */
 export function actionsFor(session) {
+    if (deferred(session.id)) return [];
     const mine = isMine(session);
     const manages = may(session.project, 'manage');
-    const found = [];
+    const replies = may(session.project, 'reply')
+        && project(session.project).members.some(({ id }) => id === state.me.agent.id);
+    const action = (verb, more) => ({
+        verb, name: t(`action.name.${verb}`), icon: ICONS[verb], ...more,
+    });
+    if (session.state === 'completed') {
+        return replies && !isErased(session) ? [action('reopen', { isMain: true })] : [];
+    }
     if (session.state === 'unassigned') {
-        found.push({
-            verb: 'claim', name: 'Claim', icon: 'claim', key: 'c', isMain: true,
-            isOff: !session.canClaim,
-            why: 'You cannot be given this session now; the details say why.',
-        });
-        if (manages) found.push({ verb: 'transfer', name: 'Assign', icon: 'transfer', key: 't' });
+        const take = manages && !session.canClaim ? action('take-over', { isMain: true })
+            : action('claim', { isMain: true, isOff: !session.canClaim });
+        return [
+            manages && action('transfer', { name: t('action.name.assign') }),
+            manages && action('complete'),
+            replies && take,
+        ].filter(Boolean);
     }
-    if (session.state === 'assigned') {
-        if (manages || (mine && may(session.project, 'transfer'))) {
-            found.push({ verb: 'transfer', name: 'Transfer', icon: 'transfer', key: 't' });
-        }
-        if (mine) found.push({ verb: 'give-back', name: 'Give back', icon: 'back', key: 'b' });
-        if (mine || manages) {
-            found.push({ verb: 'complete', name: 'Complete', icon: 'check', key: 'e' });
-        }
-    }
-    const mayReopen = may(session.project, 'reply', 'manage');
-    if (session.state === 'completed' && mayReopen && !isErased(session)) {
-        found.push({ verb: 'reopen', name: 'Reopen', icon: 'reopen', key: 'o', isMain: true });
-    }
-    return found;
+    return [
+        (manages || (mine && may(session.project, 'transfer'))) && action('transfer'),
+        mine && !OUT_OF_REACH.includes(session.customer.unreachable) && action('give-back'),
+        (mine || manages) && action('complete', { isMain: mine }),
+        !mine && manages && replies && action('take-over', { isMain: !isOnline(session.owner) }),
+    ].filter(Boolean);
 }
 
-/** Does one of them, if it is open to this agent. */
+/** Takes an action, if this agent may. */
 export async function act(session, verb) {
     const action = actionsFor(session).find((each) => each.verb === verb);
     if (!action || action.isOff || !isWritable()) return;
-    if (verb === 'transfer') {
-        transferDialog(session);
-        return;
-    }
-    const { route } = state;
     try {
-        const after = await carryOut(session.id, verb, { version: session.version });
-        done(verb, after ?? session, state.route === route);
+        if (verb === 'transfer') await transfer(session, action.name);
+        else if (verb === 'complete' && isMine(session)) await complete(session);
+        else if (verb === 'complete' || verb === 'give-back') actLater(session, verb);
+        else await take(session, verb);
     } catch (problem) {
         refused(problem, verb, session);
     }
 }
 
-/** Does something to a session; gives its new state. Refusals come as Problems. */
-async function carryOut(id, verb, body) {
-    const { data, index } = await post(`/sessions/${id}/${verb}`, body);
+/** Opens the dialog that transfers or assigns a session. */
+export const transferDialog = (session) => act(session, 'transfer');
+
+/** Sends an action for the session's version as shown; returns the new state, if visible. */
+async function carryOut({ id, version }, verb, fields) {
+    const { data, index } = await post(`/sessions/${id}/${verb}`, { version, ...fields });
     if (data?.id && maySee(data)) absorbSession(data, index);
     else if (data?.id) forgetSession(data.id);
     refreshBlockers();
     return data;
 }
 
-/** Says what was done; leads to what was taken if the agent `isStill` where they took it. */
-function done(verb, session, isStill) {
-    const name = session.customer.name;
-    const isTaken = verb === 'claim' || verb === 'reopen';
-    if (isTaken && isStill) location.hash = `#/mine/${session.id}`;
-    if (verb === 'claim') tell(`${name} is yours now`);
-    if (verb === 'give-back') {
-        tell(`${name} is back in the queue`, { detail: 'At the old place, and not to you.' });
-    }
-    if (verb === 'complete') {
-        tell(`Completed: ${name}`, { action: { name: 'Undo', run: () => undo(session) } });
-    }
-}
-
-function undo(session) {
-    const now = latest(session.id) ?? session;
-    if (now.state === 'completed') act(now, 'reopen');
-    else inform('Nothing to undo', { detail: 'The session is already open again.' });
-}
-
 function refused(problem, verb, session) {
     const { code, body } = problem;
-    if (code === 'version_conflict' || code === 'owned') {
-        const owner = body.owner?.name ?? body.owner;
-        inform(FAILED[verb], {
-            detail: owner ? `${owner} has this session now.`
-                : 'The session changed meanwhile. You see its newest state.',
-        });
-        loadTalk(session.id);
+    if (code !== 'version_conflict' && code !== 'owned') {
+        alertOf(problem, t(`action.failed.${verb}`));
         return;
     }
-    alertOf(problem, FAILED[verb]);
+    const agent = body.owner?.name ?? body.owner;
+    inform(t(`action.failed.${verb}`), {
+        detail: agent ? t('action.ownedBy', { agent }) : t('action.changed'),
+    });
+    loadTalk(session.id);
 }
 
-/** Chooses to whom a session goes, with a remark; asks again where the rules want it confirmed. */
-export function transferDialog(session) {
-    const action = actionsFor(session).find((each) => each.verb === 'transfer');
-    if (!action || !isWritable()) return;
+/** Shows a session, ready for a reply. */
+function show(area, id) {
+    location.hash = `#/${area}/${id}`;
+    dispatchEvent(new CustomEvent('compose'));
+}
+
+/** Claims, takes over or reopens a session. */
+async function take(session, verb) {
+    const { route } = state;
+    const { customer: { name }, owner } = session;
+    if (verb === 'take-over' && isOnline(owner)) {
+        const isSure = await ask(t('action.takeOver.title'),
+            t('action.takeOver.text', { agent: owner.name }), t('action.name.take-over'));
+        if (!isSure) return;
+    }
+    await carryOut(session, verb);
+    if (state.route === route) show('mine', session.id);
+    if (verb !== 'reopen') tell(t('action.taken', { name }));
+}
+
+async function transfer(session, title) {
+    const { openTransfer } = await import('./conversation/transfer.js');
     if (document.querySelector('dialog[open]')) return;
-    const people = members(session);
-    const choices = h('div.choices', { role: 'radiogroup', 'aria-label': 'To whom' },
-        option('any', 'Anyone', 'The routing mode decides; you are left out.', true),
-        people.map((each) => option(each.id, each.name, presenceName(each.presence), false,
-            each.presence)));
-    const remark = h('textarea', { rows: 2, maxlength: 500 });
-    let isConfirmed = false;
-    let warned = null;
-    choices.addEventListener('change', () => {
-        isConfirmed = false;
-        warned?.remove();
-    });
-    const node = formDialog(`${action.name}: ${session.customer.name}`, [
-        choices, field('Remark for the next agent (optional)', remark,
-            'Colleagues see it in the conversation, the customer does not.'),
-    ], {
-        verb: action.name,
-        submit: async ({ form, button }) => {
-            const to = new FormData(form).get('to');
-            try {
-                // As it was when the dialog opened: nobody takes it from who got it meanwhile.
-                await carryOut(session.id, 'transfer', {
-                    version: session.version, to,
-                    remark: remark.value.trim() || undefined, confirm: isConfirmed || undefined,
-                });
-            } catch (problem) {
-                if (problem.code === 'version_conflict') {
-                    refused(problem, 'transfer', session);
-                    return true;
-                }
-                if (problem.code !== 'needs_confirmation') throw problem;
-                isConfirmed = true;
-                warned?.remove();
-                warned = confirmation(to, problem.body.reasons ?? []);
-                form.querySelector('.said').before(warned);
-                button.textContent = `${action.name} anyway`;
-                return false;
-            }
-            const name = people.find((each) => each.id === to)?.name ?? 'the next agent';
-            tell(`${session.customer.name} went to ${name}`);
+    openTransfer(session, title, async (fields) => {
+        try {
+            await carryOut(session, 'transfer', fields);
             return true;
-        },
+        } catch (problem) {
+            if (problem.code !== 'version_conflict') throw problem;
+            refused(problem, 'transfer', session);
+            return false;
+        }
     });
-    choices.addEventListener('change', () => {
-        node.querySelector('button[type=submit]').textContent = action.name;
+}
+
+/** Notes the session's place in the list; returns a function that opens the next open session. */
+function moveOnFrom(session) {
+    const { route } = state;
+    const ids = LISTS.includes(route.area) ? listed(route.area).map(({ id }) => id) : [];
+    const at = ids.indexOf(session.id);
+    return () => {
+        if (at < 0 || state.route.id !== session.id || state.route.area !== route.area) return;
+        const open = new Set(listed(route.area)
+            .filter((each) => each.state !== 'completed' && !deferred(each.id))
+            .map(({ id }) => id));
+        const next = [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
+            .find((id) => id !== session.id && open.has(id));
+        if (next) show(route.area, next);
+    };
+}
+
+const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
+
+/** Completes the agent's own session at once, because reopening restores it. */
+async function complete(session) {
+    const moveOn = moveOnFrom(session);
+    const completed = await carryOut(session, 'complete') ?? session;
+    moveOn();
+    offerUndo(t('action.completed', { name: session.customer.name }), async () => {
+        try {
+            if (!isMine(latest(session.id) ?? completed)) await carryOut(completed, 'reopen');
+            show('mine', session.id);
+        } catch (problem) {
+            const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
+            if (isLate) inform(t('action.tooLate'), { detail: t('action.tooLate.reopened') });
+            else alertOf(problem, t('action.failed.reopen'));
+        }
     });
-    choices.querySelector('input').focus();
 }
 
-function members(session) {
-    return (project(session.project).members ?? [])
-        .map((each) => ({ ...each, ...state.agents.get(each.id) }))
-        .filter((each) => each.id !== session.owner?.id);
-}
-
-function option(value, name, text, isChosen, presence) {
-    return h('label.choice',
-        h('input', { type: 'radio', name: 'to', value, checked: isChosen }),
-        h(`span.dot.${presence ?? 'any'}`), h('span.name', name), h('span.text', text));
-}
-
-function confirmation(to, reasons) {
-    const name = state.agents.get(to)?.name ?? 'This agent';
-    return h('div.confirm', { role: 'alert' },
-        h('p.title', `${name} would not be given this session now`),
-        h('ul', reasonTexts(reasons).map((text) => h('li', text))),
-        h('p', 'You can decide otherwise; it is recorded as an override.'));
-}
-
-/** Whether the agent sends a text although a rule of the project speaks of it. */
-export const isSureOf = (problem) => ask('Send it all the same?',
-    `${problem.body.detail} It will be recorded.`, 'Send it');
-
-/** Sends an answer, and asks where a rule wants it; gives what went wrong in the end, or null. */
-export async function answer(id, text, more) {
-    const problem = await reply(id, text, more);
-    if (problem?.code !== 'confirm_text' || !await isSureOf(problem)) return problem;
-    takeOff(id, problem);
-    return reply(id, text, { ...more, key: undefined, confirm: true });
-}
-
-/** An answer that was refused for a reason shows no more. */
-export function takeOff(id, problem) {
-    const one = talk(id);
-    one.pending = one.pending.filter((each) => each.problem !== problem);
-    changed();
+/** Unassigns a session, or completes somebody else's. No request could restore either. */
+function actLater(session, verb) {
+    const { id, version, customer: { name } } = session;
+    const { area } = state.route;
+    const moveOn = moveOnFrom(session);
+    // New messages do not change the version, and completing would bury them.
+    const isObsolete = () => verb === 'complete' && latest(id)?.unread > session.unread;
+    let isKept = false;
+    const undo = () => {
+        isKept ||= deferred(id)?.undo === undo && Boolean(cancel(id));
+        if (isKept || isObsolete()) show(area, id);
+        else inform(t('action.tooLate'), { detail: t(`action.tooLate.${verb}`) });
+    };
+    const send = async () => {
+        if (isObsolete()) {
+            inform(t('action.failed.complete'), { detail: t('action.newMessage', { name }) });
+            return;
+        }
+        await carryOut(session, verb).catch((problem) => {
+            isKept = true;
+            refused(problem, verb, session);
+        });
+    };
+    defer(id, { verb, version, send, undo, isObsolete });
+    moveOn();
+    offerUndo(t(`action.deferred.${verb}`, { name }), undo);
 }

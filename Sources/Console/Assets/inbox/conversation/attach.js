@@ -3,6 +3,7 @@
 
 import { newKey, Problem } from '../../lib/api.js';
 import { h, icon, reconcile } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import { sizeText } from './files.js';
 import { alertOf, explain } from '../../lib/notice.js';
 import { changed, isWritable, session, talk } from '../../state/store.js';
@@ -23,16 +24,16 @@ export function openAttachments({ onChanged }) {
     let id = null;
     const picker = h('input', {
         type: 'file', multiple: true, hidden: true, tabindex: '-1',
-        'aria-label': 'Files to send', onchange: () => {
+        'aria-label': t('file.picker'), onchange: () => {
             add([...picker.files]);
             picker.value = '';
         },
     });
-    const button = h('button.quiet.clip', {
-        type: 'button', title: 'Attach photos or documents', 'aria-label': 'Attach files',
+    const button = h('button.bare.clip', {
+        type: 'button', title: t('file.attach'), 'aria-label': t('file.attach'),
         onclick: () => picker.click(),
     }, icon('clip'));
-    const strip = h('ul.attached', { 'aria-label': 'Attached' });
+    const strip = h('ul.attached', { 'aria-label': t('file.attached') });
     const node = h('div', strip, picker);
 
     const files = () => (id ? talk(id).files : []);
@@ -74,13 +75,11 @@ export function openAttachments({ onChanged }) {
 
 /** What speaks against a file; null: nothing. */
 function objection(file, count) {
-    const says = (title, detail, hint) => new Problem(0, { title, detail, hint });
-    if (count >= MOST) return says(`${MOST} files at once`, 'These are sent first.');
-    if (!file.size) return says('An empty file', `${file.name} has nothing in it.`);
-    if (file.size <= DOCUMENT) return null;
-    return says('The file is too large',
-        `${file.name} has ${sizeText(file.size)}; 20 MB can be sent.`,
-        'Make it smaller, or send a link to it.');
+    const { name, size } = file;
+    const says = (detail) => new Problem(0, { title: t('file.notAttached'), detail });
+    if (count >= MOST) return says(t('file.tooMany', { limit: MOST }));
+    if (!size) return says(t('file.empty', { name }));
+    return size > DOCUMENT ? says(t('file.tooLarge', { name, size: sizeText(size) })) : null;
 }
 
 function entry(file) {
@@ -94,15 +93,15 @@ function entry(file) {
 function row({ each, isOn }, removed) {
     const { file, mayBePhoto, kind, isSending, problem } = each;
     const choice = mayBePhoto && h('select', {
-        'aria-label': `Send ${file.name} as`, disabled: isSending,
+        'aria-label': t('file.sendAs', { name: file.name }), disabled: isSending,
         onchange: (event) => {
             each.kind = event.currentTarget.value;
             changed();
         },
-    }, h('option', { value: 'photo', selected: kind === 'photo' }, 'Photo'),
-    h('option', { value: 'document', selected: kind === 'document' }, 'Document'));
+    }, h('option', { value: 'photo', selected: kind === 'photo' }, t('file.asPhoto')),
+    h('option', { value: 'document', selected: kind === 'document' }, t('file.asDocument')));
     each.bar = isSending ? h('progress', {
-        max: '1', value: 0, 'aria-label': `Sending ${file.name}`,
+        max: '1', value: 0, 'aria-label': t('file.sending', { name: file.name }),
     }) : null;
     return h(problem ? 'li.refused' : 'li',
         mayBePhoto ? preview(file) : icon('clip'),
@@ -111,7 +110,8 @@ function row({ each, isOn }, removed) {
             problem && h('span.why', { role: 'alert' }, explain(problem))),
         choice,
         h('button.bare', {
-            type: 'button', 'aria-label': `Remove ${file.name}`, disabled: isSending || !isOn,
+            type: 'button', 'aria-label': t('file.remove', { name: file.name }),
+            disabled: isSending || !isOn,
             onclick: () => removed(each),
         }, icon('close')));
 }

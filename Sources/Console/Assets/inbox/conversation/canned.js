@@ -1,29 +1,146 @@
-// Canned replies: a choice that ends up in the answer's box, filled in and still to be edited.
+// The popover of canned replies. The composer keeps the focus; its text after `/` is the query.
 
 import { get } from '../../lib/api.js';
-import { dialog } from '../../lib/dialog.js';
-import { h } from '../../lib/dom.js';
-import { alertOf } from '../../lib/notice.js';
-import { state } from '../../state/store.js';
+import { h, set, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 
-/** Shows the canned replies of a session's project; `take` gets the text of the chosen one. */
-export async function chooseCanned(id, take) {
-    let items;
-    try {
-        items = (await get(`/sessions/${id}/canned`)).data.items;
-    } catch (problem) {
-        alertOf(problem, 'The canned replies were not loaded');
-        return;
+/** A slash that starts a word. Chinese input methods type `、` or `／` for the slash key. */
+const TRIGGER = /(^|\s)[/／、]$/;
+const TYPED = ['insertText', 'insertCompositionText', 'insertFromComposition'];
+
+const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** The replies that contain the query: title prefixes first, then titles, then texts. */
+function matching(replies, query) {
+    const wanted = folded(query);
+    return [...new Set([
+        ...replies.filter(({ name }) => folded(name).startsWith(wanted)),
+        ...replies.filter(({ name }) => folded(name).includes(wanted)),
+        ...replies.filter(({ text }) => folded(text).includes(wanted)),
+    ])];
+}
+
+/**
+ * Adds the popover to a textarea. `sessionID` returns the open session, and `insert` replaces a
+ * range of the text. Returns { node, toggle, close, keyed }.
+ */
+export function openCanned(field, sessionID, insert) {
+    /** While open: { start, from, replies, hasFailed }. The query begins at `from`. */
+    let search = null;
+    let found = [];
+    let active = 0;
+    const list = h('ul', {
+        id: 'canned-list', role: 'listbox', 'aria-label': t('canned.title'), tabindex: '0',
+    });
+    const preview = h('p.sample', {
+        dir: 'auto', role: 'note', 'aria-label': t('canned.preview'), tabindex: '0',
+    });
+    const results = h('div.results', list, preview);
+    const status = h('p.status', { role: 'status' });
+    const node = h('div.canned', { hidden: true, onmousedown: (event) => event.preventDefault() },
+        h('p.heading', h('strong', t('canned.title')), h('span', t('canned.keys'))),
+        results, status);
+
+    field.setAttribute('aria-autocomplete', 'list');
+    field.addEventListener('input', ({ inputType, isComposing }) => {
+        const caret = field.selectionEnd;
+        const isSlash = TYPED.includes(inputType)
+            && TRIGGER.test(field.value.slice(Math.max(0, caret - 2), caret));
+        if (isSlash) open(caret - 1, caret);
+        else if (search) filter(isComposing);
+    });
+    field.addEventListener('compositionend', () => search && filter());
+    field.addEventListener('blur', close);
+    field.addEventListener('pointerdown', close);
+
+    async function open(start, from) {
+        const opened = { start, from, replies: null, hasFailed: false };
+        search = opened;
+        filter();
+        try {
+            opened.replies = (await get(`/sessions/${sessionID()}/canned`)).data.items;
+        } catch {
+            Object.assign(opened, { replies: [], hasFailed: true });
+        }
+        if (search === opened) filter();
     }
-    // They name this session's customer, and the agent may have gone on to another.
-    if (state.route.id !== id) return;
-    const node = dialog('Canned replies', items.length
-        ? h('ul.canned', items.map((each) => h('li', h('button', {
-            type: 'button',
-            onclick: () => {
-                node.close();
-                take(each.text);
-            },
-        }, h('strong', each.name), h('span', { dir: 'auto' }, each.text)))))
-        : h('p', 'This project has none yet. A manager writes them in the project\'s settings.'));
+
+    function close() {
+        search = null;
+        node.hidden = true;
+        set(field, { 'aria-controls': null, 'aria-activedescendant': null });
+    }
+
+    function filter(isComposing = false) {
+        const query = field.value.slice(search.from, field.selectionEnd);
+        found = matching(search.replies ?? [], query);
+        const isProse = /^\s|\n/.test(query)
+            || (search.replies && !found.length && /\s/.test(query));
+        if (field.selectionEnd < search.from || (isProse && !isComposing)) {
+            close();
+            return;
+        }
+        list.replaceChildren(...found.map((each, at) => h('li', {
+            id: `canned-${at}`, role: 'option', onclick: () => choose(each),
+            onpointermove: () => highlight(at),
+        }, h('strong', { dir: 'auto' }, each.name), h('span', { dir: 'auto' }, each.text))));
+        node.hidden = false;
+        results.hidden = !found.length;
+        setText(status, found.length ? '' : emptyText());
+        highlight(0);
+        list.scrollTop = 0;
+    }
+
+    function emptyText() {
+        if (!search.replies) return t('common.loading');
+        if (search.hasFailed) return t('canned.failed');
+        return search.replies.length ? t('canned.noMatch') : t('canned.none');
+    }
+
+    function highlight(at) {
+        active = at;
+        for (const option of list.children) {
+            set(option, { 'aria-selected': String(option === list.children[at]) });
+        }
+        set(field, {
+            'aria-controls': found.length ? list.id : null,
+            'aria-activedescendant': list.children[at]?.id,
+        });
+        setText(preview, found[at]?.text ?? '');
+    }
+
+    function choose({ text }) {
+        const { start } = search;
+        const gap = /\S/.test(field.value[start - 1] ?? '') ? '\n' : '';
+        insert([start, field.selectionEnd], gap + text);
+        close();
+    }
+
+    /** Handles a keydown in the textarea; returns whether the popover consumed it. */
+    function keyed(event) {
+        if (!search || event.altKey || event.shiftKey) return false;
+        const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+        const isChoice = event.key === 'Enter' || event.key === 'Tab';
+        if (event.key === 'Escape') close();
+        else if (step && found.length) {
+            highlight((active + step + found.length) % found.length);
+            list.children[active].scrollIntoView({ block: 'nearest' });
+        } else if (isChoice && found.length) choose(found[active]);
+        // While the replies load, Enter must not send the query to the customer.
+        else if (!isChoice || search.replies) {
+            if (isChoice || step || /^(Arrow|Home|End|Page)/.test(event.key)) close();
+            return false;
+        }
+        event.preventDefault();
+        event.stopPropagation();
+        return true;
+    }
+
+    function toggle() {
+        field.focus();
+        if (search) close();
+        else open(field.selectionEnd, field.selectionEnd);
+    }
+
+    return { node, toggle, close, keyed };
 }

@@ -1,20 +1,22 @@
 // The answer: a text, kept as a draft per session until the log has it.
 
-import { answer, isSureOf, takeOff } from '../actions.js';
 import { post, Problem } from '../../lib/api.js';
 import { CAPTION, openAttachments } from './attach.js';
-import { chooseCanned } from './canned.js';
+import { openCanned } from './canned.js';
 import { pastedFiles } from './clipboard.js';
+import { deferred } from '../../state/deferred.js';
 import { h, icon, set, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import { openEditor } from './editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
 import { alertOf } from '../../lib/notice.js';
 import { replyBar } from './quotes.js';
+import { answer, isSureOf, takeOff } from './sending.js';
 import {
     changed, isErased, isMine, isWritable, may, session, state, talk,
 } from '../../state/store.js';
 import { choice } from '../../lib/theme.js';
-import { reachOf } from '../../lib/words.js';
+import { presenceName, reachOf } from '../../lib/words.js';
 
 /** Telegram's limit for one message; longer answers are split. */
 const MESSAGE = 4_096;
@@ -24,30 +26,26 @@ const TYPING = 4_500;
 /** Builds the composer; gives { node, draw, opened, focus }. */
 export function openComposer({ onSent }) {
     const text = h('textarea', {
-        rows: 2, 'aria-label': 'Reply', dir: 'auto', onkeydown: keyed, onpaste: pasted,
+        rows: 2, 'aria-label': t('composer.label'), dir: 'auto',
+        onkeydown: keyed, onpaste: pasted,
     });
     const editor = openEditor(text, typed);
     const attachments = openAttachments({ onChanged: () => drawHint() });
     const hint = h('span.hint', { id: 'composer-hint' });
     const button = h('button.primary.send', { type: 'submit' });
-    const canned = h('button.quiet', {
-        type: 'button', title: 'Canned replies',
-        onclick: () => {
-            const to = id;
-            chooseCanned(to, (words) => {
-                redraft(to, draftOf(to), { text: words, entities: [] });
-                text.focus();
-            });
-        },
-    }, icon('list'), h('span', 'Canned'));
+    const canned = openCanned(text, () => id, editor.insert);
+    const cannedButton = h('button.bare', {
+        type: 'button', title: t('canned.button'), 'aria-label': t('canned.title'),
+        'aria-haspopup': 'listbox', onmousedown: (event) => event.preventDefault(),
+        onclick: canned.toggle,
+    }, icon('note'));
     const answered = replyBar();
-    const form = h('form', { onsubmit: submitted },
+    const form = h('form', { onsubmit: submitted }, canned.node,
         h('div.box', answered.node, attachments.node, editor.preview, text,
-            h('div.under', editor.toolbar, hint, attachments.button, canned, button)));
+            h('div.under', editor.toolbar, hint, attachments.button, cannedButton, button)));
     const bar = h('div.closed', { role: 'note' });
     const node = h('div.composer', form, bar);
     text.setAttribute('aria-describedby', 'composer-hint');
-    addEventListener('replychosen', () => text.focus());
     let id = null;
     let stamp = null;
     let toldAt = 0;
@@ -57,13 +55,13 @@ export function openComposer({ onSent }) {
     function submitted(event) {
         event.preventDefault();
         const words = trimmed(editor.value());
-        if (!isWritable()) return;
+        if (!isWritable() || !session(id)) return;
         if (words.entities.length > ENTITY_LIMIT) {
             alertOf(new Problem(0, {
-                title: 'Too much formatting',
-                detail: `A message can have ${ENTITY_LIMIT} formatted ranges; this one has `
-                    + `${words.entities.length}.`,
-                hint: 'Clear some formatting, or send the text in parts.',
+                title: t('composer.formatting.title'),
+                detail: t('composer.formatting.text', {
+                    limit: ENTITY_LIMIT, count: words.entities.length,
+                }),
             }));
         } else if (!attachments.isEmpty()) sendFiles(words);
         else if (words.text) send(words);
@@ -74,9 +72,8 @@ export function openComposer({ onSent }) {
         if (sending.has(id)) return;
         if (Array.from(words.text).length > CAPTION) {
             alertOf(new Problem(0, {
-                title: 'The text is too long for a caption',
-                detail: `With a file it may have ${CAPTION} characters.`,
-                hint: 'Send the file alone, then the text.',
+                title: t('composer.caption.title'),
+                detail: t('composer.caption.text', { limit: CAPTION }),
             }));
             return;
         }
@@ -93,14 +90,20 @@ export function openComposer({ onSent }) {
         onSent();
         if (problem) {
             if (!isCaptionSent) redraft(to, words, draftOf(to));
-            alertOf(problem, 'The file was not sent');
+            alertOf(problem, t('composer.fileNotSent'));
         } else follow(to);
     }
 
     /** Makes texts the draft of a session, which need not be the one that is shown by now. */
     function redraft(to, ...texts) {
         keep(to, joined(...texts));
-        if (to === id) editor.load(draftOf(to));
+        if (to === id) showDraft();
+    }
+
+    function showDraft() {
+        canned.close();
+        editor.load(draftOf(id));
+        keep(id, editor.value());
         drawHint();
     }
 
@@ -127,7 +130,7 @@ export function openComposer({ onSent }) {
             redraft(to, words, draftOf(to));
             return;
         }
-        if (problem && !problem.isUncertain) alertOf(problem, 'The answer was not sent');
+        if (problem && !problem.isUncertain) alertOf(problem, t('composer.notSent'));
         if (!problem) follow(to);
     }
 
@@ -140,7 +143,7 @@ export function openComposer({ onSent }) {
     }
 
     function keyed(event) {
-        if (event.key !== 'Enter' || event.shiftKey) return;
+        if (canned.keyed(event) || event.key !== 'Enter' || event.shiftKey) return;
         const isSending = choice('enterSends') === 'yes' || event.ctrlKey || event.metaKey;
         if (!isSending) return;
         event.preventDefault();
@@ -163,39 +166,34 @@ export function openComposer({ onSent }) {
         const parts = Math.ceil(length / MESSAGE);
         if (!attachments.isEmpty()) {
             setText(hint, length > CAPTION
-                ? `${length} characters: a caption may have ${CAPTION}`
-                : 'The text is the caption');
-            return;
-        }
-        setText(hint, parts > 1 ? `${length} characters: goes out as ${parts} messages`
-            : choice('enterSends') === 'yes'
-                ? 'Shift+Enter for a new line' : 'Ctrl+Enter sends');
+                ? t('composer.hint.longCaption', { length, limit: CAPTION })
+                : t('composer.hint.caption'));
+        } else if (parts > 1) setText(hint, t('composer.hint.split', { length, parts }));
+        else if (choice('enterSends') === 'yes') setText(hint, t('composer.hint.newLine'));
+        else setText(hint, t('composer.hint.send'));
     }
 
     function draw(each, one) {
-        const mode = each ? modeFor(each, one) : { closed: '' };
+        // The draft also changes from outside: when it is restored, or a rejected reply is edited.
+        if (one.id === id && one.draft !== editor.value().text) showDraft();
+        const mode = modeFor(each, one);
         answered.draw(one);
         form.hidden = mode.closed !== undefined;
-        const says = mode.closed ?? reachOf(each.customer.unreachable)?.warns;
+        const says = mode.closed ?? reachOf(each?.customer.unreachable)?.warns;
         bar.hidden = !says;
         const isOn = isWritable();
-        set(button, { disabled: !isOn || sending.has(id) });
+        set(button, { disabled: !isOn || !each || sending.has(id) });
         attachments.draw();
-        const next = JSON.stringify([id, says, mode.step, mode.verb, mode.place, isOn]);
+        const next = JSON.stringify([id, says, mode.step?.name, mode.verb, mode.place, isOn]);
         if (next === stamp) return;
         stamp = next;
-        button.replaceChildren(icon('send'), h('span', mode.verb ?? 'Send'));
-        text.placeholder = isOn ? mode.place ?? '' : 'Read-only. Your draft is kept.';
+        button.replaceChildren(icon('send'), h('span', mode.verb ?? t('composer.send')));
+        text.placeholder = isOn ? mode.place ?? '' : t('composer.readOnly');
         drawHint();
         if (!says) return;
         bar.replaceChildren(h('p', says), mode.step ? h('button', {
-            type: 'button',
-            onclick: () => {
-                one.stepsIn = true;
-                changed();
-                queueMicrotask(() => text.focus());
-            },
-        }, mode.step) : '');
+            type: 'button', onclick: mode.step.run,
+        }, mode.step.name) : '');
     }
 
     return {
@@ -207,9 +205,7 @@ export function openComposer({ onSent }) {
             id = next;
             stamp = null;
             attachments.opened(id);
-            if (!id) return;
-            editor.load(draftOf(id));
-            drawHint();
+            if (id) showDraft();
         },
     };
 }
@@ -222,30 +218,38 @@ function keep(id, { text, entities }) {
 
 /** Whether and how this agent may write here. */
 function modeFor(each, one) {
-    const first = each.customer.name.split(' ')[0];
-    if (isErased(each)) {
-        return { closed: 'This customer was erased: nothing can be written any more.' };
+    // While the session loads, typing already goes into its draft.
+    if (!each) return one.isGone || one.problem ? { closed: '' } : {};
+    const name = each.customer.name.split(' ')[0];
+    const action = deferred(each.id);
+    if (action) {
+        return {
+            closed: t(`action.deferred.${action.verb}`, { name: each.customer.name }),
+            step: { name: t('common.undo'), run: () => deferred(each.id)?.undo() },
+        };
     }
+    if (isErased(each)) return { closed: t('composer.closed.erased') };
     const reach = reachOf(each.customer.unreachable);
     if (reach?.closed) return { closed: reach.closed };
-    if (each.state === 'completed') {
-        return { closed: 'This session is completed. Reopen it to write, or wait: a new message '
-            + 'of the customer opens it again.' };
+    if (each.state === 'completed') return { closed: t('composer.closed.completed') };
+    if (isMine(each)) return { place: t('composer.place.reply', { name }) };
+    const isWaiting = each.state === 'unassigned';
+    if (isWaiting && each.canClaim) {
+        return { place: t('composer.place.claim', { name }), verb: t('composer.claimAndSend') };
     }
-    if (isMine(each)) return { place: `Answer ${first}` };
-    if (each.state === 'unassigned') {
-        if (each.canClaim) {
-            return { place: `Answer ${first}: the session becomes yours`, verb: 'Claim and send' };
-        }
-        const closed = 'You cannot be given this session now. The details say why.';
-        if (!may(each.project, 'manage')) return { closed };
-        return one.stepsIn ? { place: `Write to ${first}; the session waits on`, verb: 'Send' }
-            : { closed, step: 'Step in' };
-    }
-    const owner = each.owner?.name ?? 'Another agent';
-    if (!may(each.project, 'manage')) return { closed: `${owner} answers here. You can read.` };
-    if (one.stepsIn) {
-        return { place: `Write into ${owner}'s session; it is recorded`, verb: 'Send' };
-    }
-    return { closed: `${owner} answers here.`, step: 'Step in' };
+    const closed = isWaiting ? t('composer.closed.cannotClaim') : assignedText(each.owner);
+    if (!may(each.project, 'manage')) return { closed };
+    if (one.stepsIn) return { place: t('composer.place.stepIn', { name }) };
+    const run = () => {
+        one.stepsIn = true;
+        changed();
+        dispatchEvent(new CustomEvent('compose'));
+    };
+    return { closed, step: { name: t('composer.stepIn'), run } };
+}
+
+function assignedText({ id, name: agent }) {
+    const presence = state.agents.get(id)?.presence ?? 'receiving';
+    return presence === 'receiving' ? t('composer.closed.assigned', { agent })
+        : t('composer.closed.absent', { agent, status: presenceName(presence) });
 }

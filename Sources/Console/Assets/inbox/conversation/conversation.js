@@ -3,8 +3,10 @@
 import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
 import { face, h, icon, reconcile } from '../../lib/dom.js';
+import { parts, t } from '../../lib/i18n.js';
 import { since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
+import { nameOf } from './events.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';
 import {
@@ -14,27 +16,40 @@ import { timelineRow, timelineRows } from './timeline.js';
 
 const NEAR_END = 80;
 
+/** The conversation on the page: { invite }. */
+let current = null;
+
+// Enter on a link is a click too. The open session's own row changes no address.
+addEventListener('click', ({ target }) => {
+    if (target.closest?.('a.session')?.hash === location.hash) current?.invite();
+});
+addEventListener('compose', () => queueMicrotask(() => current?.invite()));
+
 /** Builds the conversation; gives { node, draw, routed, focusComposer }. */
 export function openConversation({ togglePanel }) {
     const head = h('header.head');
     const older = h('button.quiet.older', {
         type: 'button', onclick: () => keepPlace(() => further(state.route.id)),
-    }, 'Earlier messages');
+    }, t('talk.earlier'));
     const log = h('ol.log');
     const note = h('div.note');
-    const scroll = h('div.scroll', { tabindex: '0', 'aria-label': 'Messages', role: 'region' },
-        older, h('div', { role: 'log', 'aria-label': 'Conversation', 'aria-live': 'polite' }, log),
+    const scroll = h('div.scroll',
+        { tabindex: '0', 'aria-label': t('talk.messages'), role: 'region' }, older,
+        h('div', { role: 'log', 'aria-label': t('talk.conversation'), 'aria-live': 'polite' }, log),
         note);
     const toEnd = h('button.toend', { type: 'button', hidden: true, onclick: jump },
-        icon('lower'), 'Newest');
+        icon('lower'), t('talk.newest'));
     const composer = openComposer({ onSent: jump });
-    const blank = h('div.blank', icon('inbox'), h('p.title', 'No session chosen'),
-        h('p', 'Choose one at the left, or press j.'));
+    const blank = h('div.blank', icon('inbox'), h('p.title', t('talk.blank.title')),
+        h('p', t('talk.blank.text')),
+        h('p.tip', parts('talk.blank.tip', { slash: h('kbd', '/'), help: h('kbd', '?') })));
     const dropping = { ondragover: dragged, ondragleave: left, ondrop: dropped };
     const body = h('div.body', dropping, head, h('div.middle', scroll, toEnd), composer.node);
-    const node = h('section.talk', { 'aria-label': 'Session' }, blank, body);
+    const node = h('section.talk', { 'aria-label': t('talk.session') }, blank, body);
     let shownID = null;
+    let shownArea = null;
     let isAtEnd = true;
+    current = { invite };
 
     scroll.addEventListener('scroll', () => {
         isAtEnd = scroll.scrollHeight - scroll.scrollTop - scroll.clientHeight < NEAR_END;
@@ -65,6 +80,11 @@ export function openConversation({ togglePanel }) {
         body.classList.remove('dropping');
         composer.attach([...event.dataTransfer.files]);
         composer.focus();
+    }
+
+    /** Focuses the composer, except on touch screens, where that would raise the keyboard. */
+    function invite() {
+        if (!matchMedia('(pointer: coarse)').matches) composer.focus();
     }
 
     function jump() {
@@ -129,17 +149,17 @@ export function openConversation({ togglePanel }) {
     function headPart({ key, each, actions }) {
         if (key === 'back') {
             return h('a.bare.backlink', {
-                href: `#/${state.route.area}`, 'aria-label': 'Back to the list',
+                href: `#/${state.route.area}`, 'aria-label': t('talk.back'),
             }, icon('left'));
         }
         if (key === 'title') return title(each);
         if (key === 'actions') {
-            return h('div.actions', { role: 'toolbar', 'aria-label': 'Session' },
+            return h('div.actions', { role: 'toolbar', 'aria-label': t('talk.actions') },
                 actions.map((action) => actionButton(each, action)));
         }
         return h('button.bare', {
-            type: 'button', onclick: togglePanel, 'aria-label': 'Details and reasons',
-            title: 'Details and reasons (i)',
+            type: 'button', onclick: togglePanel, 'aria-label': t('talk.details'),
+            title: t('talk.details'),
         }, icon('panel'));
     }
 
@@ -153,47 +173,51 @@ export function openConversation({ togglePanel }) {
         node, draw,
         focusComposer: () => composer.focus(),
         routed() {
-            if (state.route.id !== shownID) {
+            const isOther = state.route.id !== shownID;
+            const isMoved = isOther || state.route.area !== shownArea;
+            shownArea = state.route.area;
+            if (isOther) {
                 shownID = state.route.id;
                 isAtEnd = true;
                 composer.opened(shownID);
             }
             draw();
+            if (shownID && isMoved && !document.activeElement.matches('input')) invite();
         },
     };
 }
 
 function title(each) {
-    if (!each) return h('div.title', h('h1', 'Session'));
+    if (!each) return h('div.title', h('h1', t('talk.session')));
     const { customer } = each;
     return h('div.title', face(customer.name, `${customer.id}`),
         h('div', h('h1', { dir: 'auto' }, customer.name), h('p', standing(each))));
 }
 
 function standing(each) {
-    const parts = [];
-    if (state.me.projects.length > 1) parts.push(project(each.project).name, ' · ');
-    if (each.state === 'unassigned') {
-        parts.push(h('strong.waits', 'Waiting'));
-        if (each.waitingSince) parts.push(' for ', since(each.waitingSince));
-    } else if (each.state === 'completed') {
-        parts.push(`Completed${each.owner ? ` by ${whom(each)}` : ''}`);
-    } else {
-        parts.push(isMine(each) ? 'Yours' : `With ${whom(each)}`);
-    }
-    if (isAlerted(each)) parts.push(' · ', h('strong.waits', 'No first reply'));
-    return parts;
+    return [
+        statusOf(each),
+        isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
+        state.me.projects.length > 1 && [' · ', project(each.project).name],
+    ];
 }
 
-const whom = (each) => (each.owner?.id === state.me.agent.id ? 'you' : each.owner?.name ?? '');
+function statusOf(each) {
+    if (each.state === 'completed') return t('talk.status.completed');
+    if (each.state === 'unassigned') {
+        const time = each.waitingSince && since(each.waitingSince);
+        return h('strong.waits', parts('talk.status.waiting', { time }));
+    }
+    return t('event.kind.assigned', { to: nameOf(each.owner) });
+}
 
 function actionButton(each, action) {
     return h(action.isMain ? 'button.main' : 'button', {
-        type: 'button', disabled: action.isOff || !isWritable(),
-        title: action.isOff ? action.why : `${action.name} (${action.key})`,
-        'aria-keyshortcuts': action.key,
-        onclick: async (event) => {
-            const button = event.currentTarget;
+        type: 'button', disabled: action.isOff || !isWritable(), 'aria-label': action.name,
+        title: action.isOff ? t('composer.closed.cannotClaim') : action.name,
+        // A double click would act on the next session too.
+        onclick: async ({ currentTarget: button, detail }) => {
+            if (detail > 1) return;
             button.disabled = true;
             await act(each, action.verb);
             if (button.isConnected) button.disabled = false;
@@ -203,19 +227,18 @@ function actionButton(each, action) {
 
 function noteFor({ one, each }) {
     if (one.isGone) {
-        return h('div.trouble', icon('info'), h('p.title', 'No longer yours to see'),
-            h('p', 'This session was handed on, or it does not exist. '
-                + 'What is above is as it was.'));
+        return h('div.trouble', icon('info'), h('p.title', t('talk.gone.title')),
+            h('p', t('talk.gone.text')));
     }
     if (one.problem) {
         return each
             ? h('p.said', explain(one.problem), ' ', h('button.quiet', {
                 type: 'button', onclick: () => loadTalk(one.id),
-            }, 'Try again'))
+            }, t('common.retry')))
             : trouble(one.problem, () => loadTalk(one.id));
     }
     if (!one.isLoaded && !itemsOf(one).length) {
-        return h('p.quiet', { role: 'status' }, 'Loading the conversation…');
+        return h('p.quiet', { role: 'status' }, t('talk.loading'));
     }
     return h('span');
 }

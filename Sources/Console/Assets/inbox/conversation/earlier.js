@@ -1,6 +1,7 @@
 // What the customer and the desk said in sessions before this one: shown above it, to read alone.
 
 import { get } from '../../lib/api.js';
+import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { changed, session, talk } from '../../state/store.js';
 import { timelineRows } from './timeline.js';
@@ -38,7 +39,7 @@ export async function loadEarlier(id) {
         const { data } = await get(`/sessions/${wanted.id}/history?${query}`);
         absorb(one, wanted.id, data);
     } catch (problem) {
-        alertOf(problem, 'Earlier conversations were not loaded');
+        alertOf(problem, t('talk.earlierFailed'));
     } finally {
         one.isReadingBack = false;
         changed();
@@ -61,6 +62,6 @@ export function earlierRows(one, names) {
     return (one.earlier ?? []).flatMap((part) => [
         ...timelineRows(part, names).map((row) => (
             { ...row, key: `${part.id} ${row.key}`, from: one.id })),
-        { key: `end ${part.id}`, stamp: part.id, divider: `End of session ${part.id}` },
+        { key: `end ${part.id}`, stamp: part.id, divider: t('talk.sessionEnd', { id: part.id }) },
     ]);
 }

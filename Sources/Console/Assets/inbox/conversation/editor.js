@@ -2,6 +2,7 @@
 // are kept beside it, follow every edit, and are shown in a preview.
 
 import { h, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import {
     cleared, difference, editable, EMPTY, inherited, replaced, styled, trimmed, wholeLines,
 } from './entities.js';
@@ -13,9 +14,19 @@ import { openRevisions } from './undo.js';
 /** Directions in the undo history, by shortcut and by `inputType`. */
 const DIRECTIONS = { Z: -1, 'Shift+Z': 1, Y: 1, historyUndo: -1, historyRedo: 1 };
 
+/** After a dialog, Chromium can return the focus to a field without its caret, and ignore keys. */
+function refocus(field) {
+    field.blur();
+    field.focus();
+}
+
+addEventListener('close', () => {
+    if (document.activeElement?.matches('textarea')) refocus(document.activeElement);
+}, true);
+
 /**
  * Adds formatting to a textarea, and calls `onChanged` after each change by the user. Returns
- * { toolbar, preview, value, load }; the caller places the two elements.
+ * { toolbar, preview, value, insert, load }; the caller places the two elements.
  */
 export function openEditor(field, onChanged) {
     let revisions = openRevisions(EMPTY);
@@ -24,10 +35,10 @@ export function openEditor(field, onChanged) {
     let selectionBeforeInput = [0, 0];
     const toolbar = openToolbar(run);
     const sample = h('div.text', {
-        dir: 'auto', role: 'group', 'aria-label': 'Preview', tabindex: '0',
+        dir: 'auto', role: 'group', 'aria-label': t('editor.preview'), tabindex: '0',
     });
     const language = h('button.quiet', { type: 'button', onclick: editLanguage });
-    const preview = h('div.preview', h('p.hint', 'The customer will see', language), sample);
+    const preview = h('div.preview', h('p.hint', t('editor.previewHint'), language), sample);
 
     const value = () => revisions.current();
     const selection = () => [field.selectionStart, field.selectionEnd];
@@ -118,7 +129,7 @@ export function openEditor(field, onChanged) {
         askLink({ url: link?.url, needsLabel: start === end }, (url, label) => {
             // Another draft may have been loaded while the dialog was open.
             if (value() !== opened) return;
-            field.focus();
+            refocus(field);
             if (start === end) {
                 field.setSelectionRange(start, end);
                 // Unlike setRangeText, this keeps the browser's undo history.
@@ -135,9 +146,19 @@ export function openEditor(field, onChanged) {
         const opened = value();
         askLanguage(block.language, (name) => {
             if (value() !== opened) return;
-            field.focus();
+            refocus(field);
             format(styled(opened, rangeOf(block), { type: 'pre', language: name || undefined }));
         });
+    }
+
+    /** Replaces a range with unformatted text, as an edit that can be undone. */
+    function insert(range, words) {
+        const { text } = editable({ text: words });
+        field.focus();
+        field.setSelectionRange(...range);
+        selectionBeforeInput = range;
+        document.execCommand('insertText', false, text);
+        format(cleared(value(), [range[0], range[0] + text.length]));
     }
 
     function format(next) {
@@ -167,7 +188,8 @@ export function openEditor(field, onChanged) {
         toolbar.draw(activeTypes());
         const block = entityAt('pre');
         language.hidden = !block;
-        setText(language, `Language: ${block?.language ?? 'none'}`);
+        setText(language, block?.language
+            ? t('editor.languageIs', { language: block.language }) : t('editor.setLanguage'));
     }
 
     /** Keeps the part that is being edited visible in a long preview. */
@@ -179,7 +201,7 @@ export function openEditor(field, onChanged) {
     }
 
     return {
-        toolbar: toolbar.node, preview, value,
+        toolbar: toolbar.node, preview, value, insert,
         /** Replaces the content and starts a new undo history. */
         load(next) {
             revisions = openRevisions(editable(next));

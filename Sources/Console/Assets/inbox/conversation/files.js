@@ -3,6 +3,7 @@
 
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
 
@@ -35,8 +36,7 @@ export function fileOf(item, session, isHidden) {
         return h('p.file', { dir: 'auto' }, name + size);
     }
     if (file.size > LIMIT && !state.me?.hasLocalFiles) {
-        return h('p.file', `${name}, ${sizeText(file.size)}: too large for a bot. `
-            + 'Telegram gives bots files of 20 MB at most.');
+        return h('p.file', t('file.tooLargeToLoad', { name, size: sizeText(file.size) }));
     }
     if (PICTURES.includes(kind) && !isHidden) return picture(item, session, name);
     if (SOUNDS.includes(kind)) {
@@ -61,22 +61,22 @@ function picture(item, session, name) {
     const image = h('img', {
         src: small, alt: name, loading: 'lazy',
         onerror: () => holder.replaceChildren(
-            h('p', 'The picture could not be shown. ', saveLink(large, name, file))),
+            h('p', t('file.imageFailed'), ' ', saveLink(large, name, file))),
     });
     holder.append(h('button.thumbnail', {
-        type: 'button', 'aria-label': `${name}: show large`,
+        type: 'button', 'aria-label': t('file.enlarge', { name }),
         onclick: () => openLarge(large, name, file),
     }, image));
     return holder;
 }
 
 function openLarge(address, name, file) {
-    const said = h('p', { role: 'status' }, 'Loading…');
+    const said = h('p', { role: 'status' }, t('common.loading'));
     const image = h('img', {
         src: address, alt: name, onload: () => said.remove(),
         onerror: () => {
             image.remove();
-            said.textContent = 'The picture could not be loaded. Try again in a moment.';
+            said.textContent = t('file.imageFailed');
         },
     });
     const node = dialog(name, said, image, h('footer', saveLink(address, name, file)));
@@ -84,13 +84,13 @@ function openLarge(address, name, file) {
 }
 
 function saveLink(address, name, file) {
-    const size = file.size ? ` (${sizeText(file.size)})` : '';
-    return h('a', { href: address, download: name, dir: 'auto' }, `Save ${name}${size}`);
+    return h('a', { href: address, download: name, dir: 'auto' }, file.size
+        ? t('file.saveSized', { name, size: sizeText(file.size) }) : t('file.save', { name }));
 }
 
 /** "1.4 MB". */
 export function sizeText(bytes) {
-    if (bytes < 1024) return `${bytes} bytes`;
+    if (bytes < 1024) return t('file.bytes', { count: bytes });
     const units = ['kB', 'MB', 'GB'];
     let size = bytes / 1024;
     while (size >= 1024 && units.length > 1) {

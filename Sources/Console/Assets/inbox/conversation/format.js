@@ -1,6 +1,7 @@
 // Renders a text with its Bot API entities, whose offsets are UTF-16 units.
 
 import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 
 const BLOCKS = ['pre', 'blockquote'];
 const ADDRESS = /^https?:\/\//i;
@@ -41,7 +42,7 @@ function shown(part) {
 
 function spoiler(inner) {
     const node = h('button.spoiler', {
-        type: 'button', 'aria-label': 'Hidden words: show them',
+        type: 'button', 'aria-label': t('message.showSpoiler'),
         onclick: () => node.replaceWith(h('span', inner)),
     }, inner);
     return node;

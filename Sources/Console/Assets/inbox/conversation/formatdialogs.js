@@ -2,6 +2,7 @@
 
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 
 /** The API's limit for a link's address. */
 const ADDRESS_BYTES = 2_048;
@@ -22,15 +23,15 @@ function webAddress(typed) {
 
 function addressError(typed) {
     const address = webAddress(typed);
-    if (!address) return 'Enter a web address, such as example.com/help.';
+    if (!address) return t('editor.link.invalid');
     return new TextEncoder().encode(address).length > ADDRESS_BYTES
-        ? `The address is longer than ${ADDRESS_BYTES} bytes. Use a shorter one.` : '';
+        ? t('editor.link.tooLong', { limit: ADDRESS_BYTES }) : '';
 }
 
 /** Calls `apply` on submission, after closing: an open dialog makes the text field inert. */
 function prompt(title, fields, apply) {
     const node = formDialog(title, fields, {
-        verb: 'Apply',
+        verb: t('editor.apply'),
         submit: () => {
             node.close();
             apply();
@@ -47,9 +48,9 @@ export function askLink({ url = '', needsLabel }, apply) {
             url && !address.value.trim() ? '' : addressError(address.value.trim())),
     });
     const label = h('input', { dir: 'auto' });
-    prompt(url ? 'Edit link' : 'Add link', [
-        field('Address', address, url && 'Leave empty to remove the link.'),
-        needsLabel && field('Label (optional)', label, 'Shown in place of the address.'),
+    prompt(url ? t('editor.link.edit') : t('editor.link.add'), [
+        field(t('editor.link.address'), address, url && t('editor.link.removeHint')),
+        needsLabel && field(t('editor.link.label'), label, t('editor.link.labelHint')),
     ], () => apply(webAddress(address.value.trim()), label.value || address.value.trim()));
 }
 
@@ -58,6 +59,6 @@ export function askLanguage(language, apply) {
     const name = h('input', {
         value: language ?? '', maxlength: 20, autocapitalize: 'off', spellcheck: 'false',
     });
-    prompt('Code block', field('Language', name, 'For syntax highlighting, such as json or sql.'),
+    prompt(t('editor.style.pre'), field(t('editor.language'), name, t('editor.languageHint')),
         () => apply(name.value.trim()));
 }

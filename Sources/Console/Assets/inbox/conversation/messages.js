@@ -1,11 +1,10 @@
 // What an agent does with a message of theirs: changes it, deletes it, takes it back. The way to
 // Telegram is that of every message; the old words stay in the conversation for the desk.
 
-import { put, remove } from '../../lib/api.js';
-import { ask, field, formDialog } from '../../lib/dialog.js';
+import { remove } from '../../lib/api.js';
+import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { openEditor } from './editor.js';
-import { trimmed } from './entities.js';
+import { t } from '../../lib/i18n.js';
 import { formatted } from './format.js';
 import { alertOf } from '../../lib/notice.js';
 import { replyButton } from './quotes.js';
@@ -30,15 +29,16 @@ export function revisionsOf(items) {
 /** The words of a message as its reader has them, and what they were. */
 export function wordsNow(item, revision) {
     if (revision?.isDeleted) {
-        return [h('p.kind', 'Deleted for the customer'),
-            item.text && before(item, 'What it said')];
+        return [h('p.kind', t('message.deleted')),
+            item.text && before(item, t('message.original'))];
     }
     const shown = revision?.shown ?? item;
     const words = h(shown.summary ? 'p.text.summary' : 'p.text', { dir: 'auto' },
-        shown.summary && h('span.unseen', 'Summary: '), formatted(shown.text, shown.entities));
+        shown.summary && h('span.unseen', t('message.summary'), ' '),
+        formatted(shown.text, shown.entities));
     if (!shown.text) return [];
     return revision?.shown && item.text
-        ? [words, before(item, 'Changed: what it said before')] : [words];
+        ? [words, before(item, t('message.beforeEdit'))] : [words];
 }
 
 function before(item, title) {
@@ -64,53 +64,33 @@ function ownTools(item, session, revision) {
         (isSent || isWaiting) && h('button.quiet', {
             type: 'button', disabled: !isWritable(),
             onclick: () => changeDialog(item, now, session),
-        }, 'Change'), ' ',
+        }, t('common.edit')), ' ',
         h('button.quiet', {
             type: 'button', disabled: !isWritable(),
             onclick: () => deleteMessage(item, session, isSent),
-        }, isSent ? 'Delete' : 'Withdraw'),
+        }, isSent ? t('common.delete') : t('message.withdraw')),
     ];
 }
 
 const address = (item, session) => `/sessions/${session}/messages/${item.ordinal}`;
 
-function changeDialog(item, now, session) {
-    const words = h('textarea', { rows: 6, dir: 'auto' });
-    let isConfirmed = false;
-    const editor = openEditor(words, () => { isConfirmed = false; });
-    editor.load(now);
-    formDialog('Change the message', [field('Text', words,
-        'The customer sees the new text. The desk keeps the old one.'),
-    editor.toolbar, editor.preview], {
-        verb: 'Change',
-        submit: async ({ button }) => {
-            const { text, entities } = trimmed(editor.value());
-            try {
-                await put(address(item, session), {
-                    text, entities: entities.length ? entities : undefined,
-                    confirm: isConfirmed || undefined,
-                });
-            } catch (problem) {
-                if (problem.code === 'confirm_text') {
-                    isConfirmed = true;
-                    button.textContent = 'Change anyway';
-                }
-                throw problem;
-            }
-        },
-    });
-    words.focus();
+async function changeDialog(item, now, session) {
+    try {
+        const { editMessage } = await import('./editdialog.js');
+        if (!document.querySelector('dialog[open]')) editMessage(address(item, session), now);
+    } catch (problem) {
+        alertOf(problem, t('talk.dialogFailed'));
+    }
 }
 
 async function deleteMessage(item, session, isSent) {
-    const isSure = await ask(isSent ? 'Delete the message?' : 'Take the message back?',
-        isSent ? 'It disappears from the customer’s chat, within 48 hours of its sending. '
-            + 'The desk keeps what it said.' : 'It will not be sent.',
-        isSent ? 'Delete' : 'Withdraw');
+    const isSure = await (isSent
+        ? ask(t('message.delete.title'), t('message.delete.text'), t('common.delete'))
+        : ask(t('message.withdraw.title'), t('message.withdraw.text'), t('message.withdraw')));
     if (!isSure) return;
     try {
         await remove(address(item, session));
     } catch (problem) {
-        alertOf(problem, isSent ? 'Not deleted' : 'Not withdrawn');
+        alertOf(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
     }
 }

@@ -1,7 +1,8 @@
 // Places and people in messages of customers: a link to a map, a number to copy.
 
 import { h } from '../../lib/dom.js';
-import { alertOf } from '../../lib/notice.js';
+import { t } from '../../lib/i18n.js';
+import { inform } from '../../lib/notice.js';
 
 const MAP = 'https://www.openstreetmap.org/';
 
@@ -23,26 +24,28 @@ function placeOf({ latitude, longitude, title, address, live }) {
     return h('div.enclosure',
         title && h('p.name', { dir: 'auto' }, title),
         address && h('p', { dir: 'auto' }, address),
-        h('p', h('span.figures', at), live ? ', follows the sender ' : ' ', h('a', {
+        h('p', h('span.figures', at), ' ', live && [t('message.liveLocation'), ' '], h('a', {
             href: `${MAP}?mlat=${lat}&mlon=${lon}#map=16/${lat}/${lon}`,
             target: '_blank', rel: 'noopener noreferrer',
-        }, 'Show on a map')));
+        }, t('message.showOnMap'))));
 }
 
 function personOf(contact) {
     const { phoneNumber } = contact;
     const name = enclosureName({ contact });
+    const figures = h('span.figures', phoneNumber);
     const copy = h('button.quiet', {
         type: 'button', onclick: async () => {
             try {
                 await navigator.clipboard.writeText(phoneNumber);
-                copy.textContent = 'Copied';
-            } catch (problem) {
-                alertOf(problem, 'Not copied: select the number and copy it');
+                copy.textContent = t('common.copied');
+            } catch {
+                getSelection().selectAllChildren(figures);
+                inform(t('common.copyBlocked'), { detail: t('common.copyBlockedDetail') });
             }
         },
-    }, 'Copy');
+    }, t('common.copy'));
     return h('div.enclosure',
         name && h('p.name', { dir: 'auto' }, name),
-        phoneNumber && h('p', h('span.figures', phoneNumber), ' ', copy));
+        phoneNumber && h('p', figures, ' ', copy));
 }

@@ -1,7 +1,8 @@
 // What messages say of each other: which one is answered or changed, and the way there. Customers'
 // messages name others by Telegram's numbers; the node tells ordinals where it looked for them.
 
-import { h, icon } from '../../lib/dom.js';
+import { h, icon, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 import { loadOlder } from '../../state/load.js';
 import { enclosureName } from './places.js';
 import { changed, isWritable, session, state, talk } from '../../state/store.js';
@@ -42,24 +43,24 @@ export function quoter(items, hidden) {
         const number = isEdit ? item.ofNumber : item.replyToNumber;
         if (!ordinal && !number) return null;
         const target = byOrdinal.get(ordinal) ?? byNumber.get(number);
-        if (!target) return { ordinal: ordinal ?? null, words: 'An earlier message' };
+        if (!target) return { ordinal: ordinal ?? null, words: t('message.earlier') };
         return { ordinal: target.ordinal, words: excerpt(target, hidden.has(target.ordinal)) };
     };
 }
 
 function excerpt(item, isHidden) {
-    if (isHidden) return 'A message that a rule hides';
+    if (isHidden) return t('message.hiddenQuote');
     if (item.text) return shortened(item.text.replace(/\s+/g, ' '), LENGTH);
     return enclosureName(item) || item.file?.name || kindName(item.messageKind ?? 'message');
 }
 
 /** A short quotation that leads to what is quoted. */
-export function quoteOf(quoted, id, title = 'In reply to') {
+export function quoteOf(quoted, id, title = t('message.inReplyTo')) {
     if (!quoted) return null;
     const words = [h('span.unseen', `${title}: `), quoted.words];
     if (!quoted.ordinal) return h('p.quote', { dir: 'auto', title }, words);
     return h('button.quote', {
-        type: 'button', dir: 'auto', title: `${title}: show it`,
+        type: 'button', dir: 'auto', title: t('message.showOriginal'),
         onclick: () => show(id, quoted.ordinal),
     }, words);
 }
@@ -95,9 +96,9 @@ export function replyButton(item, id, isHidden) {
         onclick: () => {
             talk(id).replyTo = { ordinal: item.ordinal, words: excerpt(item, isHidden) };
             changed();
-            dispatchEvent(new CustomEvent('replychosen'));
+            dispatchEvent(new CustomEvent('compose'));
         },
-    }, 'Reply');
+    }, t('message.reply'));
 }
 
 /** What the next answer answers, above the field: { node, draw }. */
@@ -106,7 +107,7 @@ export function replyBar() {
     let shown = null;
     const node = h('div.answers', { hidden: true },
         words, h('button.bare', {
-            type: 'button', 'aria-label': 'Do not answer this message', onclick: () => {
+            type: 'button', 'aria-label': t('composer.cancelQuote'), onclick: () => {
                 if (shown) shown.replyTo = null;
                 changed();
             },
@@ -116,7 +117,7 @@ export function replyBar() {
         draw(one) {
             shown = one;
             node.hidden = !one?.replyTo;
-            words.textContent = one?.replyTo ? `In reply to: ${one.replyTo.words}` : '';
+            setText(words, one?.replyTo ? t('composer.quote', { text: one.replyTo.words }) : '');
         },
     };
 }

@@ -1,9 +1,11 @@
 // What happened in a session, in order: messages as bubbles, everything else as one line.
 
-import { answer } from '../actions.js';
 import { decisionCard } from '../decision.js';
 import { h, icon } from '../../lib/dom.js';
+import { has, t } from '../../lib/i18n.js';
 import { clock, day, full } from '../../lib/format.js';
+import { joined } from './entities.js';
+import { nameOf, sentence } from './events.js';
 import { fileOf } from './files.js';
 import { formatted } from './format.js';
 import { resend } from '../../state/load.js';
@@ -12,8 +14,9 @@ import { alertOf, explain } from '../../lib/notice.js';
 import { originsOf } from './origins.js';
 import { enclosureOf } from './places.js';
 import { albumsOf, isAnswerable, quoteOf, quoter } from './quotes.js';
+import { answer } from './sending.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
-import { kindName, reachOf } from '../../lib/words.js';
+import { kindName } from '../../lib/words.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
@@ -101,27 +104,35 @@ function bubble({ item, isNext, id, isHidden, revision, quote, parts, from }) {
     const side = isOurs ? 'ours' : item.from === 'system' ? 'ours.system' : 'theirs';
     const kind = item.messageKind && !TEXTS.includes(item.messageKind) && !item.file
         && !item.summary ? item.messageKind : null;
-    const who = isOurs ? (isMe ? 'You' : nameOf(item.agent)) : null;
+    const who = senderOf(item, isMe);
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': all.map((each) => each.item.ordinal).join(' ') },
-        !isNext && who && !isMe && h('span.who', who),
+        // A tap focuses the message, which shows its buttons.
+        { tabindex: '-1' },
+        !isNext && item.from !== 'customer' && !isMe && h('span.sender', who),
         h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',
-            h('span.unseen', isOurs ? `${who}: ` : 'Customer: '),
+            h('span.unseen', `${who}: `),
             quoteOf(quote, id), origins(item, isHidden),
             isAlbum ? h('div.album', all.map((each) => fileOf(each.item, ref, each.isHidden)))
                 : item.file && fileOf(item, ref, isHidden),
             kind && h('p.kind', kindName(kind), item.text ? ': ' : ''),
             enclosureOf(item),
             item.source && item.opening !== 'opened'
-                && h('p.kind', `Came by the link ${item.source}`),
+                && h('p.kind', t('message.source', { link: item.source })),
             said.map((each) => words(each.item, each.isHidden, revision)),
             !said.length && revision && words(item, isHidden, revision),
-            !said.length && !revision && !kind && !item.file && h('p.kind', 'Empty message'),
+            !said.length && !revision && !kind && !item.file && h('p.kind', t('message.empty')),
             h('span.when',
                 time(item),
-                item.changed && h('span', 'changed'),
+                item.changed && h('span', t('message.edited')),
                 item.delivery && delivery(item.delivery))),
         !from && messageTools(item, id, revision, isHidden), !from && trouble(item));
+}
+
+function senderOf(item, isMe) {
+    if (item.from === 'system') return t('message.automatic');
+    if (item.from === 'customer') return t('common.customer');
+    return isMe ? t('message.you') : nameOf(item.agent);
 }
 
 /** The time of writing. Rows stay in their order of arrival, under the day of arrival. */
@@ -129,7 +140,8 @@ function time({ at, writtenAt }) {
     if (!writtenAt) return h('time', { datetime: at, title: full(at) }, clock(at));
     const date = day(writtenAt) === day(at) ? '' : `${day(writtenAt)}, `;
     return h('time', {
-        datetime: writtenAt, title: `Written ${full(writtenAt)}, received ${full(at)}`,
+        datetime: writtenAt,
+        title: t('message.late', { written: full(writtenAt), received: full(at) }),
     }, date, clock(writtenAt));
 }
 
@@ -137,38 +149,47 @@ function time({ at, writtenAt }) {
 function origins(item, isHidden) {
     const shown = originsOf(item);
     if (!isHidden || !shown.length) return shown;
-    return h('details', h('summary', 'Show the origin or quote'), shown);
+    return h('details', h('summary', t('message.showOrigin')), shown);
 }
 
 /** A text, which is shown on demand where a rule wants it confirmed. */
 function words(item, isHidden, revision) {
     const shown = wordsNow(item, revision);
     if (!isHidden) return shown;
-    return h('details', h('summary', 'A rule of the project hides this message. Show it'), shown);
+    return h('details', h('summary', t('message.hidden')), shown);
 }
 
 const DELIVERIES = {
-    queued: ['clock', 'Queued'], sending: ['up', 'Sending'], sent: ['check', 'Sent'],
-    failed: ['warn', 'Not delivered'], uncertain: ['info', 'Uncertain'],
-    withdrawn: ['back', 'Withdrawn'],
+    queued: 'clock', sending: 'up', sent: 'check', failed: 'warn', uncertain: 'info',
+    withdrawn: 'back',
 };
 
 function delivery(state) {
-    const [mark, name] = DELIVERIES[state] ?? ['info', state];
-    return h(`span.delivery.${state}`, { title: name }, icon(mark), h('span', name));
+    const name = DELIVERIES[state] ? t(`delivery.state.${state}`) : state;
+    return h(`span.delivery.${state}`, { title: name }, icon(DELIVERIES[state] ?? 'info'),
+        h(state === 'sent' ? 'span.unseen' : 'span', name));
+}
+
+/** Why a delivery failed or is uncertain, and what to do. `failure` is Telegram's own text. */
+function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice }) {
+    const isChange = kind !== 'message';
+    if (outcome === 'uncertain') {
+        return isChange ? t('delivery.uncertainChange') : t('delivery.uncertain');
+    }
+    const reason = failure || t('delivery.rejected');
+    const key = `delivery.advice.${failureCode}`;
+    return [
+        isChange ? t('delivery.failedChange', { reason }) : t('delivery.failed', { reason }), ' ',
+        has(key) ? t(key) : advice,
+    ];
 }
 
 /** Under a message that did not arrive, or of which that is unknown: why, and what to do. */
 function trouble(item) {
     if (item.delivery !== 'failed' && item.delivery !== 'uncertain') return null;
     const isChange = item.kind !== 'message';
-    const text = item.delivery === 'failed'
-        ? `Not ${isChange ? 'done' : 'delivered'}: ${item.failure || 'Telegram refused it'}.`
-        : `It may or may not have arrived${item.failure ? `: ${item.failure}` : ''}. `
-            + (isChange ? 'Trying again does no harm.' : 'Sending again could show it twice.');
-    const advice = item.advice ? ` ${item.advice}` : '';
     const isSendable = item.outbox && isWritable();
-    return h('p.aftermath', text, advice, ' ', item.outbox && h('button.quiet', {
+    return h('p.aftermath', deliveryAdvice(item), ' ', item.outbox && h('button.quiet', {
         type: 'button', disabled: !isSendable,
         onclick: async (click) => {
             const button = click.currentTarget;
@@ -176,25 +197,29 @@ function trouble(item) {
             try {
                 await resend(item);
             } catch (problem) {
-                alertOf(problem, 'Not sent again');
+                alertOf(problem, t('delivery.notResent'));
                 button.disabled = !isWritable();
             }
         },
-    }, isChange ? 'Try again' : 'Send again'));
+    }, isChange ? t('common.retry') : t('delivery.resend')));
 }
 
 function pendingBubble({ pending, id }) {
-    const words = {
-        posting: 'Passing it to the cluster…', accepted: 'Queued',
-        unknown: 'The connection broke while sending. The page looks whether it arrived.',
-        lost: 'It did not arrive at the cluster.',
-        refused: pending.problem && explain(pending.problem),
-    }[pending.state];
+    const words = pending.state === 'refused'
+        ? pending.problem && explain(pending.problem) : t(`delivery.pending.${pending.state}`);
     const isOver = pending.state === 'lost' || pending.state === 'refused';
     const drop = () => {
         const one = talk(id);
         one.pending = one.pending.filter((each) => each !== pending);
         changed();
+    };
+    const edit = () => {
+        const one = talk(id);
+        const draft = joined({ text: pending.text, entities: pending.entities ?? [] },
+            { text: one.draft, entities: one.draftEntities });
+        Object.assign(one, { draft: draft.text, draftEntities: draft.entities });
+        drop();
+        dispatchEvent(new CustomEvent('compose'));
     };
     return h(`li.message.ours.pending.${pending.state}`,
         h('div.bubble',
@@ -211,8 +236,11 @@ function pendingBubble({ pending, id }) {
                         entities, replyTo, confirm, key: pending.state === 'lost' ? key : undefined,
                     });
                 },
-            }, 'Send again'), ' ',
-            isOver && h('button.quiet', { type: 'button', onclick: drop }, 'Discard')));
+            }, t('delivery.resend')), ' ',
+            pending.state === 'refused' && h('button.quiet', {
+                type: 'button', onclick: edit,
+            }, t('common.edit')), ' ',
+            isOver && h('button.quiet', { type: 'button', onclick: drop }, t('delivery.discard'))));
 }
 
 const MARKS = {
@@ -220,100 +248,36 @@ const MARKS = {
     assigned: 'claim', claimed: 'claim', transferred: 'transfer',
     completed: 'check', reopened: 'reopen', gaveBack: 'back',
     revised: 'reopen', deleted: 'close', noted: 'info', remarked: 'people', tagged: 'list',
-    moderated: 'warn',
+    moderated: 'warn', tookOver: 'person', handedOver: 'transfer', rerouted: 'transfer',
+    barred: 'block', alerted: 'clock', autoCompleted: 'check',
 };
 
 /** What a customer's message is after a change: under the line that tells of it. */
 function changedTo(item, id, { isHidden, quote, from }) {
-    return h('div.change', quoteOf(quote, id, 'What was changed'), origins(item, isHidden),
+    return h('div.change', quoteOf(quote, id, t('message.original')), origins(item, isHidden),
         item.file && fileOf(item, from ? { id, from } : id, isHidden), enclosureOf(item),
         item.text && words(item, isHidden, null));
 }
 
 function event(item, id, row = {}) {
     const line = h('span', sentence(item), ' ', time(item),
-        item.override && h('span.override', 'Override'),
+        item.override && h('span.override', t('event.override')),
         item.delivery && item.delivery !== 'sent' && delivery(item.delivery));
     const isNote = item.kind === 'noted';
     const words = item.remark ?? (isNote || item.kind === 'remarked' ? item.text : null);
     const remark = words && h(isNote ? 'p.remark.private' : 'p.remark', { dir: 'auto' },
-        h('span.unseen', isNote ? 'Note: ' : 'Remark: '), words);
+        words);
     const mark = icon(MARKS[item.kind] ?? 'info');
     if (!item.decision?.candidates || item.unsupported) {
         const place = { 'data-session': id, 'data-ordinals': item.ordinal };
         return h('li.event', place, h('p', mark, line), remark,
             item.kind === 'edited' && changedTo(item, id, row),
-            item.kind === 'reaction' && quoteOf(row.quote, id, 'Reaction to'),
+            item.kind === 'reaction' && quoteOf(row.quote, id, t('message.reactionTo')),
             item.unsupported && origins(item, row.isHidden),
             item.unsupported && item.text && words(item, row.isHidden, null),
             !row.from && trouble(item));
     }
     return h('li.event', h('details',
-        h('summary', mark, line, h('span.why', 'Why?')), decisionCard(item.decision)), remark);
-}
-
-function sentence(item) {
-    const who = nameOf(item.agent) || 'Somebody';
-    const to = nameOf(item.to);
-    const chosen = nameOf(item.decision?.chosen) || to;
-    switch (item.kind) {
-    case 'opened': return item.source ? `Session opened by ${item.source}` : 'Session opened';
-    case 'assigned':
-        return chosen ? `Given to ${chosen}` : 'Nobody could be given it: waiting';
-    case 'claimed': return `Claimed by ${who}`;
-    case 'transferred': return to ? `Transferred by ${who} to ${to}` : `Transferred by ${who}`;
-    case 'completed': return item.agent ? `Completed by ${who}` : 'Completed';
-    case 'reopened':
-        return item.agent ? `Reopened by ${who}` : 'Reopened by the customer\'s message';
-    case 'gaveBack': return `Given back by ${who}`;
-    case 'requeued': return `Back in the queue: ${who} no longer answers here`;
-    case 'rerouted':
-        return item.text === 'gone' ? `Taken from ${who}, who is gone` : `${who} did not answer`;
-    case 'tookOver': return `Taken over by ${who}`;
-    case 'handedOver': return to ? `Left by ${who} to ${to}` : `Left by ${who}`;
-    case 'barred': return `${who} blocked the customer`;
-    case 'unbarred': return `${who} let the customer in again`;
-    case 'flooded': return 'The customer writes too much: what is beyond the limit is not kept';
-    case 'alerted': return `A manager was told that ${who} does not answer`;
-    case 'autoCompleted': return 'Completed: the customer said nothing more';
-    case 'blocked': return 'The customer blocked the bot';
-    case 'unreachable': return reachOf(item.text || 'notAllowed').event;
-    case 'noted':
-        return item.text ? 'Your private note' : `${who} wrote a private note`;
-    case 'remarked': return `Remark by ${who}`;
-    case 'tagged': return `Tags by ${who}: ${tagChanges(item)}`;
-    case 'moderated': return moderated(item);
-    case 'unblocked': return 'The customer unblocked the bot';
-    case 'message': return ['The customer sent what can\u2019t be shown: ', unsupported(item)];
-    case 'edited':
-        return item.location ? 'The place that the customer sent moved'
-            : 'The customer changed a message';
-    case 'reaction': return `Customer: ${item.text}`;
-    case 'revised': return `A message was changed by ${who}`;
-    case 'deleted': return `A message was deleted by ${who}`;
-    case 'callback': return `The customer pressed a button: ${item.text}`;
-    default: return `${kindName(item.kind)}${item.text ? `: ${item.text}` : ''}`;
-    }
-}
-
-const unsupported = (item) => h('span.unsupported', `unsupported: ${item.messageKind}`);
-
-function moderated({ agent, moderation: { action, rule } }) {
-    if (action === 'block') {
-        return agent ? `A message by ${nameOf(agent)} was blocked: rule “${rule}”`
-            : `A message of the customer was blocked: rule “${rule}”`;
-    }
-    if (action === 'confirm' && agent) return `Sent by ${nameOf(agent)} despite rule “${rule}”`;
-    return `Rule “${rule}” speaks of the message above`;
-}
-
-function tagChanges({ added = [], removed = [] }) {
-    return [...added.map((tag) => `+ ${tag}`), ...removed.map((tag) => `− ${tag}`)].join(', ');
-}
-
-function nameOf(agent) {
-    if (!agent) return '';
-    const id = agent.id ?? agent;
-    if (id === state.me.agent.id) return 'you';
-    return agent.name ?? state.agents.get(id)?.name ?? `agent ${id}`;
+        h('summary', mark, line, h('span.why', t('event.why'))),
+        decisionCard(item.decision)), remark);
 }

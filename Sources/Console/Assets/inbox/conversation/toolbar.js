@@ -1,30 +1,32 @@
 // The formatting commands: their buttons, and the shortcuts of Telegram Desktop.
 
 import { h, icon, set } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
 
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
 /** A command is an entity type or `clear`. Its keys are pressed with Ctrl, or Cmd on a Mac. */
 const COMMANDS = [
-    { type: 'bold', name: 'Bold', keys: ['B'] },
-    { type: 'italic', name: 'Italic', keys: ['I'] },
-    { type: 'underline', name: 'Underline', keys: ['U'] },
-    { type: 'strikethrough', name: 'Strikethrough', keys: ['Shift+X'] },
-    { type: 'spoiler', name: 'Spoiler', keys: ['Shift+P'] },
-    { type: 'text_link', name: 'Link', keys: ['K'], icon: 'link' },
-    { type: 'code', name: 'Monospace', keys: ['Shift+M'] },
-    { type: 'pre', name: 'Code block', keys: [] },
-    { type: 'blockquote', name: 'Quote', keys: ['Shift+.'] },
+    { type: 'bold', keys: ['B'] },
+    { type: 'italic', keys: ['I'] },
+    { type: 'underline', keys: ['U'] },
+    { type: 'strikethrough', keys: ['Shift+X'] },
+    { type: 'spoiler', keys: ['Shift+P'] },
+    { type: 'text_link', keys: ['K'], icon: 'link' },
+    { type: 'code', keys: ['Shift+M'] },
+    { type: 'pre', keys: [] },
+    { type: 'blockquote', keys: ['Shift+.'] },
     // Most browsers reserve Telegram's Ctrl+Shift+N for a private window.
-    { type: 'clear', name: 'Clear formatting', keys: ['\\', 'Shift+N'] },
+    { type: 'clear', keys: ['\\', 'Shift+N'] },
 ];
 const PUNCTUATION = { Period: '.', Backslash: '\\' };
 
+const nameOf = (type) => t(`editor.style.${type}`);
 const label = (key) => `${IS_APPLE ? 'Cmd' : 'Ctrl'}+${key}`;
 
 /** [shortcut, name] pairs for the keyboard help. */
 export const SHORTCUTS = COMMANDS.filter(({ keys }) => keys.length)
-    .map(({ keys, name }) => [label(keys[0]), name]);
+    .map(({ keys, type }) => [label(keys[0]), nameOf(type)]);
 
 /** The keys pressed with Ctrl or Cmd, such as "Shift+X". Non-Latin layouts go by key position. */
 export function shortcutOf(event) {
@@ -39,9 +41,9 @@ export const commandOf = (shortcut) => COMMANDS.find(({ keys }) => keys.includes
 
 /** Builds the toolbar, which is one tab stop. `draw` takes the types to show as pressed. */
 export function openToolbar(run) {
-    const buttons = COMMANDS.map(({ type, name, keys, icon: picture }, at) => h('button.bare', {
-        type: 'button', 'aria-label': name, tabindex: at ? '-1' : '0',
-        title: keys.length ? `${name} (${label(keys[0])})` : name,
+    const buttons = COMMANDS.map(({ type, keys, icon: picture }, at) => h('button.bare', {
+        type: 'button', 'aria-label': nameOf(type), tabindex: at ? '-1' : '0',
+        title: keys.length ? `${nameOf(type)} (${label(keys[0])})` : nameOf(type),
         'aria-keyshortcuts': keys.length ? `${IS_APPLE ? 'Meta' : 'Control'}+${keys[0]}` : null,
         // The text field keeps the focus, so its selection and a phone's keyboard stay visible.
         onmousedown: (event) => event.preventDefault(),
@@ -60,7 +62,7 @@ export function openToolbar(run) {
 
     return {
         node: h('div.formats', {
-            role: 'toolbar', 'aria-label': 'Formatting', onkeydown: moveFocus,
+            role: 'toolbar', 'aria-label': t('editor.toolbar'), onkeydown: moveFocus,
         }, buttons),
         draw(pressed) {
             for (const [at, { type }] of COMMANDS.entries()) {

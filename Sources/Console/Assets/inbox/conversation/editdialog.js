@@ -1,0 +1,43 @@
+// The dialog that edits one of the agent's messages.
+
+import { put } from '../../lib/api.js';
+import { field, formDialog } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { openEditor } from './editor.js';
+import { trimmed } from './entities.js';
+import { t } from '../../lib/i18n.js';
+import { ruleWarning } from './sending.js';
+
+/** Edits the message at an API path, starting from its current { text, entities }. */
+export function editMessage(path, current) {
+    const words = h('textarea', { rows: 6, dir: 'auto' });
+    let isConfirmed = false;
+    const editor = openEditor(words, () => {
+        isConfirmed = false;
+        node.querySelector('button[type=submit]').textContent = t('common.save');
+    });
+    editor.load(current);
+    const node = formDialog(t('message.edit.title'), [
+        field(t('message.edit.text'), words, t('message.edit.hint')),
+        editor.toolbar, editor.preview,
+    ], {
+        verb: t('common.save'),
+        submit: async ({ button, said }) => {
+            const { text, entities } = trimmed(editor.value());
+            try {
+                await put(path, {
+                    text, entities: entities.length ? entities : undefined,
+                    confirm: isConfirmed || undefined,
+                });
+                return true;
+            } catch (problem) {
+                if (problem.code !== 'confirm_text') throw problem;
+                isConfirmed = true;
+                button.textContent = t('message.edit.anyway');
+                said.textContent = ruleWarning(problem);
+                return false;
+            }
+        },
+    });
+    words.focus();
+}
