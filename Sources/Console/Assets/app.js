@@ -77,6 +77,7 @@ function leave(message, { isChosen = false } = {}) {
 }
 
 async function signOut() {
+    await (await import('./state/deferred.js')).flushDeferred();
     try {
         await post('/sign-out');
     } catch (problem) {
