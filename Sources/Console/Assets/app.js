@@ -79,6 +79,7 @@ function leave(message, { isChosen = false } = {}) {
 
 async function signOut() {
     if (!await mayLeave()) return;
+    await (await import('./state/deferred.js')).flushDeferred();
     try {
         await post('/sign-out');
     } catch (problem) {
