@@ -30,6 +30,20 @@ public struct VisibleSessions: Sendable {
     }
 }
 
+/// The length of each session list of one agent in one project.
+public struct SessionCounts: Sendable {
+    /// Open sessions that are assigned to the agent.
+    public var mine = 0
+    /// Unassigned sessions.
+    public var waiting = 0
+    /// Completed sessions that the agent may see.
+    public var completed = 0
+    /// All sessions that the agent may see.
+    public var all = 0
+    /// Open sessions without a first reply; 0 unless the agent manages the project.
+    public var alerted = 0
+}
+
 extension RoutingState {
     /// How long after an assignment a late claim or reply is told who has the session.
     static let contestMilliseconds: Int64 = 120_000
@@ -52,6 +66,26 @@ extension RoutingState {
             }
         }
         return visible
+    }
+
+    /// Counts the sessions that an agent may see in a project, without visiting any session.
+    public func sessionCounts(seenBy agent: AgentID, in project: ProjectID) -> SessionCounts {
+        var counts = SessionCounts()
+        let permissions = permissions(of: agent, in: project)
+        guard let desk = deskSlots[agent], let slot = roomSlots[project],
+            !permissions.isDisjoint(with: [.reply, .view, .manage])
+        else { return counts }
+        counts.mine = desks[desk].openCount(in: project)
+        counts.waiting = rooms[slot].queue.count
+        if permissions.isDisjoint(with: [.view, .manage]) {
+            counts.completed = desks[desk].completed[project]?.count ?? 0
+            counts.all = counts.mine + counts.waiting + counts.completed
+        } else {
+            counts.completed = rooms[slot].completed.count
+            counts.all = rooms[slot].sessions.count
+        }
+        if permissions.contains(.manage) { counts.alerted = rooms[slot].alerted.count }
+        return counts
     }
 
     /// The project of a session, without decoding the rest of it.

@@ -24,6 +24,9 @@ extension APIServer {
         api(.get, "/api/v1/sessions", &routes) { server, call throws(Problem) in
             try server.listSessions(call)
         }
+        api(.get, "/api/v1/session-counts", &routes) { server, call throws(Problem) in
+            server.countSessions(call)
+        }
         api(.get, "/api/v1/sessions/*", &routes) { server, call throws(Problem) in
             server.respondWhole(try server.visibleSession(call), call)
         }
@@ -230,6 +233,21 @@ extension APIServer {
         let start = try call.idCursor.map { SessionID($0) }
         let page = newest(list, projects, limit, before: start, of: agent)
         respondPage(page, next: page.count == limit ? page.last.map { "\($0)" } : nil, call)
+    }
+
+    /// The length of each of the caller's lists, by project.
+    private func countSessions(_ call: APICall) {
+        struct Counts: Encodable {
+            var project: String
+            var mine, waiting, completed, all, alerted: Int
+        }
+        let agent = call.caller.agent
+        call.respond(items: state.projects(seenBy: agent), next: nil) { [self] project -> Counts in
+            let counts = state.sessionCounts(seenBy: agent, in: project)
+            return Counts(
+                project: "\(project)", mine: counts.mine, waiting: counts.waiting,
+                completed: counts.completed, all: counts.all, alerted: counts.alerted)
+        }
     }
 
     /// The sessions of a list that an agent sees, newest first.
