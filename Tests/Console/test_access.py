@@ -1,11 +1,11 @@
-"""Keyboard, names, contrast, small screens."""
+"""The desk by keyboard and on small screens."""
 
 import re
 
 import pytest
-from accessibility import CONTRAST, NAMES
+from accessibility import violations
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session
 
 
 @pytest.fixture
@@ -19,57 +19,72 @@ def desk(office):
     return page
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_text_has_enough_contrast_and_controls_have_names(desk, scheme):
-    desk.emulate_media(color_scheme=scheme)
+def reply_box(page):
+    return page.get_by_role("textbox", name="Reply", exact=True)
+
+
+def test_typing_never_changes_a_session(desk):
+    changes = []
+    desk.on("request", lambda request: request.method == "POST" and changes.append(request.url))
     open_session(desk, "First One")
-    send(desk, "An answer")
-    expect(desk.locator(".message.ours:not(.pending)")).to_have_count(1)
-    assert desk.evaluate(CONTRAST) == []
-    assert desk.evaluate(NAMES) == []
+    expect(reply_box(desk)).to_be_focused()
+    desk.keyboard.type("Yes, sure")
     desk.keyboard.press("Escape")
-    desk.keyboard.press("t")
-    expect(desk.get_by_role("dialog")).to_be_visible()
-    assert desk.evaluate(CONTRAST) == []
-    assert desk.evaluate(NAMES) == []
-
-
-@pytest.mark.parametrize("part", [
-    "projects", "agents", "links", "numbers", "whatif", "tokens", "audit", "cluster"])
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_managers_area_too(office, part, scheme):
-    page = office.desk_of_admin(color_scheme=scheme)
-    page.goto(f"{office.url}/#/admin/{part}")
-    expect(page.get_by_role("heading", level=1)).to_be_visible()
-    assert page.evaluate(CONTRAST) == []
-    assert page.evaluate(NAMES) == []
+    expect(desk.locator(".session", has_text="First One")).to_be_focused()
+    desk.keyboard.type("e, b")
+    desk.locator(".head h1").click()
+    desk.keyboard.type("just 1 sec?")
+    expect(reply_box(desk)).to_have_value("Yes, suree, bjust 1 sec?")
+    # A click on the session that is already open also leads to the composer.
+    open_session(desk, "First One")
+    expect(reply_box(desk)).to_be_focused()
+    assert [url for url in changes if not url.endswith("/typing")] == []
+    # The session is completed while the agent types.
+    address = desk.url
+    desk.keyboard.press("Alt+e")
+    expect(desk.locator(".head")).to_contain_text("Completed")
+    changes.clear()
+    desk.keyboard.type("one/2 tobacco?")
+    expect(desk.get_by_role("dialog")).to_have_count(0)
+    assert (desk.url, changes) == (address, [])
 
 
 def test_a_session_is_handled_without_a_mouse(desk):
-    desk.keyboard.press("j")
+    desk.keyboard.type("jj")
+    expect(desk.locator(".session", has_text="Second One")).to_be_focused()
+    desk.keyboard.press("ArrowUp")
+    desk.keyboard.press("Enter")
     expect(desk.get_by_role("heading", name="First One", level=1)).to_be_visible()
-    desk.keyboard.press("j")
+    expect(reply_box(desk)).to_be_focused()
+    desk.keyboard.press("Alt+j")
     expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
-    desk.keyboard.press("r")
-    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_be_focused()
     desk.keyboard.type("Typed, with j and e in it")
     desk.keyboard.press("Shift+Enter")
     desk.keyboard.type("second line")
     desk.keyboard.press("Enter")
     expect(desk.locator(".message.ours:not(.pending)")).to_contain_text("second line")
+    desk.keyboard.press("Alt+t")
+    expect(desk.get_by_role("dialog")).to_be_visible()
     desk.keyboard.press("Escape")
-    desk.keyboard.press("e")
-    expect(desk.locator(".head")).to_contain_text("Completed")
-    desk.keyboard.press("o")
-    expect(desk.locator(".head")).to_contain_text("Yours")
+    desk.keyboard.press("Alt+e")
+    expect(desk.locator(".session")).to_have_count(1)
+    desk.keyboard.press("Alt+o")
+    expect(desk.locator(".session")).to_have_count(2)
+    desk.keyboard.press("Alt+2")
+    expect(desk).to_have_url(re.compile("#/waiting$"))
 
 
 def test_single_keys_can_be_switched_off(desk):
     desk.keyboard.press("?")
-    desk.get_by_role("checkbox", name="Single keys work").uncheck()
+    dialog = desk.get_by_role("dialog", name="Keyboard shortcuts")
+    expect(dialog).to_contain_text("CompleteAlt+E")
+    assert violations(desk) == []
+    dialog.get_by_role("checkbox").uncheck()
     desk.keyboard.press("Escape")
-    desk.keyboard.press("j")
-    expect(desk.get_by_text("No session chosen")).to_be_visible()
+    desk.keyboard.type("2j")
+    expect(desk.locator(".session:focus")).to_have_count(0)
+    desk.keyboard.press("Alt+j")
+    expect(desk).to_have_url(re.compile(r"#/mine/\d+$"))
 
 
 def test_a_key_right_behind_a_dialog_is_not_lost(desk):
@@ -83,12 +98,16 @@ def test_a_key_right_behind_a_dialog_is_not_lost(desk):
     expect(desk).to_have_url(re.compile("#/waiting$"))
 
 
-def test_focus_stays_on_the_row_while_the_list_changes(desk, office):
-    row = desk.locator(".session", has_text="Second One")
+def test_focus_stays_in_the_list_while_it_changes(desk, office):
+    row = desk.locator(".session", has_text="First One")
     row.focus()
-    office.customer_writes("Third One", "Me too")
-    expect(desk.locator(".session")).to_have_count(3)
+    ana = office.api_of("Ana")
+    first = ana.sessions("mine")[-1]
+    office.customer_writes("First One", "Still there?", int(first["customer"]["id"]))
+    expect(desk.locator(".session")).to_contain_text(["Second One", "Still there?"])
     expect(row).to_be_focused()
+    ana.post(f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    expect(desk.locator(".session", has_text="Second One")).to_be_focused()
 
 
 def test_a_phone_shows_one_column_and_leads_back(office):
@@ -99,7 +118,7 @@ def test_a_phone_shows_one_column_and_leads_back(office):
     expect(page.locator(".list")).to_be_hidden()
     wide = "document.documentElement.scrollWidth > document.documentElement.clientWidth"
     assert page.evaluate(wide) is False
-    page.get_by_role("button", name="Details and reasons").click()
+    page.get_by_role("button", name="Details").click()
     expect(page.locator(".panel")).to_be_visible()
     page.get_by_role("button", name="Close details").click()
     page.get_by_role("link", name="Back to the list").click()

@@ -1,22 +1,29 @@
-"""Which sessions the lists show, and of which projects: as long as the agent may see them."""
+"""The session lists: their counts, rows and pages, and the projects that they cover."""
 
+import json
 import re
+from concurrent.futures import ThreadPoolExecutor
 
-import mock_actions
-import pytest
+from accessibility import violations
 from playwright.sync_api import expect
-from steps import hold, open_session
+from steps import hold, open_session, send, tell_desk
 
 COMPLETED = re.compile(r"/sessions\?list=completed")
-
-
-def had(node, project, agent, name):
-    """A session that an agent completed before their page was loaded."""
-    def work(state):
-        session = state.customer_writes(project, int(state.next_id()), name, "Hello")
-        state.own(session, agent)
-        mock_actions.complete(state, session, agent, {"version": session["version"]})
-    node.do(work)
+LATER_PAGE = re.compile(r"/sessions\?.*cursor=")
+LISTS = ("mine", "waiting", "completed", "all", "alerted")
+# Scrolls through the whole list, and returns each row's position and session ID.
+WALK = """async (total) => {
+    const scroll = document.querySelector('.list > .scroll');
+    const rows = new Map();
+    let most = 0;
+    for (scroll.scrollTop = 0; !rows.has(total); scroll.scrollTop += scroll.clientHeight) {
+        await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+        const links = scroll.querySelectorAll('.session');
+        most = Math.max(most, links.length);
+        for (const link of links) rows.set(Number(link.parentNode.ariaPosInSet), link.dataset.id);
+    }
+    return { most, ids: [...rows].sort((a, b) => a[0] - b[0]).map(([, id]) => id) };
+}"""
 
 
 def join(office, project, *agents):
@@ -25,76 +32,197 @@ def join(office, project, *agents):
         {"agent": agent, "permissions": ["reply"], "inScope": True} for agent in agents])
 
 
-def answer_emptily(page, node, pages):
-    """The first pages of the completed sessions have none that the agent sees."""
+def act(api, session, verb):
+    api.post(f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+
+
+def had(office, api, name, project=None):
+    """Makes a session that an absent agent has claimed and completed."""
+    user = office.customer_writes(name, "Hello", project=project)
+    act(api, office.session_of(user), "claim")
+    act(api, office.session_of(user), "complete")
+
+
+def arrive(office, count):
+    def write(user):
+        office.webhook({"message": {
+            "message_id": 1, "date": 1_770_000_000, "text": "Hello",
+            "chat": {"id": user, "type": "private"},
+            "from": {"id": user, "is_bot": False, "first_name": f"Customer {user}"}}})
+    with ThreadPoolExecutor(16) as pool:
+        list(pool.map(write, [next(office.numbers) for _ in range(count)]))
+
+
+def tab(page, name):
+    return page.locator(".list .tabs").get_by_role("link", name=name)
+
+
+def test_counts_cover_exactly_the_sessions_that_the_caller_may_list(office):
+    ana = office.add_agent("Ana")
+    office.add_agent("Wei")
+    office.add_agent("Vic", permissions=("view",))
+    office.add_agent("Tia", permissions=("transfer",))
+    other = office.add_project(f"Other {office.run}")
+    join(office, other, ana)
+    apis = {name: office.api_of(name) for name in ("Ana", "Wei", "Vic", "Tia")}
+    for name in ("Ana", "Wei", "Wei"):
+        had(office, apis[name], "Done Already")
+        act(apis[name], office.session_of(office.customer_writes("Still Open", "Hi")), "claim")
+    had(office, apis["Ana"], "Done Elsewhere", other)
+    arrive(office, 4)
+    found = {}
+    for name, api in {**apis, "admin": office.admin}.items():
+        found[name] = []
+        for counts in api.get("/api/v1/session-counts")["items"]:
+            found[name].append([counts[which] for which in LISTS])
+            assert found[name][-1] == [
+                len(api.sessions(which, project=counts["project"])) for which in LISTS]
+    assert found == {
+        "Ana": [[1, 4, 1, 6, 0], [0, 0, 1, 1, 0]], "Wei": [[2, 4, 2, 8, 0]],
+        "Vic": [[0, 4, 3, 10, 0]], "Tia": [[0, 0, 0, 0, 0]],
+        "admin": [[0, 4, 3, 10, 0], [0, 0, 1, 1, 0]]}
+
+
+def test_3000_sessions_arrive_while_waiting_is_open(office):
+    arrive(office, 300)
+    page = office.desk_of_admin(at="#/waiting", height=2000)
+    expect(tab(page, "Waiting").locator(".count")).to_have_text("300")
     asked = []
+    page.on("request", lambda request: "session-counts" in request.url and asked.append(request))
+    let_go = hold(page, LATER_PAGE)
+    arrive(office, 3000)
+    expect(tab(page, "Waiting").locator(".count")).to_have_text("3,300", timeout=15_000)
+    expect(tab(page, "All").locator(".count")).to_have_text("3,300")
+    assert len(asked) < 30
+    # The new sessions are known, but they would follow 250 sessions that are not.
+    page.locator(".list > .scroll").evaluate("node => { node.scrollTop = node.scrollHeight; }")
+    expect(page.get_by_text("Showing 50 of 3,300")).to_be_in_viewport()
+    expect(page.locator(".rows > li").last).to_have_attribute("aria-posinset", "50")
+    let_go()
+    walked = page.evaluate(WALK, 3300)
+    assert walked["ids"] == [session["id"] for session in office.admin.sessions("waiting")]
+    assert walked["most"] < 50
 
-    def answer(route):
-        asked.append(route.request.url)
-        if len(asked) > pages:
-            route.continue_(url=route.request.url.replace("&cursor=1", ""))
-        else:
-            route.fulfill(json={"index": str(node.desk.index), "items": [], "next": "1"})
-    page.route(COMPLETED, answer)
+
+def test_the_focus_and_the_visible_rows_stay_while_a_long_list_changes(office):
+    arrive(office, 120)
+    page = office.desk_of_admin(at="#/all")
+    scroll, focused = page.locator(".list > .scroll"), page.locator(".session:focus")
+    expect(page.locator(".session").first).to_be_visible()
+    page.keyboard.press("j")
+    for key in ("PageDown", "PageDown", "ArrowDown"):
+        page.keyboard.press(key)
+    session, place = focused.get_attribute("data-id"), focused.bounding_box()
+    arrive(office, 5)
+    expect(focused.locator("..")).to_have_attribute("aria-setsize", "125")
+    expect(focused).to_have_attribute("data-id", session)
+    assert focused.bounding_box() == place
+    expect(page.locator('.session[tabindex="0"]')).to_have_count(1)
+    assert violations(page) == []
+    scroll.evaluate("node => { node.scrollTop = node.scrollHeight; }")
+    expect(focused).not_to_be_in_viewport()
+    expect(focused).to_have_attribute("data-id", session)
+    page.keyboard.press("Home")
+    expect(focused.locator("..")).to_have_attribute("aria-posinset", "1")
+    expect(focused).to_be_in_viewport()
 
 
-@pytest.mark.mock
-def test_a_list_is_read_on_while_its_pages_show_nothing(office, node):
-    agent = office.add_agent("Ana")
-    had(node, office.project, agent, "Marta Kowalska")
+def test_a_page_that_failed_is_loaded_again_and_a_reload_drops_stale_rows(office):
+    office.add_agent("Ana")
+    arrive(office, 60)
+    page = office.page(at="#/waiting")
+    sockets = []
+
+    def mute(socket):
+        sockets.append(socket)
+        socket.connect_to_server().on_message(
+            lambda text: json.loads(text)["type"] in ("hello", "agent") and socket.send(text))
+    page.route_web_socket(re.compile("/live"), mute)
+    page.route(LATER_PAGE, lambda route: route.abort())
+    page.reload()
+    office.sign_in(page, office.login, office.password)
+    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+    page.locator(".session").first.focus()
+    page.keyboard.press("End")
+    retry = page.locator(".list").get_by_role("button", name="Try again")
+    expect(retry).to_be_visible()
+    page.unroute(LATER_PAGE)
+    retry.click()
+    assert len(page.evaluate(WALK, 60)["ids"]) == 60
+    first, *rest = office.admin.sessions("waiting")
+    act(office.api_of("Ana"), first, "claim")
+    sockets[-1].send(json.dumps({"type": "refresh"}))
+    expect(tab(page, "Waiting").locator(".count")).to_have_text("59")
+    expect(page.locator(".rows > li").last).to_have_attribute("aria-setsize", "59")
+    assert page.evaluate(WALK, 59)["ids"] == [session["id"] for session in rest]
+
+
+def test_unread_marks_survive_a_reload_and_rows_show_drafts_and_tags(office):
+    office.add_agent("Ana")
     page = office.desk_of("Ana")
-    answer_emptily(page, node, 3)
-    page.get_by_role("link", name="Completed").click()
+    user = office.customer_writes("Marta Kowalska", "Hello")
+    office.customer_writes("Tom Okafor", "Hello")
+    marta, unread = page.locator(".session", has_text="Marta"), page.locator(".session.fresh")
+    expect(unread).to_have_count(2)
+    open_session(page, "Marta Kowalska")
+    expect(unread).to_have_count(1)
+    tab(page, "Mine").click()
+    page.reload()
+    expect(unread).to_contain_text("Tom Okafor")
+    office.customer_writes("Marta Kowalska", "Anybody?", user)
+    expect(marta).to_contain_text("Unread, 2 messages without a reply")
+    open_session(page, "Marta Kowalska")
+    send(page, "Yes")
+    expect(marta.locator(".unread")).to_have_count(0)
+    expect(page.locator(".rows > li")).to_contain_text(
+        ["Needs a reply", "Tom Okafor", "Answered", "Marta Kowalska"])
+    page.get_by_role("textbox", name="Reply", exact=True).fill("One more thing")
+    open_session(page, "Tom Okafor")
+    expect(marta).to_contain_text("Draft: One more thing")
+    tell_desk(office, tags=["vip", "refund"])
+    office.admin.post(
+        f"/api/v1/sessions/{office.session_of(user)['id']}/tags", {"add": ["vip", "refund"]})
+    expect(marta.locator(".label-tag")).to_have_count(2)
+
+
+def test_an_empty_page_does_not_end_a_list(office):
+    office.add_agent("Ana")
+    had(office, office.api_of("Ana"), "Marta Kowalska")
+    page = office.desk_of("Ana")
+    page.route(COMPLETED, lambda route: route.fulfill(
+        json={"index": "1", "items": [], "next": str(2**62)}), times=3)
+    tab(page, "Completed").click()
     expect(page.locator(".session")).to_contain_text("Marta Kowalska")
 
 
-@pytest.mark.mock
-def test_after_many_empty_pages_the_agent_decides_whether_it_goes_on(office, node):
-    agent = office.add_agent("Ana")
-    had(node, office.project, agent, "Marta Kowalska")
-    page = office.desk_of("Ana")
-    answer_emptily(page, node, 20)
-    page.get_by_role("link", name="Completed").click()
-    expect(page.get_by_text("The list goes on further back.")).to_be_visible()
-    page.get_by_role("button", name="Load more").click()
-    expect(page.locator(".session")).to_contain_text("Marta Kowalska")
-
-
-@pytest.mark.mock
-def test_who_waits_in_the_chosen_project_is_found_behind_longer_waits(office, node):
+def test_counts_and_rows_follow_the_project_that_was_chosen_last(office):
     agent = office.add_agent("Ana")
     other = office.add_project(f"Other {office.run}")
     join(office, other, agent)
-
-    def wait(state):
-        for number in range(51):
-            state.customer_writes(office.project, 100 + number, f"Customer {number}", "Hello")
-        state.customer_writes(other, 99, "Zoe Maar", "Hello")
-        for session in state.sessions.values():
-            session["excluded"].add(agent)
-    node.do(wait)
+    ana = office.api_of("Ana")
+    had(office, ana, "Marta Kowalska")
+    had(office, ana, "Li Na", other)
     page = office.desk_of("Ana")
-    page.get_by_role("link", name="Waiting").click()
-    expect(page.locator(".session")).to_have_count(50)
-    page.get_by_label("Project").select_option(f"Other {office.run}")
-    expect(page.locator(".session")).to_contain_text(["Zoe Maar"])
-
-
-@pytest.mark.mock
-def test_the_project_that_was_chosen_last_is_shown(office, node):
-    agent = office.add_agent("Ana")
-    other = office.add_project(f"Other {office.run}")
-    join(office, other, agent)
-    had(node, office.project, agent, "Marta Kowalska")
-    had(node, other, agent, "Zoe Maar")
-    page = office.desk_of("Ana")
-    page.get_by_label("Project").select_option(f"Other {office.run}")
+    ana.put("/api/v1/me/presence", {"away": True})
+    arrive(office, 51)
+    office.customer_writes("Zoe Maar", "Hello", project=other)
+    page.reload()
+    tab(page, "Waiting").click()
+    expect(page.locator(".tabs .count")).to_have_text(["52", "2"])
+    page.locator("select.project").select_option(f"Other {office.run}")
+    expect(page.locator(".tabs .count")).to_have_text(["1", "1"])
+    expect(page.locator(".session")).to_contain_text("Zoe Maar")
     let_go = hold(page, COMPLETED)
     with page.expect_request(COMPLETED):
-        page.get_by_role("link", name="Completed").click()
-    page.get_by_label("Project").select_option(f"Desk {office.run}")
+        tab(page, "Completed").click()
+    page.locator("select.project").select_option(f"Desk {office.run}")
     let_go()
-    expect(page.locator(".session")).to_contain_text(["Marta Kowalska"])
+    expect(page.locator(".session")).to_contain_text("Marta Kowalska")
+    expect(page.locator(".tabs .count")).to_have_text(["51", "1"])
+    # The browser remembers a project that the agent is no longer a member of.
+    page.evaluate("localStorage.setItem('project', '999999')")
+    page.reload()
+    expect(page.locator(".session")).to_have_count(2)
 
 
 def test_who_joins_a_project_or_leaves_it_sees_that_without_a_reload(office):
@@ -116,8 +244,8 @@ def test_who_leaves_a_project_keeps_none_of_its_sessions(office):
     office.desk_of("Ana")
     page = office.desk_of("Mia")
     office.customer_writes("Marta Kowalska", "Hello")
-    page.get_by_role("link", name="All").click()
+    tab(page, "All").click()
     open_session(page, "Marta Kowalska")
     join(office, office.project, agent)
-    expect(page.get_by_text("No longer yours to see")).to_be_visible()
+    expect(page.locator(".talk .trouble")).to_be_visible()
     expect(page.locator(".session")).to_have_count(0)

@@ -1,50 +1,46 @@
 """What managers are told, and a customer's sessions shown together."""
 
-import pytest
 from playwright.sync_api import expect
 from steps import open_session
 
-pytestmark = pytest.mark.mock
+
+def configure(office, **settings):
+    office.admin.put(f"/api/v1/projects/{office.project}", settings)
 
 
-def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office, node):
+def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office):
     office.add_agent("Ana")
     office.add_agent("Mia", permissions=("view", "manage"))
+    configure(office, firstReplySeconds=1, firstReplyMoves=0)
     ana, mia = office.desk_of("Ana"), office.desk_of("Mia")
-    office.customer_writes("Marta Kowalska", "Hello?")
-    expect(ana.locator(".session")).to_have_count(1)
-    [session] = node.desk.sessions
-    node.do(lambda state: state.alert(session))
+    session = office.session_of(office.customer_writes("Marta Kowalska", "Hello?"))["id"]
     notice = mia.locator(".notice", has_text="No first reply: Marta Kowalska")
-    expect(notice).to_contain_text("Ana has the session")
-    tab = mia.get_by_role("link", name="No reply")
-    expect(tab.locator(".count.calling")).to_have_text("1")
+    expect(notice).to_contain_text("Ana")
+    expect(mia.locator(".tabs .alerted .count")).to_have_text("1")
     notice.get_by_role("button", name="Open").click()
     expect(mia).to_have_url(f"{office.url}/#/alerted/{session}")
     expect(mia.locator(".session")).to_contain_text("No first reply")
     expect(mia.locator(".head")).to_contain_text("No first reply")
-    expect(ana.get_by_role("link", name="No reply")).to_have_count(0)
-    expect(ana.locator(".notice", has_text="No first reply")).to_have_count(0)
-    # Who comes later finds it as well.
+    expect(ana.locator(".session")).to_have_count(1)
+    expect(ana.get_by_text("No first reply")).to_have_count(0)
+    for name, count in (("Mia", 1), ("Ana", 0)):
+        assert office.api_of(name).get("/api/v1/session-counts")["items"][0]["alerted"] == count
     mia.reload()
     expect(mia.locator(".session")).to_have_count(1)
 
 
-def test_a_new_session_shows_the_customers_earlier_one_above(office, node):
+def test_a_new_session_shows_the_customers_earlier_one_above(office):
     office.add_agent("Ana")
+    configure(office, reopenSeconds=0)
     page = office.desk_of("Ana")
     user = office.customer_writes("Marta Kowalska", "The first question")
+    first = office.session_of(user)
+    office.api_of("Ana").post(
+        f"/api/v1/sessions/{first['id']}/complete", {"version": first["version"]})
+    office.customer_writes("Marta Kowalska", "The second question", user)
+    expect(page.locator(".session")).to_contain_text("The second question")
     open_session(page, "Marta Kowalska")
-    first = page.url.split("/")[-1]
-    page.get_by_role("button", name="Complete", exact=True).click()
-    expect(page.locator(".head")).to_contain_text("Completed")
-    project = office.project
-    node.do(lambda state: state.customer_writes(
-        project, user, "Marta Kowalska", "The second question", is_late=True))
-    page.get_by_role("link", name="Mine").click()
-    open_session(page, "Marta Kowalska")
-    expect(page.locator(".divider")).to_have_text(f"End of session {first}")
-    expect(page.locator(".message.theirs")).to_have_count(2)
-    expect(page.locator(".message.theirs").first).to_contain_text("The first question")
-    expect(page.locator(".message.theirs").last).to_contain_text("The second question")
+    expect(page.locator(".divider")).to_contain_text(first["id"])
+    expect(page.locator(".message.theirs")).to_contain_text(
+        ["The first question", "The second question"])
     expect(page.get_by_role("button", name="Earlier messages")).to_be_hidden()

@@ -1,52 +1,119 @@
-// The agent's desk: the list at the left, the conversation, and why it is where it is.
+// The agent's desk: the session list, the conversation and the customer panel. The list is shown
+// first, and the rest is loaded after it.
 
-import { openConversation } from './conversation/conversation.js';
-import { h } from '../lib/dom.js';
+import { h, loadStyles } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
 import { pressed } from './keys.js';
 import { openList } from './list.js';
 import { loadTalk } from '../state/load.js';
-import { openPanel } from './panel.js';
-import { state, watch } from '../state/store.js';
+import { trouble } from '../lib/notice.js';
+import { session, state, watch } from '../state/store.js';
 import { choice, choose } from '../lib/theme.js';
+
+let loading = null;
+
+function loadModules() {
+    loading ??= Promise.all([
+        import('./conversation/conversation.js'), import('./panel.js'), import('./actions.js'),
+        loadStyles('/assets/inbox/conversation/talk.css'),
+        loadStyles('/assets/inbox/conversation/editor.css'),
+        loadStyles('/assets/inbox/panel.css'),
+    ]);
+    return loading;
+}
 
 /** Builds the desk inside `main`; gives { routed, write, close }. */
 export function openDesk(main) {
-    const list = openList();
-    const panel = openPanel();
-    const talk = openConversation({ togglePanel });
-    const root = h('div.desk', list.node, talk.node, panel.node);
+    const list = openList({
+        // On a touch screen, the keyboard would cover the conversation.
+        onOpened: (address) => matchMedia('(pointer: coarse)').matches || writeAt(address),
+    });
+    const placeholder = h('div.desk-loading', h('p.quiet', t('common.loading')));
+    const root = h('div.desk', list.node, placeholder);
+    /** { talk, panel, act } once their modules are loaded. */
+    let rest = null;
+    /** Set while the composer is to get the focus: { address, focused }. */
+    let writing = null;
+    let isClosed = false;
     root.dataset.panel = choice('panel');
     main.replaceChildren(root);
+
+    function addRest([{ openConversation }, { openPanel }, { act }]) {
+        if (isClosed) return;
+        rest = { talk: openConversation({ togglePanel }), panel: openPanel(), act };
+        rest.panel.onClose(() => { root.dataset.drawer = 'no'; });
+        placeholder.replaceWith(rest.talk.node, rest.panel.node);
+        rest.talk.routed();
+        drawRest();
+        // A failure matters only when these modules are used.
+        Promise.allSettled([import('./search.js'), import('./shortcuts.js')]);
+    }
+
+    /** A browser does not retry a failed import until the page is reloaded. */
+    function notLoaded() {
+        placeholder.replaceChildren(trouble(
+            { title: t('list.deskNotLoaded'), hint: t('list.reloadHint') },
+            () => location.reload()));
+    }
+
+    function drawRest() {
+        if (!rest) return;
+        rest.talk.draw();
+        rest.panel.draw();
+        const { id } = state.route;
+        if (writing?.address !== location.hash || !writing.address.includes(`/${id}`)) return;
+        const { focused } = writing;
+        const active = document.activeElement;
+        // The composer appears only when the session is known.
+        if (session(id)) writing = null;
+        if (active === focused || !active.matches('input, textarea')) rest.talk.focusComposer();
+    }
+
+    /** Focuses the composer once an address is shown, unless the agent enters another field. */
+    function writeAt(address) {
+        writing = { address, focused: document.activeElement };
+        drawRest();
+    }
 
     function togglePanel() {
         const isNarrow = matchMedia('(max-width: 1120px)').matches;
         if (isNarrow) {
             root.dataset.drawer = root.dataset.drawer === 'yes' ? 'no' : 'yes';
-            if (root.dataset.drawer === 'yes') panel.node.focus();
+            if (root.dataset.drawer === 'yes') rest?.panel.node.focus();
         } else {
             root.dataset.panel = root.dataset.panel === 'yes' ? 'no' : 'yes';
             choose('panel', root.dataset.panel);
         }
     }
-    panel.onClose(() => { root.dataset.drawer = 'no'; });
 
     function routed() {
         const { id } = state.route;
         root.dataset.open = id ? 'yes' : 'no';
         root.dataset.drawer = 'no';
         list.routed();
-        talk.routed();
+        rest?.talk.routed();
+        drawRest();
         if (id) loadTalk(id);
     }
 
-    const keys = (event) => pressed(event, { list, talk, togglePanel });
+    const commands = {
+        list, togglePanel,
+        write: () => writeAt(location.hash),
+        act: (open, verb) => rest?.act(open, verb),
+    };
+    const keys = (event) => pressed(event, commands);
     document.addEventListener('keydown', keys);
-    const unwatch = watch(() => { list.draw(); talk.draw(); panel.draw(); });
+    const unwatch = watch(({ isListOnly }) => {
+        list.redraw();
+        if (!isListOnly) drawRest();
+    });
     routed();
+    loadModules().then(addRest, notLoaded);
     return {
         routed,
-        write: () => talk.focusComposer(),
+        write: commands.write,
         close() {
+            isClosed = true;
             document.removeEventListener('keydown', keys);
             unwatch();
         },

@@ -1,95 +1,97 @@
-// The single keys of the desk.
+// Keyboard shortcuts. A key without a modifier never changes a session.
 
-import { act, transferDialog } from './actions.js';
-import { dialog } from '../lib/dialog.js';
-import { h } from '../lib/dom.js';
-import { LISTS, listed, session, state } from '../state/store.js';
-import { choice, choose } from '../lib/theme.js';
-import { SHORTCUTS } from './conversation/toolbar.js';
+import { offeredLists } from './list.js';
+import { LISTS, session, state } from '../state/store.js';
+import { choice } from '../lib/theme.js';
 
-/** The text that was written in last, and when; a pause of this long ends the writing. */
-let written = null;
-let writtenAt = 0;
-const PAUSE = 1_000;
+/** On Apple keyboards Option alone types letters and accents, so shortcuts also need Control. */
+const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
+const ACTIONS = { c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen' };
+const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
+const FIELDS = 'input, textarea, select';
 
-document.addEventListener('input', ({ target }) => {
-    if (!target.matches('textarea')) return;
-    written = target;
-    writtenAt = Date.now();
-}, true);
+/** The label of a shortcut, such as "Alt+E". */
+export const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;
 
-document.addEventListener('focusout', ({ target }) => {
-    // Who leaves a text that is still there means to.
-    if (target === written && target.checkVisibility()) written = null;
-});
-
-/** Whether somebody still writes in a text that went away under them: they mean no commands. */
-function isCutOff() {
-    if (!written || Date.now() - writtenAt > PAUSE || written.checkVisibility()) return false;
-    writtenAt = Date.now();
-    return true;
+/** The key that is pressed with Alt. Keys that type no Latin letter go by their position. */
+function altKeyOf(event) {
+    if (!event.altKey || event.ctrlKey !== IS_APPLE || event.metaKey) return null;
+    if (event.shiftKey) return event.key === '/' ? '/' : null;
+    if (/^[a-z/]$/i.test(event.key)) return event.key.toLowerCase();
+    return PUNCTUATION[event.code] ?? /^(?:Key|Digit)(.)$/.exec(event.code)?.[1].toLowerCase();
 }
 
-/** The single keys; they rest while one types, in dialogs, and when switched off. */
-export function pressed(event, { list, talk, togglePanel }) {
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+/** Handles a keydown on the desk, which provides { list, write, act, togglePanel }. */
+export function pressed(event, desk) {
     // A dialog that has closed keeps the focus until the browser paints.
-    const isTyping = event.target.closest('dialog:not([open])') ? null
-        : event.target.closest('input, textarea, select, dialog, [popover], .formats, .preview');
-    if (event.key === 'Escape' && isTyping?.matches('textarea, input')) {
-        event.target.blur();
-        return;
-    }
-    if (isTyping || choice('shortcuts') !== 'yes' || isCutOff()) return;
-    const id = state.route.id;
-    const open = id ? session(id) : null;
-    const run = {
-        j: () => step(1), k: () => step(-1),
-        r: () => talk.focusComposer(),
-        c: () => open && act(open, 'claim'),
-        e: () => open && act(open, 'complete'),
-        o: () => open && act(open, 'reopen'),
-        b: () => open && act(open, 'give-back'),
-        t: () => open && transferDialog(open),
-        i: togglePanel,
-        u: () => { location.hash = `#/${state.route.area}`; },
-        '/': () => list.focusFilter(),
-        '?': showKeys,
-    }[event.key];
-    const number = Number(event.key);
-    if (run) {
-        event.preventDefault();
-        run();
-    } else if (number >= 1 && number <= LISTS.length) {
-        location.hash = `#/${LISTS[number - 1]}`;
-    }
+    if (event.defaultPrevented || event.target.closest('dialog[open], :popover-open')) return;
+    const isTyping = event.target.matches(FIELDS) && event.target.checkVisibility();
+    const key = altKeyOf(event);
+    let run = null;
+    if (key) run = altCommand(key, desk, event.repeat);
+    else if (isTyping) run = fieldCommand(event, desk);
+    else if (isPrintable(event)) run = bareCommand(event, desk);
+    if (!run) return;
+    event.preventDefault();
+    run();
 }
 
-/** Opens the next or the previous session of the list. */
-function step(distance) {
-    const ids = listed(state.route.area).map((each) => each.id);
-    if (!ids.length) return;
-    const at = ids.indexOf(state.route.id);
-    const next = at < 0 ? 0 : Math.min(ids.length - 1, Math.max(0, at + distance));
-    location.hash = `#/${state.route.area}/${ids[next]}`;
+function isPrintable(event) {
+    const isShortcut = event.metaKey || (event.ctrlKey && !event.getModifierState('AltGraph'));
+    return !isShortcut && (event.key === 'Dead' || /^\S$/u.test(event.key));
 }
 
-const KEYS = [
-    ['j / k', 'Next or previous session'], ['1 … 5', 'Mine, waiting, completed, all, no reply'],
-    ['r', 'Write an answer'], ['Esc', 'Leave the text'], ['c', 'Claim'], ['t', 'Transfer'],
-    ['b', 'Give back'], ['e', 'Complete'], ['o', 'Reopen'],
-    ['i', 'Show or hide details'], ['/', 'Filter the list'],
-    ['u', 'Back to the list'], ['?', 'This page'],
-];
+function altCommand(key, desk, isRepeat) {
+    const open = session(state.route.id);
+    if (ACTIONS[key] && open) return () => isRepeat || desk.act(open, ACTIONS[key]);
+    const step = (distance) => () => {
+        const id = desk.list.neighbour(distance);
+        if (!id) return;
+        go(`#/${state.route.area}/${id}`);
+        desk.write();
+    };
+    return {
+        j: step(1), k: step(-1), r: desk.write, i: desk.togglePanel, s: desk.list.focusSearch,
+        u: () => go(`#/${state.route.area}`),
+        '/': showKeys,
+    }[key] ?? tabCommand(key);
+}
 
-/** What the keys do, and the switch that turns them off. */
-export function showKeys() {
-    const box = h('input', {
-        type: 'checkbox', checked: choice('shortcuts') === 'yes',
-        onchange: (event) => choose('shortcuts', event.target.checked ? 'yes' : 'no'),
+function fieldCommand({ key, target }, { list }) {
+    const isLeaving = key === 'Escape' || (key === 'ArrowDown' && target.matches('.finding input'));
+    return isLeaving && !target.matches('select') && (() => {
+        target.blur();
+        list.moveFocus(0);
     });
-    const list = (keys) => h('dl.keys', keys.map(([name, what]) => h('div',
-        h('dt', h('kbd', name)), h('dd', what))));
-    dialog('Keyboard', list(KEYS), h('p.title', 'Formatting'), list(SHORTCUTS),
-        h('label.check', box, 'Single keys work'));
+}
+
+function bareCommand({ key, target }, desk) {
+    const isEnabled = choice('shortcuts') === 'yes';
+    const distance = isEnabled && { j: 1, k: -1 }[key];
+    if (distance && (!state.route.id || target.closest('.rows'))) {
+        return () => desk.list.moveFocus(distance);
+    }
+    if (state.route.id) {
+        // The browser types the character into the field that has the focus after this handler.
+        desk.write();
+        return null;
+    }
+    return isEnabled && ({ '/': desk.list.focusSearch, '?': showKeys }[key] ?? tabCommand(key));
+}
+
+function tabCommand(key) {
+    const name = LISTS[Number(key) - 1];
+    return offeredLists().includes(name) && (() => go(`#/${name}`));
+}
+
+/** Shows an address at once. Setting `location.hash` would leave the next key to the old view. */
+function go(address) {
+    if (location.hash === address) return;
+    history.pushState(null, '', address);
+    dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+/** Opens the list of shortcuts. */
+export async function showKeys() {
+    (await import('./shortcuts.js')).showShortcuts(shortcutLabel);
 }

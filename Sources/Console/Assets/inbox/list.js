@@ -1,192 +1,158 @@
-// The lists of sessions.
+// The left column: the search box, the tabs with their counts, and the sessions.
 
-import { face, h, icon, reconcile, set } from '../lib/dom.js';
-import { since } from '../lib/format.js';
-import { trouble } from '../lib/notice.js';
-import { folded, searchDialog } from './search.js';
-import { loadList } from '../state/sessions.js';
+import { countOf, refreshCounts } from '../state/counts.js';
+import { h, icon, reconcile } from '../lib/dom.js';
+import { number } from '../lib/format.js';
+import { locale, t } from '../lib/i18n.js';
+import { inform, trouble } from '../lib/notice.js';
+import { openRows } from './rows.js';
+import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    LISTS, isAlerted, isMine, isUnanswered, listed, manages, may, project, state,
+    LISTS, manages, may, orderOf, session, shownCount, state, unansweredCount,
 } from '../state/store.js';
-import { said } from '../lib/words.js';
 
-const NAMES = {
-    mine: ['Mine', 'inbox'], waiting: ['Waiting', 'clock'],
-    completed: ['Completed', 'check'], all: ['All', 'list'], alerted: ['No reply', 'warn'],
-};
+const ICONS = { mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn' };
+/** From this number on, the counts of Completed and All are abbreviated. */
+const LONG_COUNT = 10_000;
+/** UTF-16 units, so that the text stays within the API's 200 bytes. */
+const SEARCH_LENGTH = 66;
 
-const EMPTY = {
-    mine: ['No open sessions', 'New ones arrive here by themselves while you are receiving.'],
-    waiting: ['Nobody is waiting', 'Sessions wait here only while nobody can be given them.'],
-    completed: ['Nothing completed yet', 'Sessions that you completed can be reopened here.'],
-    alerted: ['Nobody waits for a first reply too long',
-        'Sessions that nobody answers in time are shown to managers here.'],
-    all: ['No sessions', 'When a customer writes to a bot of yours, the session appears here.'],
-};
+/** The lists that have a tab for this agent. */
+export function offeredLists() {
+    const { area } = state.route;
+    const seesAll = state.me.agent.isAdmin
+        || state.me.projects.some((each) => may(each.id, 'view', 'manage'));
+    const isOffered = {
+        all: seesAll, alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
+    };
+    return LISTS.filter((name) => isOffered[name] ?? true);
+}
 
-const MORE = ['None found yet', 'The list goes on further back.'];
-
-/** Builds the left column; gives { node, draw, routed, focusFilter }. */
-export function openList() {
-    const tabs = h('nav.tabs', { 'aria-label': 'Lists of sessions' });
-    const filter = h('input', {
-        type: 'search', placeholder: 'Filter by name or text', 'aria-label': 'Filter this list',
-        oninput: draw,
+/** Builds the column. `onOpened` is called when the agent opens a session by click or Enter. */
+export function openList({ onOpened }) {
+    const tabs = h('nav.tabs', { 'aria-label': t('list.tabs'), onclick: () => search?.clear() });
+    const input = h('input', {
+        type: 'search', maxlength: SEARCH_LENGTH, autocomplete: 'off',
+        placeholder: t('search.label'), 'aria-label': t('search.label'),
+        oninput: () => withSearch(() => search.update()),
     });
-    const rows = h('ul.rows', { 'aria-label': 'Sessions' });
+    const filters = h('button.bare', {
+        type: 'button', 'aria-label': t('search.filters'), title: t('search.filters'),
+        'aria-expanded': 'false', onclick: () => withSearch(() => search.toggleFilters()),
+    }, icon('tools'));
+    const heading = h('h1.unseen', t('list.sessions'));
     const foot = h('div.foot');
-    const scroll = h('div.scroll', rows, foot);
-    const node = h('section.list', { 'aria-label': 'Sessions' },
-        tabs, h('div.finding', h('label.filter', icon('search'), filter),
-            h('button.quiet', {
-                type: 'button', title: 'Search all messages',
-                onclick: () => searchDialog(filter.value.trim()),
-            }, 'Search')), scroll);
+    const rows = openRows(foot, redraw);
+    const node = h('section.list', { 'aria-label': t('list.sessions'), onclick: clicked }, heading,
+        h('div.finding', { role: 'search' }, h('label.filter', icon('search'), input), filters),
+        tabs, rows.node);
+    let search = null;
+    let frame = null;
+    /** The open session as it was last seen in the list, to go on from there when it has left. */
+    let lastOpen = null;
 
-    function draw() {
-        const { area, id } = state.route;
-        const list = state.lists[area];
-        reconcile(tabs, tabRows(area), tab);
-        const wanted = folded(filter.value.trim());
-        const found = listed(area).filter((each) => !wanted || matches(each, wanted));
-        reconcile(rows, sessionRows(found, area, id), line);
-        const footRow = { key: 'foot', list, area, found: found.length, wanted };
-        footRow.stamp = JSON.stringify([
-            area, list.isLoaded, list.isLoading, list.next, list.problem?.title, found.length > 0,
-            wanted !== '',
-        ]);
-        reconcile(foot, [footRow], footer);
+    async function withSearch(use) {
+        const loaded = await import('./search.js').catch(() => null);
+        if (!loaded) return inform(t('search.unavailable'), { detail: t('list.reloadHint') });
+        if (!search) {
+            search = loaded.openSearch({ input, toggle: filters, onChanged: draw });
+            node.append(search.node);
+        }
+        use();
     }
 
-    function routed() {
-        const list = state.lists[state.route.area];
-        if (!list.isLoaded && !list.isLoading) loadList(state.route.area);
-        draw();
-        scroll.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    function clicked(event) {
+        const link = event.target.closest('a.session, a.result');
+        if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) onOpened(link.hash);
+    }
+
+    /** Draws once in the next frame, however many changes arrive until then. */
+    function redraw() {
+        frame ??= requestAnimationFrame(draw);
+    }
+
+    function draw() {
+        cancelAnimationFrame(frame);
+        frame = null;
+        const { area, id } = state.route;
+        if (!state.me || !node.isConnected || !LISTS.includes(area)) return;
+        const list = state.lists[area];
+        refreshCounts();
+        reconcile(tabs, offeredLists().map(tabModel), tab);
+        const isSearching = Boolean(search?.draw());
+        if (rows.node.hidden !== isSearching) rows.node.hidden = isSearching;
+        const total = countOf(area) ?? 0;
+        const isNearEnd = rows.draw(total) && !isSearching;
+        if (orderOf(area).indexOf(session(id)) >= 0) lastOpen = session(id);
+        const isWanted = !list.isLoaded || (list.next && isNearEnd);
+        if (isWanted && !list.isLoading && !list.problem) loadMore(area);
+        reconcile(foot, [footModel(area, total)], footer);
     }
 
     return {
-        node, routed, focusFilter: () => filter.focus(),
-        draw() {
-            const list = state.lists[state.route.area];
-            const isMissing = list && !list.isLoaded && !list.isLoading && !list.problem;
-            if (isMissing) loadList(state.route.area);
+        node, redraw, moveFocus: rows.moveFocus,
+        routed() {
+            // An open session has the page's heading.
+            heading.hidden = Boolean(state.route.id);
             draw();
+            rows.revealOpen();
+        },
+        focusSearch() {
+            input.focus();
+            input.select();
+        },
+        /** The ID of the session after (1) or before (-1) the open one. */
+        neighbour(distance) {
+            const { area, id } = state.route;
+            const order = orderOf(area);
+            let at = order.indexOf(session(id));
+            if (at >= 0) at += distance;
+            else at = id && lastOpen?.id === id
+                ? order.placeOf(lastOpen) + Math.min(0, distance) : 0;
+            return order.sessions[Math.max(0, Math.min(shownCount(area) - 1, at))]?.id;
         },
     };
 }
 
-function tabRows(area) {
-    const seesAll = state.me.agent.isAdmin
-        || state.me.projects.some((each) => may(each.id, 'view', 'manage'));
-    const isCalled = area === 'alerted' || listed('alerted').length > 0;
-    const isShown = { all: seesAll, alerted: manages() && isCalled };
-    return LISTS.filter((name) => isShown[name] ?? true).map((name) => {
-        const isCounted = name !== 'completed' && name !== 'all';
-        const more = isCounted && state.lists[name].next ? '+' : '';
-        const count = isCounted && state.lists[name].isLoaded
-            ? `${listed(name).length}${more}` : '';
-        const isCalling = name === 'mine'
-            ? listed('mine').some(isUnanswered) : isCounted && parseInt(count) > 0;
-        const stamp = `${count} ${isCalling} ${name === area}`;
-        return { key: name, name, count, isCalling, isHere: name === area, stamp };
-    });
+async function loadMore(area) {
+    await loadList(area, { more: state.lists[area].isLoaded });
+    if (area === 'mine' && !state.lists.mine.problem) loadRestOfMine();
 }
 
-function tab({ name, count, isCalling, isHere }) {
-    const [title, mark] = NAMES[name];
-    return h('a', { href: `#/${name}`, 'aria-current': isHere ? 'page' : null },
-        icon(mark), h('span', title),
-        count && count !== '0' && h(isCalling ? 'span.count.calling' : 'span.count', count));
+function tabModel(name) {
+    const count = countOf(name);
+    const isArchive = name === 'completed' || name === 'all';
+    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive;
+    const isHere = name === state.route.area;
+    const stamp = `${count} ${isCalling} ${isHere}`;
+    return { key: name, stamp, count, isArchive, isCalling, isHere };
 }
 
-function matches(each, wanted) {
-    const { id, name, username } = each.customer;
-    return id === wanted || [name, username && `@${username}`, each.lastMessage?.text,
-        each.source?.name, each.owner?.name, ...each.tags ?? []]
-        .some((text) => text && folded(text).includes(wanted));
+function tab({ key, count, isArchive, isCalling, isHere }) {
+    const isLong = isArchive && count >= LONG_COUNT;
+    const text = isLong ? count.toLocaleString(locale, { notation: 'compact' }) : number(count);
+    return h(key === 'alerted' ? 'a.alerted' : 'a',
+        { href: `#/${key}`, 'aria-current': isHere ? 'page' : null },
+        key === 'alerted' && icon('warn'), h('span', t(`list.tab.${key}`)),
+        count > 0 && h(isCalling ? 'span.count.calling' : 'span.count',
+            { title: isLong && number(count) }, text));
 }
 
-function sessionRows(found, area, id) {
-    const made = [];
-    let heading = null;
-    for (const each of found) {
-        const group = area !== 'mine' ? null
-            : isUnanswered(each) ? 'Needs an answer' : 'Answered';
-        if (group && group !== heading) {
-            heading = group;
-            made.push({ key: `group ${group}`, stamp: group, group });
-        }
-        const isHere = each.id === id;
-        const isSeen = state.seen.get(each.id) === each.lastMessage?.at;
-        const shown = state.agents.get(each.owner?.id)?.name;
-        const stamp = JSON.stringify([each, isHere, isSeen, area, shown, state.project,
-            state.me.projects.length, project(each.project).name]);
-        made.push({ key: each.id, stamp, each, isHere, isSeen, area });
+function footModel(area, total) {
+    const { isLoaded, next, problem } = state.lists[area];
+    const shown = shownCount(area);
+    const stamp = [area, isLoaded, problem?.title, next ? [shown, total] : shown > 0].join();
+    return { key: 'foot', stamp, area, isLoaded, next, problem, shown, total };
+}
+
+function footer({ area, isLoaded, next, problem, shown, total }) {
+    if (problem) return trouble(problem, () => loadMore(area));
+    if (!isLoaded) return h('p.quiet', { role: 'status' }, t('common.loading'));
+    if (next) {
+        return h('p.quiet', total > shown
+            ? t('list.loadingMore', { shown, total }) : t('common.loading'));
     }
-    return made;
-}
-
-function line({ group, each, isHere, isSeen, area }) {
-    if (group) return h('li.group', h('h2', group));
-    const { customer, lastMessage: last } = each;
-    const isCalling = isUnanswered(each);
-    const link = h(isCalling && !isSeen ? 'a.session.fresh' : 'a.session',
-        { href: `#/${area}/${each.id}` },
-        face(customer.name, `${customer.id}`),
-        h('span.top',
-            h('strong', { dir: 'auto' }, customer.name),
-            each.state === 'unassigned' && each.waitingSince
-                ? h('span.waits', 'waits ', since(each.waitingSince))
-                : since(last?.at ?? each.openedAt)),
-        h('span.middle',
-            h('span.text', { dir: 'auto' }, last?.from === 'agent' && h('i', '↩ '),
-                last?.forwarded && h('i', 'Forwarded: '),
-                last?.summary ? h('i', last.text) : last ? said(last) : 'No message yet'),
-            isCalling && h('span.unread', each.unread > 99 ? '99+' : each.unread,
-                h('span.unseen', ' unanswered'))),
-        tags(each, area));
-    set(link, { 'aria-current': isHere ? 'true' : null });
-    return h('li', link);
-}
-
-/** Where it came from, and whose it is where that isn't plain from the list. */
-function tags(each, area) {
-    const parts = [];
-    if (isAlerted(each)) parts.push('No first reply');
-    if (state.me.projects.length > 1 && !state.project) parts.push(project(each.project).name);
-    const isShared = area === 'all' || area === 'completed' || area === 'alerted';
-    if (each.source && !isShared) parts.push(each.source.name);
-    if (isShared) {
-        const whose = each.owner && (isMine(each) || each.owner.id === state.me.agent.id
-            ? 'you' : each.owner.name);
-        const how = { unassigned: 'waiting', assigned: 'with', completed: 'completed' };
-        parts.push([how[each.state], each.state !== 'unassigned' && whose]
-            .filter(Boolean).join(each.state === 'completed' ? ' · ' : ' '));
-    }
-    parts.push(...each.tags ?? []);
-    const mark = isAlerted(each) ? 'span.tags.alerted' : 'span.tags';
-    return parts.length > 0 && h(mark, parts.map((part) => h('span', part)));
-}
-
-function footer({ list, area, found, wanted }) {
-    if (list.problem) return trouble(list.problem, () => loadList(area));
-    if (!list.isLoaded) return h('p.quiet', { role: 'status' }, 'Loading…');
-    if (!found && wanted) {
-        return h('div.empty', h('p.title', 'Nothing matches'),
-            h('p', 'The filter looks at the sessions loaded here.'), older(list, area));
-    }
-    if (!found) {
-        const [title, text] = list.next ? MORE : EMPTY[area];
-        return h('div.empty', icon(NAMES[area][1]), h('p.title', title), h('p', text),
-            older(list, area));
-    }
-    return h('div', older(list, area));
-}
-
-function older(list, area) {
-    return list.next && h('button.quiet', {
-        type: 'button', disabled: list.isLoading,
-        onclick: () => loadList(area, { more: true }),
-    }, list.isLoading ? 'Loading…' : 'Load more');
+    if (shown) return h('div');
+    return h('div.empty', icon(ICONS[area]),
+        h('p.title', t(`list.empty.${area}`)), h('p', t(`list.emptyHint.${area}`)));
 }

@@ -1,142 +1,190 @@
-// Search over everything that this agent may see: what was said, by tag, status, agent, link, date
-// and project.
+// The results of the search box: customers and messages in the sessions that the agent may see.
 
-import { get, itemsIn } from '../lib/api.js';
-import { dialog, field, select } from '../lib/dialog.js';
-import { h } from '../lib/dom.js';
-import { full, since } from '../lib/format.js';
-import { explain } from '../lib/notice.js';
+import { get } from '../lib/api.js';
+import { face, h, loadStyles, reconcile, set, setText } from '../lib/dom.js';
+import { since } from '../lib/format.js';
+import { folded, highlighted, wordsOf } from './highlight.js';
+import { t } from '../lib/i18n.js';
+import { trouble } from '../lib/notice.js';
 import { enclosureName } from './conversation/places.js';
-import { project, state } from '../state/store.js';
+import { standingOf } from './row.js';
+import { openFilters } from './searchfilters.js';
+import { isErased, listed, project, session, state } from '../state/store.js';
 
-const STATUSES = [['', 'Any status'], ['unassigned', 'Waiting'], ['assigned', 'With an agent'],
-    ['completed', 'Completed']];
+await loadStyles('/assets/inbox/search.css');
 
-/** Asks what to look for, beginning with some words, and shows what was found. */
-export function searchDialog(words) {
-    const projects = state.me.projects;
-    const inputs = {
-        text: h('input', {
-            type: 'search', value: words, maxlength: 60, name: 'text',
-            placeholder: 'Text, name, @username, ID or phone',
-        }),
-        status: select(STATUSES, ''),
-        tag: select([['', 'Any tag'], ...allTags().map((tag) => [tag, tag])], ''),
-        project: select([['', 'All projects'], ...projects.map((each) => [each.id, each.name])],
-            state.project),
-        agent: select([['', 'Any agent'], ...[...state.agents.values()]
-            .map((each) => [each.id, each.name]).sort((a, b) => a[1].localeCompare(b[1]))], ''),
-        link: select([['', 'Any link']], ''),
-        from: h('input', { type: 'date' }),
-        to: h('input', { type: 'date' }),
-    };
-    const links = field('Link', inputs.link);
-    links.hidden = true;
-    offerLinks(inputs.link, links);
-    const rows = h('ul.found', { 'aria-label': 'Found' });
-    const said = h('p.quiet', { role: 'status' });
-    const more = h('button.quiet', { type: 'button', hidden: true, onclick: () => load() },
-        'Show more');
-    let query = null;
-    let cursor = null;
-    let turn = 0;
+/** The pause in typing after which the node is asked, in milliseconds. */
+const TYPING_PAUSE = 200;
+/** The most customers that are taken from the loaded sessions. */
+const LOADED_MATCHES = 20;
 
-    async function load() {
-        const mine = ++turn;
-        more.disabled = true;
-        said.textContent = 'Searching…';
+/**
+ * Attaches the search to its box and to the button that shows the filters. `onChanged` must call
+ * `draw`, which returns whether the results replace the session list.
+ */
+export function openSearch({ input, toggle, onChanged }) {
+    const groups = h('div');
+    const status = h('p.quiet', { role: 'status' });
+    const foot = h('div.foot');
+    const results = h('div.scroll', { onkeydown: keyed }, groups, status, foot);
+    const node = h('div.search-results', { hidden: true }, results);
+    let filters = null;
+    /** The current search, or null. Responses to an earlier one are ignored. */
+    let current = null;
+    let timer = null;
+
+    input.addEventListener('keydown', keyed);
+
+    function update() {
+        clearTimeout(timer);
+        const text = input.value.trim();
+        const conditions = filters?.values() ?? {};
+        const isFiltered = Object.keys(conditions).length > 0;
+        const words = wordsOf(text);
+        current = !text && !isFiltered ? null : {
+            query: { ...conditions, ...text && { text } }, words, project: state.project,
+            found: isFiltered ? [] : loadedMatches(words), next: null, isLoading: true,
+            problem: null,
+        };
+        if (current) timer = setTimeout(load, TYPING_PAUSE, current);
+        onChanged();
+    }
+
+    async function load(search) {
+        if (search.next && search.isLoading) return;
+        Object.assign(search, { isLoading: true, problem: null });
+        onChanged();
+        const query = new URLSearchParams(search.query);
+        if (search.project) query.set('project', search.project);
+        if (search.next) query.set('cursor', search.next);
         try {
-            if (cursor) query.set('cursor', cursor);
             const { data } = await get(`/search?${query}`);
-            if (mine !== turn) return;
-            rows.append(...data.items.map(row));
-            cursor = data.next;
-            said.textContent = rows.children.length || cursor ? '' : 'Nothing was found.';
+            search.found.push(...data.items);
+            search.next = data.next;
         } catch (problem) {
-            if (mine !== turn) return;
-            said.textContent = explain(problem);
+            // The API refuses a text without words and dates in the wrong order. Neither matches.
+            if (problem.status !== 422) search.problem = problem;
         }
-        more.disabled = false;
-        more.hidden = !cursor;
+        search.isLoading = false;
+        onChanged();
     }
 
-    function row({ session, item, match }) {
-        const message = match === 'customer' ? null : item;
-        const said = message ? summary(message) : session.lastMessage?.text ?? '';
-        const at = message?.at ?? session.lastMessage?.at ?? session.openedAt;
-        const { id, username } = session.customer;
-        const identity = match === 'customer' ? [username && `@${username}`, `ID ${id}`] : [];
-        return h('li', h('a', {
-            href: `#/${state.route.area}/${session.id}`, title: full(at),
-            onclick: () => node.close(),
-        }, h('strong', { dir: 'auto' }, session.customer.name), ' ', since(at),
-        h('span.text', { dir: 'auto' }, said),
-        h('span.tags', [...identity, project(session.project).name, session.owner?.name,
-            ...session.tags ?? []].filter(Boolean).join(' · '))));
+    function showFilters(isShown) {
+        filters?.node.remove();
+        filters = isShown ? openFilters(update) : null;
+        if (filters) node.prepend(filters.node);
+        set(toggle, { 'aria-expanded': String(isShown) });
+        update();
     }
 
-    const form = h('form.search', {
-        onsubmit: (event) => {
-            event.preventDefault();
-            query = new URLSearchParams();
-            for (const [name, input] of Object.entries(inputs)) {
-                const value = DATES[name]?.(input.value) ?? input.value.trim();
-                if (value) query.set(name, value);
-            }
-            cursor = null;
-            rows.replaceChildren();
-            load();
-        },
-    }, field('Words', inputs.text), field('Status', inputs.status), field('Tag', inputs.tag),
-    projects.length > 1 && field('Project', inputs.project), field('Agent', inputs.agent), links,
-    field('From', inputs.from), field('To', inputs.to),
-    h('button.primary', { type: 'submit' }, 'Search'));
-    const node = dialog('Search', form, said, rows, more);
-    node.classList.add('wide');
-    if (words) form.requestSubmit();
-    else inputs.text.focus();
+    function clear() {
+        input.value = '';
+        showFilters(false);
+    }
+
+    function keyed(event) {
+        if (event.altKey || event.ctrlKey || event.metaKey) return;
+        const links = [...groups.querySelectorAll('a')];
+        const at = links.indexOf(event.target);
+        if (event.key === 'Escape' && (current || filters)) {
+            input.focus();
+            clear();
+        } else if (!current) return;
+        else if (event.key === 'ArrowDown') (links[at + 1] ?? event.target).focus();
+        else if (event.key === 'ArrowUp') (links[at - 1] ?? input).focus();
+        else if (event.key === 'Enter' && event.target === input) {
+            if (links.length) links[0].click();
+            else update();
+        } else return;
+        event.preventDefault();
+    }
+
+    function draw() {
+        if (current && current.project !== state.project) update();
+        node.hidden = !current && !filters;
+        results.hidden = !current;
+        const rows = current ? grouped(current) : [];
+        reconcile(groups, rows, (row) => (row.found ? result(row) : heading(row)));
+        if (!current) return false;
+        const { isLoading, next, problem } = current;
+        const count = rows.filter((row) => row.found).length;
+        setText(status, isLoading ? t('search.searching') : problem ? ''
+            : count || next ? t(next ? 'search.countSoFar' : 'search.count', { count })
+                : t('search.nothing'));
+        reconcile(foot, [{ key: 'foot', stamp: `${problem?.title} ${Boolean(next)}` }], () => (
+            problem ? trouble(problem, () => load(current))
+                : h('div', next && h('button.quiet', {
+                    type: 'button', onclick: () => load(current),
+                }, t('common.loadMore')))));
+        return true;
+    }
+
+    return { node, draw, update, clear, toggleFilters: () => showFilters(!filters) };
+}
+
+const searchTexts = new WeakMap();
+
+function searchText(each) {
+    if (!searchTexts.has(each)) {
+        const { name, username } = each.customer;
+        const texts = [name, username, each.source?.name, ...each.tags ?? []];
+        searchTexts.set(each, folded(texts.join(' ')));
+    }
+    return searchTexts.get(each);
+}
+
+/** Customers of loaded sessions. They appear at once, and match any part of a name, link or tag. */
+function loadedMatches(words) {
+    const found = [];
+    for (const each of words.length ? listed('all') : []) {
+        if (!words.every((word) => searchText(each).includes(word))) continue;
+        if (found.push({ session: each, match: 'customer' }) === LOADED_MATCHES) break;
+    }
+    return found;
+}
+
+/** Headings and results, with each customer once and without sessions that the agent has lost. */
+function grouped({ found: all, words }) {
+    const groups = { customer: new Map(), text: new Map(), session: new Map() };
+    for (const found of all) {
+        const each = session(found.session.id) ?? found.session;
+        if (state.gone.has(each.id) || (isErased(each) && !isErased(found.session))) continue;
+        const group = found.match ?? 'session';
+        const key = group === 'customer' ? `customer ${each.project} ${each.customer.id}`
+            : `${group} ${each.id} ${found.item?.ordinal}`;
+        const isOpen = each.id === state.route.id;
+        const stamp = [each.id, each.version, isOpen, state.route.area, words].join();
+        if (!groups[group].has(key)) {
+            groups[group].set(key, { key, stamp, found, each, words, isOpen });
+        }
+    }
+    return Object.entries(groups).flatMap(([key, rows]) => (
+        rows.size ? [{ key, stamp: '' }, ...rows.values()] : []));
+}
+
+const heading = ({ key }) => h('h2', t(`search.group.${key}`));
+
+function result({ found: { match, item }, each, words, isOpen }) {
+    const { id, name, username } = each.customer;
+    const message = match === 'text' ? item : null;
+    const identity = [username && `@${username}`, t('search.customerID', { id })];
+    const text = message ? summary(message)
+        : match ? identity.filter(Boolean).join(' · ') : each.lastMessage?.text ?? '';
+    const details = [
+        standingOf(each), state.me.projects.length > 1 && project(each.project).name,
+        each.source?.name, ...each.tags ?? [],
+    ].filter(Boolean).join(' · ');
+    const marked = (value) => highlighted(value, message ? [] : words);
+    return h('a.result',
+        { href: `#/${state.route.area}/${each.id}`, 'aria-current': isOpen && 'true' },
+        face(name, id),
+        h('span.lines',
+            h('span.top', h('strong', { dir: 'auto' }, marked(name)),
+                since(message?.at ?? each.lastMessage?.at ?? each.openedAt)),
+            h('span.excerpt', { dir: 'auto' }, highlighted(text, words)),
+            h('span.about-result', marked(details))));
 }
 
 function summary(item) {
     return item.text || [enclosureName(item), item.contact?.phoneNumber].filter(Boolean).join(' ');
-}
-
-/** Letters without a decomposition, and the letters that people type instead. */
-const VARIANTS = {
-    ß: 'ss', æ: 'ae', œ: 'oe', ı: 'i', ł: 'l', đ: 'd', ø: 'o', ς: 'σ',
-    '\u0629': '\u0647', '\u0649': '\u064a', '\u06cc': '\u064a', '\u06a9': '\u0643',
-};
-const OPTIONAL = /(?=\p{M})[\u0300-\u06ff]|\u0640|\p{Default_Ignorable_Code_Point}/gu;
-
-/** A text without case, accents and common letter variants, for filtering a loaded list. */
-export function folded(text) {
-    const bare = text.normalize('NFKD').toLowerCase().replace(OPTIONAL, '').normalize('NFC');
-    return Array.from(bare, (letter) => VARIANTS[letter] ?? letter).join('');
-}
-
-/** Days as the moments at which they begin here; the last one is searched, too. */
-const DATES = {
-    from: (day) => dayAt(day, 0),
-    to: (day) => dayAt(day, 1),
-};
-
-function dayAt(day, later) {
-    if (!day) return '';
-    const [year, month, date] = day.split('-').map(Number);
-    return new Date(year, month - 1, date + later).toISOString();
-}
-
-/** Lets managers choose among the links; nobody else knows them. */
-async function offerLinks(choice, node) {
-    const isManager = state.me.agent.isAdmin
-        || state.me.projects.some((each) => each.permissions.includes('manage'));
-    if (!isManager) return;
-    // Without them the other fields still search.
-    const found = await get('/links').then(({ data }) => itemsIn(data), () => []);
-    choice.append(...found.map((each) => h('option', { value: each.id }, each.name)));
-    node.hidden = !found.length;
-}
-
-function allTags() {
-    return [...new Set(state.me.projects.flatMap((each) => each.tags ?? []))];
 }

@@ -1,12 +1,15 @@
 // Brings what the page shows: lists, conversations, and the live events that keep them current.
 
 import { call, get, newKey, post, probe } from '../lib/api.js';
+import { loadCounts } from './counts.js';
+import { t } from '../lib/i18n.js';
 import { Live } from './live.js';
 import { alertOf } from '../lib/notice.js';
-import { counted, inTurn, loadList } from './sessions.js';
+import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
-    LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, changed, forgetSession,
-    isAlerted, isIdle, isMine, itemsOf, newer, session, state, talk,
+    LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
+    clearSessions, dropSessionsBefore, forgetSession, isAlerted, isIdle, isMine, itemsOf, newer,
+    session, state, talk,
 } from './store.js';
 
 const PAGE = 50;
@@ -25,13 +28,23 @@ export function whenArrived(callback) {
     onArrival = callback;
 }
 
-/** Loads who we are and the lists that need attention, then follows the log. */
+/** Loads the account, the first rows and the counts in one round trip, then follows the log. */
 export async function begin() {
-    const { data, index } = await get('/me');
+    const { project } = state;
+    const names = LISTS.filter((name) => name === 'mine' || name === state.route.area);
+    const [{ data, index }, ...indexes] = await Promise.all([
+        get('/me'), ...names.map((name) => loadList(name)), loadCounts(),
+    ]).catch((problem) => {
+        clearSessions();
+        throw problem;
+    });
     absorbMe(data);
-    const indexes = await Promise.all(counted().map((name) => loadList(name)));
+    // The remembered project is no longer one of this agent's.
+    if (state.project !== project) names.filter((name) => name !== 'mine').forEach(beginList);
     live = new Live({ message: received, state: linked, probe: check });
     live.start(Math.min(index, ...indexes.filter(Number.isFinite)));
+    loadRestOfMine();
+    for (const name of watched()) if (!names.includes(name)) loadList(name);
 }
 
 /** Stops following. */
@@ -112,7 +125,7 @@ export async function loadOlder(id) {
     try {
         await loadHistory(one, { before: one.next });
     } catch (problem) {
-        alertOf(problem, 'Older messages were not loaded');
+        alertOf(problem, t('list.olderNotLoaded'));
     } finally {
         loaded(one);
     }
@@ -184,8 +197,10 @@ function sessionChanged(session, index) {
     const { before } = told;
     if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
     if (isMine(session)) {
-        if (!before || !isMine(before)) onArrival('assigned', session);
-        else if (session.unread > before.unread) onArrival('message', session);
+        // While pages of the agent's own list are missing, an unknown session need not be new.
+        const isNew = before ? !isMine(before) : !state.lists.mine.next;
+        if (isNew) onArrival('assigned', session);
+        else if (session.unread > (before?.unread ?? 0)) onArrival('message', session);
     }
     const isTurned = before?.state !== session.state || before?.owner?.id !== session.owner?.id;
     if (session.id === state.route.id && isTurned) refreshBlockers();
@@ -195,13 +210,15 @@ function sessionChanged(session, index) {
 const refresh = inTurn(async () => {
     const me = live ? await readMe() : NaN;
     if (!live) return;
-    // The open one stays until it is read again: somebody may be writing there.
-    for (const id of [...state.sessions.keys()]) {
-        if (id !== state.route.id) state.sessions.delete(id);
-    }
     const isBegun = ({ isLoaded, isLoading, problem }) => isLoaded || isLoading || problem;
-    const names = LISTS.filter((each) => counted().includes(each) || isBegun(state.lists[each]));
-    const indexes = [me, ...await Promise.all(names.map((name) => loadList(name)))];
+    const names = LISTS.filter((each) => watched().includes(each) || isBegun(state.lists[each]));
+    const indexes = [me, ...await Promise.all([
+        ...names.map((name) => loadList(name)), loadCounts(),
+    ])];
+    await loadRestOfMine();
+    // The old rows stayed until now, so the list did not flicker. The open session stays until it
+    // is read again: somebody may be writing there.
+    dropSessionsBefore(Math.min(...indexes.filter(Number.isFinite)));
     if (indexes.every(Number.isFinite)) live?.didRead(Math.min(...indexes));
     for (const [id, one] of state.talks) {
         if (id !== state.route.id && isIdle(one)) state.talks.delete(id);

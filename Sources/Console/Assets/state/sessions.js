@@ -1,13 +1,16 @@
 // Brings the lists of sessions, page by page.
 
 import { get } from '../lib/api.js';
-import { LISTS, absorbSession, beginList, changed, manages, state } from './store.js';
+import {
+    LISTS, absorbSession, beginList, changed, keyAfterPage, listChanged, manages, state,
+} from './store.js';
 
-/** Pages without a session that one sees, after which the agent is asked whether to go on. */
-const EMPTY_PAGES = 20;
+/** The first page is small so that rows appear early; the others have the API's largest size. */
+const FIRST_PAGE = 50;
+const NEXT_PAGE = 200;
 
-/** The lists that need attention: their numbers are shown beside every other. */
-export const counted = () => (manages() ? ['mine', 'waiting', 'alerted'] : ['mine', 'waiting']);
+/** The lists that are loaded even while hidden, to tell new sessions and alerts from known ones. */
+export const watched = () => (manages() ? ['mine', 'alerted'] : ['mine']);
 
 /** Narrows the lists to a project; an empty id is all of them. */
 export function chooseProject(id) {
@@ -15,7 +18,7 @@ export function chooseProject(id) {
     localStorage.setItem('project', id);
     for (const name of LISTS.filter((each) => each !== 'mine')) {
         // The others are read when they are shown.
-        if (counted().includes(name)) loadList(name);
+        if (watched().includes(name)) loadList(name);
         else beginList(name);
     }
     changed();
@@ -49,33 +52,32 @@ export async function loadList(name, { more = false } = {}) {
     if (list.isLoading) return NaN;
     list.isLoading = true;
     list.problem = null;
-    changed();
+    listChanged();
     try {
-        let cursor = more ? list.next : null;
-        let first = Infinity;
-        let [pages, found] = [0, 0];
-        do {
-            const query = new URLSearchParams({ list: name });
-            if (name !== 'mine' && state.project) query.set('project', state.project);
-            if (cursor) query.set('cursor', cursor);
-            const { data, index } = await get(`/sessions?${query}`);
-            if (state.lists[name] !== list) return NaN;
-            first = Math.min(first, Number(data.index ?? index));
-            for (const each of data.items) absorbSession(each, Number(data.index ?? index));
-            cursor = data.next;
-            pages += 1;
-            found += data.items.length;
-            // One's own sessions are counted, so all of them are wanted; there are few. Of the
-            // others one may see none on a page, and some on the next.
-        } while (cursor && (name === 'mine' || (!found && pages < EMPTY_PAGES)));
-        list.next = cursor;
+        const query = new URLSearchParams({ list: name, limit: more ? NEXT_PAGE : FIRST_PAGE });
+        if (name !== 'mine' && state.project) query.set('project', state.project);
+        if (more && list.next) query.set('cursor', list.next);
+        const { data } = await get(`/sessions?${query}`);
+        if (state.lists[name] !== list) return NaN;
+        for (const each of data.items) absorbSession(each, Number(data.index));
+        list.next = data.next;
+        if (!data.next) list.end = null;
+        else if (data.items.length) list.end = keyAfterPage(name, data.items.at(-1));
         list.isLoaded = true;
-        return first;
+        return Number(data.index);
     } catch (problem) {
         list.problem = problem;
         return NaN;
     } finally {
         list.isLoading = false;
-        changed();
+        listChanged();
+    }
+}
+
+/** Loads the remaining pages of the agent's own sessions, which the console sorts differently. */
+export async function loadRestOfMine() {
+    const list = state.lists.mine;
+    while (state.lists.mine === list && list.next) {
+        if (Number.isNaN(await loadList('mine', { more: true }))) return;
     }
 }

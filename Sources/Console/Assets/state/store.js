@@ -1,6 +1,10 @@
 // What the page knows. Every object remembers the log index it is from, so that answers and live
 // events may arrive in any order: the newer wins.
 
+import { t } from '../lib/i18n.js';
+import { ReadMarks } from './seen.js';
+import { SortedSessions } from './sorted.js';
+
 /** The lists of sessions, in the order of their keys 1 to 5; the last is for managers. */
 export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted'];
 
@@ -10,17 +14,27 @@ export const state = {
     agents: new Map(),
     sessions: new Map(),
     lists: emptyLists(),
+    counts: emptyCounts(),
     talks: new Map(),
     gone: new Map(),
     project: localStorage.getItem('project') ?? '',
     route: { area: 'mine', id: null, part: null },
     link: 'connecting',
     isReadOnly: false,
-    seen: new Map(),
+    seen: new ReadMarks(listChanged),
 };
 
+/** The sorted lists by name and project. Each is built on first use and then kept current. */
+const orders = new Map();
+
+/** `end` is the sort key up to which the list has no gap; null if it has none at all. */
 function emptyList() {
-    return { isLoaded: false, isLoading: false, next: null, problem: null };
+    return { isLoaded: false, isLoading: false, next: null, end: null, problem: null };
+}
+
+/** `outdatedAt` is the log index at which a session last may have entered or left a list. */
+function emptyCounts() {
+    return { items: null, index: 0, outdatedAt: 0 };
 }
 
 function emptyLists() {
@@ -36,29 +50,48 @@ export function beginList(name) {
 /** Forgets everything that belongs to who was signed in. */
 export function reset() {
     state.me = null;
-    const { agents, sessions, talks, gone, seen } = state;
-    for (const map of [agents, sessions, talks, gone, seen]) map.clear();
-    state.lists = emptyLists();
+    const { agents, talks, seen } = state;
+    for (const map of [agents, talks, seen]) map.clear();
+    clearSessions();
     state.link = 'connecting';
     state.isReadOnly = false;
 }
 
+/** Empties the session lists and discards the responses that are under way. */
+export function clearSessions() {
+    for (const map of [state.sessions, state.gone, orders]) map.clear();
+    state.lists = emptyLists();
+    state.counts = emptyCounts();
+}
+
 const watchers = new Set();
 let isAnnounced = false;
+let isListOnly = true;
 
-/** Calls back once per turn in which something changed; gives the way to stop. */
+/**
+ * Calls back once per turn in which something changed; gives the way to stop. The callback gets
+ * `{ isListOnly }`, which is true if no change concerns the open session or its customer.
+ */
 export function watch(callback) {
     watchers.add(callback);
     return () => watchers.delete(callback);
 }
 
-/** Says that something changed. A microtask, because a hidden page draws no frames. */
+/** Says that something changed. */
 export function changed() {
+    isListOnly = false;
+    listChanged();
+}
+
+/** Says that only the session lists changed. A microtask, because a hidden page draws no frames. */
+export function listChanged() {
     if (isAnnounced) return;
     isAnnounced = true;
     queueMicrotask(() => {
+        const scope = { isListOnly };
         isAnnounced = false;
-        watchers.forEach((callback) => callback());
+        isListOnly = true;
+        for (const callback of watchers) callback(scope);
     });
 }
 
@@ -71,6 +104,9 @@ export function absorbMe(me) {
     const projects = [...others.map((each) => ({ ...each, index })), ...told]
         .sort((a, b) => Number(a.id) - Number(b.id));
     state.me = { ...me, projects };
+    state.seen.open(me.agent.id);
+    // Permissions decide which sessions a list includes.
+    orders.clear();
     for (const project of me.projects) project.members?.forEach(absorbAgent);
     absorbAgent(me.agent);
     if (!projects.some((project) => project.id === state.project)) state.project = '';
@@ -84,6 +120,7 @@ export function absorbProject(project, index) {
     if (projects[at]?.index > index) return;
     projects.splice(at < 0 ? projects.length : at, 1, { ...project, index });
     project.members.forEach(absorbAgent);
+    orders.clear();
     changed();
 }
 
@@ -106,12 +143,36 @@ export function absorbSession(session, index) {
     // A list that was asked for before it went may arrive after the word that it is gone.
     if (state.gone.get(session.id) > index) return null;
     state.gone.delete(session.id);
-    if (isErased(session)) session.customer.name = 'Erased customer';
+    if (isErased(session)) session.customer.name = t('list.erasedCustomer');
     state.sessions.set(session.id, { session, index });
+    const before = known?.session ?? null;
+    for (const order of orders.values()) order.replace(before, session);
+    if (!before || standing(before) !== standing(session)) outdateCounts(index);
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
+    if (concernsOpenSession(session)) changed();
+    else listChanged();
+    return { before };
+}
+
+/** The fields that decide which lists include a session. */
+const standing = (each) => `${each.state} ${each.owner?.id} ${each.isAlerted}`;
+
+function outdateCounts(index) {
+    if (index > state.counts.outdatedAt) state.counts.outdatedAt = index;
+}
+
+function concernsOpenSession({ id, customer }) {
+    return id === state.route.id || customer.id === session(state.route.id)?.customer.id;
+}
+
+/** Drops the sessions that were last confirmed before a log index, except the open one. */
+export function dropSessionsBefore(index) {
+    for (const [id, known] of state.sessions) {
+        if (known.index < index && id !== state.route.id) state.sessions.delete(id);
+    }
+    orders.clear();
     changed();
-    return { before: known?.session ?? null };
 }
 
 /** Sessions of which is remembered when they went. */
@@ -119,7 +180,9 @@ const KEPT_GONE = 2000;
 
 /** Forgets a session that this agent no longer sees, as of a log index if one is known. */
 export function forgetSession(id, index) {
+    for (const order of orders.values()) order.replace(session(id), null);
     state.sessions.delete(id);
+    outdateCounts(index);
     if (index) state.gone.set(id, index);
     if (state.gone.size > KEPT_GONE) state.gone.delete(state.gone.keys().next().value);
     const talk = state.talks.get(id);
@@ -168,24 +231,48 @@ const belongs = {
     alerted: isAlerted,
 };
 
-const lastAt = (each) => each.lastMessage?.at ?? each.openedAt;
-const waitedFrom = (each) => each.waitingSince ?? lastAt(each);
-const oldestFirst = (a, b) => waitedFrom(a).localeCompare(waitedFrom(b));
-const newestFirst = (a, b) => lastAt(b).localeCompare(lastAt(a));
+const lastAt = (each) => Date.parse(each.lastMessage?.at ?? each.openedAt);
+const activeAt = (each) => Math.max(lastAt(each), Date.parse(each.openedAt));
+const queueKey = (each) => [0, Date.parse(each.waitingSince ?? each.openedAt), Number(each.id)];
+const activityKey = (each) => [1, -activeAt(each), -Number(each.id)];
+const ownKey = (each) => (
+    isUnanswered(each) ? [0, lastAt(each), Number(each.id)] : activityKey(each));
 
-/** The sessions of a list: those who wait longest first, the rest by their last message. */
-export function listed(name, { everywhere = false } = {}) {
-    const found = [];
-    for (const { session: each } of state.sessions.values()) {
-        if (!everywhere && state.project && each.project !== state.project) continue;
-        if (belongs[name](each)) found.push(each);
+/**
+ * A list as `SortedSessions`, within the chosen project or `everywhere`. Sessions that wait, in the
+ * queue or for this agent's reply, come first and longest wait first; the others by last activity.
+ */
+export function orderOf(name, { everywhere = false } = {}) {
+    const only = everywhere ? '' : state.project;
+    const id = `${name} ${only}`;
+    if (!orders.has(id)) {
+        orders.set(id, new SortedSessions(
+            Array.from(state.sessions.values(), (known) => known.session),
+            (each) => (!only || each.project === only) && belongs[name](each),
+            { mine: ownKey, waiting: queueKey }[name] ?? activityKey));
     }
-    if (name === 'waiting' || name === 'alerted') return found.sort(oldestFirst);
-    if (name !== 'mine') return found.sort(newestFirst);
-    return [
-        ...found.filter(isUnanswered).sort(oldestFirst),
-        ...found.filter((each) => !isUnanswered(each)).sort(newestFirst),
-    ];
+    return orders.get(id);
+}
+
+/** The known sessions of a list, in order. Callers must not change the array. */
+export const listed = (name, options) => orderOf(name, options).sessions;
+
+/** How many of the agent's own sessions need a reply. */
+export const unansweredCount = (options) => orderOf('mine', options).countBefore([1, -Infinity, 0]);
+
+/** The sort key just past a page of the API that ends with this session. */
+export function keyAfterPage(name, last) {
+    if (name === 'mine') return null;
+    // The API returns the other lists by ID, which follows the time of opening.
+    if (name !== 'waiting') return [1, -Date.parse(last.openedAt), Infinity];
+    const [group, since, id] = queueKey(last);
+    return [group, since, id + 1];
+}
+
+/** How many sessions of a list to show: those beyond the loaded pages would follow a gap. */
+export function shownCount(name) {
+    const { end } = state.lists[name];
+    return end ? orderOf(name).countBefore(end) : listed(name).length;
 }
 
 /** A conversation: its items by ordinal, what the server says about it, and what we are sending. */

@@ -1,0 +1,45 @@
+// Finds a query's words in a text, ignoring case, accents and common letter variants.
+
+import { h } from '../lib/dom.js';
+
+/** Letters without a decomposition, and the letters that people type instead. */
+const VARIANTS = {
+    ß: 'ss', æ: 'ae', œ: 'oe', ı: 'i', ł: 'l', đ: 'd', ø: 'o', ς: 'σ',
+    '\u0629': '\u0647', '\u0649': '\u064a', '\u06cc': '\u064a', '\u06a9': '\u0643',
+};
+const OPTIONAL = /(?=\p{M})[\u0300-\u06ff]|\u0640|\p{Default_Ignorable_Code_Point}/gu;
+const CHARACTERS = new Intl.Segmenter();
+/** The characters that an excerpt keeps before its first match, and in all. */
+const LEAD = 24;
+const EXCERPT = 200;
+
+/** A text without case, accents and common letter variants. */
+export function folded(text) {
+    const bare = text.normalize('NFKD').toLowerCase().replace(OPTIONAL, '').normalize('NFC');
+    return Array.from(bare, (letter) => VARIANTS[letter] ?? letter).join('');
+}
+
+/** The folded words of a query. */
+export const wordsOf = (query) => folded(query).match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+
+/** A text as children with `<mark>` around the words. A long text starts near the first match. */
+export function highlighted(text, words) {
+    const characters = Array.from(CHARACTERS.segment(text), ({ segment }) => segment);
+    const pieces = characters.map(folded);
+    const owners = pieces.flatMap((piece, at) => Array(piece.length).fill(at));
+    const plain = pieces.join('');
+    const isMarked = characters.map(() => false);
+    for (const word of words) {
+        for (let at = plain.indexOf(word); at >= 0; at = plain.indexOf(word, at + word.length)) {
+            isMarked.fill(true, owners[at], owners[at + word.length - 1] + 1);
+        }
+    }
+    const first = isMarked.indexOf(true);
+    const start = first > 2 * LEAD ? first - LEAD : 0;
+    const runs = start ? [{ text: '…', isMarked: false }] : [];
+    for (let at = start; at < Math.min(characters.length, start + EXCERPT); at++) {
+        if (runs.at(-1)?.isMarked === isMarked[at]) runs.at(-1).text += characters[at];
+        else runs.push({ text: characters[at], isMarked: isMarked[at] });
+    }
+    return runs.map((run) => (run.isMarked ? h('mark', run.text) : run.text));
+}

@@ -1,0 +1,90 @@
+// The content of one row of the session list.
+
+import { face, h, icon } from '../lib/dom.js';
+import { since } from '../lib/format.js';
+import { parts, t } from '../lib/i18n.js';
+import { isAlerted, isMine, isUnanswered, project, state } from '../state/store.js';
+import { said } from '../lib/words.js';
+
+const MOST_ON_BADGE = 99;
+const DRAFT_PREVIEW = 120;
+const DAY = 86_400_000;
+
+/** Everything that a row shows. A row is redrawn when one of these values changes. */
+export function rowModel(each, area) {
+    const isOpen = each.id === state.route.id;
+    const isForMe = isMine(each) || each.state === 'unassigned';
+    const hasProjects = state.me.projects.length > 1 && !state.project;
+    return {
+        each,
+        area,
+        isOpen,
+        isUnread: isForMe && isUnanswered(each) && state.seen.get(each.id) !== each.lastMessage?.at,
+        hasAlert: isAlerted(each),
+        draft: isOpen ? '' : state.talks.get(each.id)?.draft.trim().slice(0, DRAFT_PREVIEW) ?? '',
+        projectName: hasProjects ? project(each.project).name : '',
+    };
+}
+
+/** Fills a row's link. The link itself stays, and with it the focus and a click under way. */
+export function fillRow(link, model) {
+    const { each, area, isOpen, isUnread } = model;
+    const { customer, lastMessage } = each;
+    link.className = isUnread ? 'session fresh' : 'session';
+    link.setAttribute('href', `#/${area}/${each.id}`);
+    link.ariaCurrent = isOpen ? 'true' : null;
+    link.replaceChildren(
+        face(customer.name, customer.id),
+        h('span.lines',
+            h('span.top',
+                h('strong', { dir: 'auto' }, customer.name),
+                each.waitingSince ? waitingTime(each.waitingSince)
+                    : since(lastMessage?.at ?? each.openedAt)),
+            h('span.preview-line', h('span.text', { dir: 'auto' }, preview(model)), badge(model)),
+            labels(model)));
+}
+
+function waitingTime(at) {
+    // After a day, `since` shows a date instead of a duration.
+    const key = Date.now() - Date.parse(at) < DAY ? 'list.waitingFor' : 'list.waitingSince';
+    return h('span.waits', parts(key, { time: since(at) }));
+}
+
+function preview({ each: { lastMessage: last }, draft }) {
+    if (draft) return [h('i.draft', t('list.draft')), ' ', draft];
+    if (!last) return t('list.noMessage');
+    return [
+        last.from === 'agent' && [icon('back'), h('span.unseen', t('list.agentReply'), ' ')],
+        last.forwarded && [h('i', t('list.forwarded')), ' '],
+        last.summary ? h('i', last.text) : said(last),
+    ];
+}
+
+function badge({ each, isUnread }) {
+    if (!isUnanswered(each)) return null;
+    const count = each.unread;
+    const shown = count > MOST_ON_BADGE ? `${MOST_ON_BADGE}+` : count;
+    return [
+        h('span.unread', { 'aria-hidden': 'true' }, shown),
+        h('span.unseen', t(isUnread ? 'list.unread' : 'list.unanswered', { count })),
+    ];
+}
+
+/** A session's state or owner, for lists that mix them. */
+export function standingOf(each) {
+    if (each.state === 'completed') return t('list.tab.completed');
+    if (each.state === 'unassigned') return t('list.unassigned');
+    return isMine(each) ? t('list.assignedToYou') : each.owner?.name;
+}
+
+function labels({ each, area, hasAlert, projectName }) {
+    const standing = (area === 'all' || area === 'alerted') && standingOf(each);
+    const found = [
+        hasAlert && h('span.alerted', t('list.tab.alerted')),
+        standing && h('span', standing),
+        projectName && h('span', projectName),
+        each.source?.name && h('span', icon('link'), each.source.name),
+        ...(each.tags ?? []).map((tag) => h('span.label-tag', tag)),
+    ].filter(Boolean);
+    return found.length > 0 && h('span.tags', found);
+}

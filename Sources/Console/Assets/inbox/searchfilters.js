@@ -1,0 +1,53 @@
+// The filters of the search: status, tag, agent, magic link and dates.
+
+import { get, itemsIn } from '../lib/api.js';
+import { field, select } from '../lib/dialog.js';
+import { h } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { manages, state } from '../state/store.js';
+
+/** Builds the filters. Returns { node, values }, where `values` returns the API parameters. */
+export function openFilters(onchange) {
+    const any = ['', t('search.any')];
+    const tags = new Set(state.me.projects.flatMap((each) => each.tags ?? []));
+    const inputs = {
+        status: select([any, ['unassigned', t('list.tab.waiting')],
+            ['assigned', t('search.assigned')], ['completed', t('list.tab.completed')]], ''),
+        tag: select([any, ...[...tags].map((tag) => [tag, tag])], ''),
+        agent: select([any, ...[...state.agents.values()].map((each) => [each.id, each.name])
+            .sort((a, b) => a[1].localeCompare(b[1]))], ''),
+        link: select([any], ''),
+        from: h('input', { type: 'date', max: '9999-12-31' }),
+        to: h('input', { type: 'date', max: '9999-12-31' }),
+    };
+    const links = field(t('search.link'), inputs.link);
+    links.hidden = true;
+    if (manages()) offerLinks(inputs.link, links);
+    return {
+        node: h('div.search-filters',
+            { role: 'group', 'aria-label': t('search.filters'), onchange },
+            field(t('range.from'), inputs.from), field(t('range.to'), inputs.to),
+            field(t('common.status'), inputs.status), field(t('search.tag'), inputs.tag),
+            field(t('common.agent'), inputs.agent), links),
+        values: () => Object.fromEntries(Object.entries(inputs).filter(([, input]) => input.value)
+            .map(([name, { value }]) => [name, DATES[name]?.(value) ?? value])),
+    };
+}
+
+/** Days as the moments at which they begin in the browser's zone. The last day is included. */
+const DATES = {
+    from: (day) => dayAt(day, 0),
+    to: (day) => dayAt(day, 1),
+};
+
+function dayAt(day, later) {
+    const [year, month, date] = day.split('-').map(Number);
+    return new Date(year, month - 1, date + later).toISOString();
+}
+
+async function offerLinks(choice, node) {
+    // The other filters work without the links.
+    const found = await get('/links').then(({ data }) => itemsIn(data), () => []);
+    choice.append(...found.map((each) => h('option', { value: each.id }, each.name)));
+    node.hidden = !found.length;
+}

@@ -1,0 +1,41 @@
+// The dialog that lists the keyboard shortcuts.
+
+import { dialog } from '../lib/dialog.js';
+import { h, loadStyles } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { choice, choose } from '../lib/theme.js';
+import { SHORTCUTS } from './conversation/toolbar.js';
+
+await loadStyles('/assets/inbox/shortcuts.css');
+
+/** Shows the dialog. `alt` returns the label of a key with the platform's modifier. */
+export function showShortcuts(alt) {
+    if (document.querySelector('dialog[open]')) return;
+    const single = h('input', {
+        type: 'checkbox', checked: choice('shortcuts') === 'yes',
+        onchange: () => choose('shortcuts', single.checked ? 'yes' : 'no'),
+    });
+    dialog(t('keys.title'), h('div.shortcut-groups',
+        group(t('keys.navigation'), [
+            [alt('j'), t('keys.next')], [alt('k'), t('keys.previous')],
+            [alt('1…5'), t('keys.tabs')], [alt('s'), t('search.label')],
+            [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
+            [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
+        ]),
+        group(t('keys.formatting'), SHORTCUTS),
+        group(t('keys.session'), [
+            [alt('c'), t('keys.claim')], [alt('t'), t('keys.transfer')],
+            [alt('b'), t('keys.unassign')], [alt('e'), t('keys.complete')],
+            [alt('o'), t('keys.reopen')],
+        ]),
+        group(t('keys.list'), [
+            ['Esc', t('keys.toList')], [['↓', 'J'], t('keys.down')], [['↑', 'K'], t('keys.up')],
+            [['Home', 'End'], t('keys.ends')], ['Enter', t('keys.open')],
+        ])),
+    h('label.check', single, t('keys.single'))).classList.add('shortcuts');
+}
+
+function group(title, entries) {
+    return h('section', h('h3', title), h('dl', entries.map(([keys, name]) => h('div',
+        h('dt', name), h('dd', [keys].flat().map((key) => h('kbd', key)))))));
+}

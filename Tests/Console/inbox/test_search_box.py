@@ -1,0 +1,51 @@
+"""The search box above the session list."""
+
+from accessibility import violations
+from driver.waiting import wait_until
+from playwright.sync_api import expect
+from steps import tell_desk
+
+
+def test_a_search_finds_customers_and_messages_and_leads_to_their_session(office):
+    office.add_agent("Ana")
+    tell_desk(office, tags=["vip"])
+    page = office.desk_of("Ana")
+    for name, text in [("Marta Kowalska", "我想申请退款"), ("Tiền Okafor", "Hello"),
+                       ("Li Na", "退款还没有到"), ("Zoe Maar", "退款? " + "so " * 60 + "ask TIEN")]:
+        office.customer_writes(name, text)
+    wait_until("the index", lambda: office.admin.get("/api/v1/search", text="ask")["items"])
+    box, results = page.get_by_role("searchbox"), page.locator(".result")
+    page.keyboard.press("/")
+    expect(box).to_be_focused()
+    box.fill("tien")
+    expect(page.locator(".search-results h2")).to_have_text(["Customers", "Messages"])
+    expect(results.locator("mark")).to_have_text(["Tiền", "TIEN"])
+    expect(results.last.locator("mark")).to_be_in_viewport()
+    expect(page.locator(".rows")).to_be_hidden()
+
+    box.fill("退款")
+    expect(results.locator("mark")).to_have_text(["退款"] * 3)
+    page.get_by_role("button", name="Filters").click()
+    filters = page.get_by_role("group", name="Filters")
+    expect(results).to_have_count(3)
+    assert violations(page) == []
+    filters.get_by_label("Tag").select_option("vip")
+    expect(page.get_by_text("No results")).to_be_visible()
+    page.get_by_role("button", name="Filters").click()
+    expect(results).to_have_count(3)
+    box.press("ArrowDown")
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", name="Li Na", level=1)).to_be_visible()
+    expect(page.get_by_role("textbox", name="Reply", exact=True)).to_be_focused()
+
+    page.route("**/search?*", lambda route: route.abort(), times=1)
+    page.keyboard.press("Alt+s")
+    page.keyboard.type("hello")
+    page.locator(".list").get_by_role("button", name="Try again").click()
+    expect(results).to_contain_text("Tiền Okafor")
+    box.fill("?!")
+    expect(page.get_by_text("No results")).to_be_visible()
+    box.press("Escape")
+    expect(box).to_have_value("")
+    expect(page.locator(".session").first).to_be_visible()
