@@ -297,6 +297,48 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/session-counts:
+    get:
+      operationId: countSessions
+      tags: [sessions]
+      summary: Count sessions
+      description: >-
+        Returns the length of each list of `GET /api/v1/sessions` for every project of the caller. Only sessions that
+        are visible to the caller are counted.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The counts of all projects, in one page.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [index, items, next]
+                properties:
+                  index: {$ref: '#/components/schemas/Index'}
+                  next: {$ref: '#/components/schemas/Next'}
+                  items:
+                    type: array
+                    items:
+                      type: object
+                      required: [project, mine, waiting, completed, all, alerted]
+                      properties:
+                        project: {$ref: '#/components/schemas/ID'}
+                        mine: {type: integer, minimum: 0}
+                        waiting: {type: integer, minimum: 0}
+                        completed: {type: integer, minimum: 0}
+                        all: {type: integer, minimum: 0}
+                        alerted: {type: integer, minimum: 0}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/sessions/{id}:
     parameters:
       - {$ref: '#/components/parameters/ID'}

@@ -82,8 +82,8 @@ class Office:
             {"X-Telegram-Bot-Api-Secret-Token": SECRET})
 
     def session_of(self, user: int) -> dict:
-        """The customer's newest session, from the administrator's export."""
-        sessions = [s for s in self.admin.export_sessions() if s["customer"]["id"] == str(user)]
+        """The customer's newest session, as the administrator sees it."""
+        sessions = [s for s in self.admin.sessions("all") if s["customer"]["id"] == str(user)]
         return max(sessions, key=lambda session: int(session["id"]))
 
     def chat(self, user: int) -> list:

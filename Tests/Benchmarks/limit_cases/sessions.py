@@ -83,6 +83,12 @@ def list_sessions(world: World, op: Operation) -> None:
     op.over("201 sessions", query={"limit": 201})
 
 
+@case("countSessions")
+def count_sessions(world: World, op: Operation) -> None:
+    world.prepare("sessions")
+    op.worst("every project")
+
+
 @case("session")
 def session(world: World, op: Operation) -> None:
     op.worst("waiting, explained for 1,000 members", world.waiting_session()["id"])
