@@ -41,11 +41,4 @@ package enum Bootstrap {
         guard readings.map({ SHA256.hash($0) }).contains(SHA256.hash(typed)) else { return [] }
         return readings.filter { $0 != typed }
     }
-
-    /// Prints a password that was made here, once, for the person at the terminal.
-    static func announce(login: String, password: String, url: String) {
-        print("Sign in at \(url) as \(login) with the password \(password)")
-        print("The password is shown only once. Change it in the console.")
-        fflush(nil)
-    }
 }

@@ -70,7 +70,7 @@ extension APIServer {
     }
 
     /// Identifies an attempt's network within its account, without revealing the address.
-    private func networkHash(of attempt: PasswordGate.Attempt) -> UInt64 {
+    func networkHash(of attempt: PasswordGate.Attempt) -> UInt64 {
         var writer = ByteWriter()
         writer.text("sign-in")
         writer.text(attempt.login)
@@ -79,7 +79,7 @@ extension APIServer {
     }
 
     /// Whether this login and address may try; who may not is answered here.
-    private func passesGate(_ attempt: PasswordGate.Attempt, _ exchange: Exchange) -> Bool {
+    func passesGate(_ attempt: PasswordGate.Attempt, _ exchange: Exchange) -> Bool {
         if passwordGate.verdict(on: attempt, now: loop.now) != .refused { return true }
         metrics.count(.signInsRefused)
         refuse(exchange, APIServer.tooManySignIns)
@@ -132,7 +132,7 @@ extension APIServer {
         finished()
     }
 
-    private func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
+    func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
         let isReplicated = node.level >= .third
         if !isReplicated { passwordGate.localNetworks[agent.id, default: .init()].add(network) }

@@ -1,140 +1,160 @@
-// Agents' accounts: create, deactivate, reset a password.
+// The Agents page: every account with its status, load and limits.
 
-import { again, pageHead, table } from './page.js';
-import { get, itemsIn, post, put } from '../lib/api.js';
-import { ask, field, formDialog } from '../lib/dialog.js';
-import { h, icon } from '../lib/dom.js';
-import { alertOf, tell } from '../lib/notice.js';
+import { listAll, matching, statusOf } from './agents/accounts.js';
+import { actionsFor, edit } from './agents/actions.js';
+import { invite } from './agents/invite.js';
+import { again, empty, pageHead, parameter, pill, setParameters } from './page.js';
+import { field, select } from '../lib/dialog.js';
+import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
+import { duration, number } from '../lib/format.js';
+import { locale, t } from '../lib/i18n.js';
 import { state } from '../state/store.js';
-import { presenceName } from '../lib/words.js';
+
+await loadStyles('/assets/admin/agents/agents.css');
+
+/** Milliseconds between reloads of the statuses. */
+const REFRESH = 5_000;
+/** Rows that are added at a time. */
+const ROWS = 100;
+
+const FILTERS = {
+    all: () => true,
+    online: (agent) => agent.isActive && agent.presence !== 'offline',
+    offline: (agent) => agent.isActive && agent.presence === 'offline',
+    invited: (agent) => agent.isActive && agent.hasChosenPassword === false,
+    deactivated: (agent) => !agent.isActive,
+};
+
+const collator = new Intl.Collator(locale);
+const activeFirst = (a, b) => b.isActive - a.isActive || collator.compare(a.name, b.name);
 
 /** Shows the accounts. */
 export async function openAgents(page) {
-    if (!state.me.agent.isAdmin) {
-        page.replaceChildren(pageHead('Agents', 'Accounts are kept by administrators.'));
-        return;
+    let agents = [];
+    let shown = ROWS;
+    let latest = 0;
+    const search = h('input', { type: 'search', value: parameter('q') ?? '', oninput: filtered });
+    const status = select(Object.keys(FILTERS).map((key) => [key, t(`agents.filter.${key}`)]),
+        Object.hasOwn(FILTERS, parameter('status')) ? parameter('status') : 'all',
+        { onchange: filtered });
+    const count = h('p.hint', { role: 'status' });
+    const body = h('tbody');
+    const box = h('div.tablebox.agents-table',
+        { role: 'region', 'aria-label': t('agents.table'), tabindex: '0' },
+        h('table', head(), body));
+    const nothing = empty(t('agents.noMatch'), t('agents.noMatchHint'));
+    const more = h('button.agents-more', {
+        type: 'button', onclick: () => { shown += ROWS; draw(); },
+    }, t('common.loadMore'));
+    const menu = h('div.agents-menu', { popover: true });
+    const done = () => again(load);
+    const current = (id) => agents.find((each) => each.id === id);
+
+    async function load() {
+        const turn = ++latest;
+        const loaded = await listAll('/agents');
+        if (turn !== latest || !state.me) return;
+        agents = loaded.sort(activeFirst);
+        draw();
     }
-    const draw = () => again(() => openAgents(page));
-    const agents = itemsIn((await get('/agents')).data);
+
+    function filtered() {
+        setParameters({ q: search.value, status: status.value === 'all' ? '' : status.value });
+        shown = ROWS;
+        draw();
+    }
+
+    function draw() {
+        const found = matching(agents, search.value).filter(FILTERS[status.value]);
+        const projects = projectNames();
+        const rows = found.slice(0, shown).map((agent) => {
+            const view = viewOf(agent, projects.get(agent.id) ?? []);
+            return { key: agent.id, stamp: JSON.stringify(view), view };
+        });
+        reconcile(body, rows, ({ key, view }) => row(view, {
+            onEdit: () => edit(current(key), done),
+            onMore: (event) => showMenu(event.currentTarget, current(key)),
+        }));
+        setText(count, t('agents.count', { count: found.length }));
+        box.hidden = !found.length;
+        nothing.hidden = found.length > 0;
+        more.hidden = found.length <= shown;
+    }
+
+    function showMenu(button, agent) {
+        menu.replaceChildren(...actionsFor(agent).map(([name, run]) => h('button', {
+            type: 'button',
+            onclick: () => {
+                menu.hidePopover();
+                run(agent, done, agents);
+            },
+        }, name)));
+        menu.showPopover();
+        const { top, bottom, right } = button.getBoundingClientRect();
+        const fitsBelow = bottom + menu.offsetHeight + 8 < innerHeight;
+        menu.style.top = `${fitsBelow ? bottom + 4 : top - menu.offsetHeight - 4}px`;
+        menu.style.left = `${Math.max(8, right - menu.offsetWidth)}px`;
+        menu.firstChild.focus();
+    }
+
+    await load();
     page.replaceChildren(
-        pageHead('Agents', 'One account per person, for all projects.',
-            h('button.primary', { type: 'button', onclick: () => create(draw) }, icon('plus'),
-                'New agent')),
-        table('Agents', ['Name', 'Login', 'Presence', 'Role', 'Limits', ''],
-            agents.map((each) => row(each, draw)),
-            ['No agents yet', 'Create an account for each person who answers.']));
+        pageHead(t('nav.page.agents'), t('agents.intro'),
+            h('button.primary', { type: 'button', onclick: () => invite(done) }, icon('plus'),
+                t('agents.invite'))),
+        h('div.filters.agents-filters', field(t('agents.search'), search),
+            field(t('common.status'), status), count),
+        box, nothing, more, menu);
+    // A lost connection has its own banner, and the next reload catches up.
+    const timer = setInterval(() => document.hidden || load().catch(() => {}), REFRESH);
+    return () => clearInterval(timer);
 }
 
-function row(agent, draw) {
-    const isActive = agent.isActive !== false;
-    const presence = isActive ? agent.presence ?? 'offline' : 'offline';
-    const open = agent.openLimit === 0 ? 'no limit' : `${agent.openLimit ?? 20} open`;
-    const rate = agent.newPerMinute === 0 ? '' : `, ${agent.newPerMinute ?? 6} new a minute`;
-    return [
-        agent.name, agent.login,
-        isActive ? [h(`span.dot.${presence}`), ' ', presenceName(presence)]
-            : h('span.off', 'Deactivated'),
-        agent.isAdmin ? 'Administrator' : 'Agent', `${open}${rate}`,
-        h('span.rowactions',
-            h('button', {
-                type: 'button', 'aria-label': `Edit ${agent.name}`,
-                onclick: () => edit(agent, draw),
-            }, 'Edit'),
-            h('button', {
-                type: 'button', 'aria-label': `Reset ${agent.name}'s password`,
-                onclick: () => reset(agent, draw),
-            }, 'Reset password'),
-            h('button', {
-                type: 'button', disabled: agent.id === state.me.agent.id,
-                'aria-label': `${isActive ? 'Deactivate' : 'Activate'} ${agent.name}`,
-                onclick: () => activate(agent, !isActive, draw),
-            }, isActive ? 'Deactivate' : 'Activate')),
-    ];
-}
-
-const password = () => h('input', {
-    type: 'password', required: true, minlength: 8, autocomplete: 'new-password',
-});
-
-function create(draw) {
-    const name = h('input', { required: true, maxlength: 100, autocomplete: 'off' });
-    const login = h('input', {
-        required: true, autocapitalize: 'none', spellcheck: 'false', autocomplete: 'off',
-    });
-    const secret = password();
-    const isAdmin = h('input', { type: 'checkbox' });
-    formDialog('New agent', [
-        field('Name', name, 'Colleagues see it; customers do not.'), field('Login', login),
-        field('First password', secret, 'At least 8 characters. Hand it over in person.'),
-        h('label.check', isAdmin, 'Administrator of the whole installation'),
-    ], {
-        verb: 'Create',
-        submit: async () => {
-            await post('/agents', {
-                login: login.value.trim(), name: name.value.trim(), password: secret.value,
-                isAdmin: isAdmin.checked,
-            });
-            tell(`${name.value.trim()} can sign in now`,
-                { detail: 'Add the account to a project to give it sessions.' });
-            draw();
-        },
-    });
-}
-
-function edit(agent, draw) {
-    const name = h('input', { required: true, maxlength: 100, value: agent.name });
-    const number = (value, fallback) => h('input', {
-        type: 'number', min: 0, required: true, value: value ?? fallback,
-    });
-    const openLimit = number(agent.openLimit, 20);
-    const newPerMinute = number(agent.newPerMinute, 6);
-    const isAdmin = h('input', { type: 'checkbox', checked: Boolean(agent.isAdmin) });
-    formDialog(`Edit ${agent.name}`, [
-        field('Name', name),
-        field('Open sessions at most', openLimit, 'Over all projects; 0 is no limit.'),
-        field('New sessions a minute at most', newPerMinute, '0 is no limit.'),
-        h('label.check', isAdmin, 'Administrator of the whole installation'),
-    ], {
-        verb: 'Save',
-        submit: async () => {
-            await put(`/agents/${agent.id}`, {
-                name: name.value.trim(), isAdmin: isAdmin.checked,
-                openLimit: Number(openLimit.value), newPerMinute: Number(newPerMinute.value),
-            }, agent.etag);
-            tell(`${name.value.trim()} saved`);
-            draw();
-        },
-        reload: draw,
-    });
-}
-
-function reset(agent, draw) {
-    const secret = password();
-    formDialog(`New password for ${agent.name}`, [
-        field('Password', secret, `At least 8 characters. ${agent.id === state.me.agent.id
-            ? 'Your other browsers are signed out.' : 'The agent is signed out everywhere.'}`),
-    ], {
-        verb: 'Set password',
-        submit: async () => {
-            await put(`/agents/${agent.id}`, { password: secret.value });
-            tell(`${agent.name} has a new password`);
-            draw();
-        },
-    });
-}
-
-async function activate(agent, isActive, draw) {
-    if (!isActive) {
-        const isSure = await ask(`Deactivate ${agent.name}?`, 'The account is signed out '
-            + 'everywhere and is given nothing more. Its open sessions go back to the queue, at '
-            + 'their old places.', 'Deactivate');
-        if (!isSure) return;
+/** The names of each agent's projects, by agent ID. */
+function projectNames() {
+    const names = new Map();
+    for (const { name, members } of state.me.projects) {
+        for (const { id } of members) names.set(id, [...names.get(id) ?? [], name]);
     }
-    try {
-        await put(`/agents/${agent.id}`, { isActive });
-        tell(`${agent.name} is ${isActive ? 'active' : 'deactivated'}`);
-    } catch (problem) {
-        alertOf(problem, `${agent.name} was not changed`);
-    }
-    draw();
+    return names;
+}
+
+function head() {
+    const column = (spec, name) => h(spec, { scope: 'col' }, name);
+    return h('thead', h('tr',
+        column('th', t('common.agent')), column('th', t('common.status')),
+        column('th.agents-wide', t('agents.projects')),
+        column('th.numeric.agents-wide', t('agents.column.open')),
+        column('th.numeric.agents-wide', t('agents.column.rate')),
+        column('th.numeric.agents-wide', t('agents.column.online')),
+        column('th', h('span.unseen', t('common.actions')))));
+}
+
+/** The texts of a row, which is drawn again only when they change. */
+function viewOf(agent, projects) {
+    const { id, name, login, isAdmin, openSessions, openLimit, newPerMinute } = agent;
+    return {
+        id, name, login, isAdmin, status: statusOf(agent),
+        projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
+        open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
+        rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
+        online: agent.onlineSeconds >= 60 ? duration(agent.onlineSeconds) : '–',
+    };
+}
+
+function row(view, { onEdit, onMore }) {
+    const { name } = view;
+    const login = view.isAdmin ? t('agents.adminLogin', { login: view.login }) : view.login;
+    return h('tr',
+        h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login)))),
+        h('td', pill(...view.status)),
+        h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),
+        [view.open, view.rate, view.online].map((text) => h('td.numeric.agents-wide', text)),
+        h('td', h('span.rowactions',
+            h('button', {
+                type: 'button', 'aria-label': t('agents.editNamed', { name }), onclick: onEdit,
+            }, t('common.edit')),
+            h('button', {
+                type: 'button', 'aria-label': t('agents.moreNamed', { name }), onclick: onMore,
+            }, icon('down')))));
 }

@@ -1,0 +1,81 @@
+// The page of a one-time link, `#/welcome/<token>` or `#/invite/<token>`: choose a password.
+
+import { post } from './lib/api.js';
+import { field } from './lib/dialog.js';
+import { h, loadStyles } from './lib/dom.js';
+import { t } from './lib/i18n.js';
+import { explain, trouble } from './lib/notice.js';
+
+await loadStyles('/assets/passwordlink.css');
+
+/** Starts the console at an address, which takes the link's place in the browser's history. */
+function goTo(address) {
+    history.replaceState(null, '', address);
+    location.reload();
+}
+
+function show(page, tag, title, ...content) {
+    document.title = `${title} · Roundhouse`;
+    page.replaceChildren(h('main.passwordlink', h(tag,
+        h('img', { src: '/assets/icon.svg', alt: '', width: 44, height: 44 }),
+        h('h1', title), content)));
+}
+
+/** Shows the page of the link in the address. */
+export async function openPasswordLink(page) {
+    const [, kind, token = ''] = location.hash.split(/[/?]/);
+    try {
+        const { data } = await post('/sign-in/link/check', { token });
+        showForm(page, kind, token, data);
+    } catch (problem) {
+        if (problem.code === 'invalid_link') showInvalid(page, kind);
+        else {
+            show(page, 'div', t('passwordLink.unchecked'),
+                trouble(problem, () => openPasswordLink(page)));
+        }
+    }
+}
+
+function showInvalid(page, kind) {
+    show(page, 'div', t('passwordLink.invalid'),
+        h('p.hint', t(`passwordLink.invalidHint.${kind}`)),
+        h('button.primary', { type: 'button', onclick: () => goTo('/') },
+            t('passwordLink.toSignIn')));
+}
+
+function showForm(page, kind, token, account) {
+    const secret = () => h('input', {
+        type: 'password', required: true, minlength: 8, autocomplete: 'new-password',
+    });
+    const [password, repeated] = [secret(), secret()];
+    const said = h('p.said', { role: 'alert' });
+    const button = h('button.primary', { type: 'submit' }, t('passwordLink.submit'));
+
+    async function submit(event) {
+        event.preventDefault();
+        if (password.value !== repeated.value) {
+            said.textContent = t('passwordLink.mismatch');
+            repeated.select();
+            return;
+        }
+        said.textContent = '';
+        button.disabled = true;
+        try {
+            await post('/sign-in/link', { token, password: password.value });
+            goTo('/');
+        } catch (problem) {
+            if (problem.code === 'invalid_link') showInvalid(page, kind);
+            said.textContent = explain(problem);
+            button.disabled = false;
+        }
+    }
+
+    show(page, 'form', t(`passwordLink.title.${kind}`, { name: account.name }),
+        { onsubmit: submit },
+        h('p.hint', t(`passwordLink.intro.${kind}`)),
+        field(t('agents.login'),
+            h('input', { value: account.login, readonly: true, autocomplete: 'username' })),
+        field(t('agents.newPassword'), password, t('agents.passwordHint')),
+        field(t('passwordLink.repeat'), repeated), said, button);
+    password.focus();
+}

@@ -1,0 +1,106 @@
+import Base
+import Crypto
+import Foundation
+import Replica
+import Routing
+import Transport
+import Wire
+
+/// Creates the first administrator, and prints the welcome link once per start until an
+/// administrator has chosen a password. Loop's thread only.
+final class FirstAdministrator {
+    private static let interval: Duration = .milliseconds(200)
+    /// Intervals for which a follower leaves the creation to the leader.
+    private static let intervalsForLeader = 15
+    /// Intervals for which a node without `bootstrap` leaves it to the nodes that may have one.
+    private static let intervalsForOthers = 30
+
+    private unowned let node: Node
+    private var isCreating = false
+    /// Intervals that have passed with a leader and without any account.
+    private var intervalsWithoutAccount = 0
+    private var hasAnnounced = false
+
+    init(node: Node) { self.node = node }
+
+    /// Replacing a password exactly once needs the versions of level 2, which a new cluster reaches
+    /// when all its founding nodes have connected.
+    private var canReplacePassword: Bool { node.state.level >= .second }
+
+    /// Watches the state until the link has been printed or is not needed.
+    func start() {
+        guard node.state.needsWelcome, !hasAnnounced else { return }
+        _ = node.loop.schedule(after: Self.interval) { [weak self] in
+            guard let self, !node.isStopping else { return }
+            guard node.isVoter, node.role.leader != nil else { return start() }
+            guard node.state.agents.isEmpty else {
+                return canReplacePassword ? whenCurrent { self.announce() } : start()
+            }
+            intervalsWithoutAccount += 1
+            if intervalsWithoutAccount >= Self.intervalsForLeader { create() }
+            guard intervalsWithoutAccount == Self.intervalsForOthers,
+                node.configuration.bootstrap == nil
+            else { return start() }
+            whenCurrent { self.announce() }
+        }
+    }
+
+    /// Runs `body` if a quorum confirms that the state is current, then goes on watching.
+    private func whenCurrent(_ body: @escaping () -> Void) {
+        NodeHandle(node).confirmRead { [self] answer in
+            guard !node.isStopping else { return }
+            if case .readable = answer {
+                body()
+            } else {
+                intervalsWithoutAccount = 0
+            }
+            start()
+        }
+    }
+
+    /// Creates the account of the `bootstrap` setting. Of several nodes that try, one succeeds.
+    func create() {
+        guard let first = node.configuration.bootstrap, !isCreating else { return }
+        isCreating = true
+        let password: String
+        do {
+            password = try Bootstrap.password(of: first)
+        } catch {
+            node.log.error(
+                "failed to create the first administrator", ["reason": .text(error.description)])
+            return
+        }
+        let scrypt = node.configuration.limits.scrypt
+        let isGenerated = first.passwordFile == nil
+        isCreating = node.workers.passwords.submit(on: node.loop) { () -> Text in
+            Text(scrypt.hash(password: Array(password.utf8), isProvisional: isGenerated))
+        } completion: { [self] hash in
+            node.submit(.bootstrap(login: first.login, name: first.login, passwordHash: hash)) {
+                [self] answer in
+                isCreating = false
+                guard case .applied(_, .done) = answer else { return }
+                node.log.info(
+                    "created the first administrator", ["login": .text(first.login.string)])
+                guard isGenerated else { return }
+                let url = node.configuration.publicListener.baseURL
+                print("Sign in at \(url) as \(first.login) with the password \(password)")
+                print("The password is shown only once. Change it in the console.")
+                fflush(nil)
+                announce()
+            }
+        }
+    }
+
+    private func announce() {
+        let account = node.state.firstAdministrator
+        guard !hasAnnounced, node.state.needsWelcome, account == nil || canReplacePassword else {
+            return
+        }
+        hasAnnounced = true
+        let url = PasswordLink(.welcome, for: account, now: node.logTime).url(
+            at: node.configuration.publicListener.baseURL, key: node.secrets.passwordLinkKey)
+        print("To choose the administrator's password, open this one-time link within 24 hours:")
+        print(url)
+        fflush(nil)
+    }
+}

@@ -1,0 +1,169 @@
+import APIModels
+import Base
+import Crypto
+import HTTP
+import HTTPService
+import NodeRuntime
+import Replica
+import Routing
+import Wire
+
+/// Issues and redeems one-time links: invitations, password resets and the first run's welcome.
+extension APIServer {
+    /// Tries to store the password while other edits of the account get in between.
+    private static let maxRedeemAttempts = 3
+    /// All invalid tokens from one network count as failed sign-ins of this login.
+    private static let linkLogin: Text = "\0link"
+
+    private struct Issued: Encodable {
+        var url: String
+        var expires: String
+    }
+    private struct Check: Decodable { var token: String }
+    private struct Checked: Encodable {
+        var login: String
+        var name: String
+    }
+    private struct Redemption: Decodable {
+        var token: String
+        var password: String
+    }
+
+    func addPasswordLinkRoutes(_ routes: inout Router) {
+        api(.post, "/api/v1/agents/*/invitation", &routes) { server, call throws(Problem) in
+            try server.invite(call)
+        }
+        routes.add(.post, "/api/v1/sign-in/link/check") { [unowned self] exchange, _ in
+            withLink(exchange, token: \Check.token) { link, _ in
+                let login = link.account?.login ?? PasswordLink.defaultLogin
+                let view = Checked(login: login.string, name: (link.account?.name ?? login).string)
+                var response = HTTPResponse(
+                    status: 200, contentType: "application/json", body: JSON.encode(view))
+                self.addAnswerHeaders(&response)
+                exchange.respond(response)
+            }
+        }
+        routes.add(.post, "/api/v1/sign-in/link") { [unowned self] exchange, _ in
+            withLink(exchange, token: \Redemption.token) { _, body in self.redeem(body, exchange) }
+        }
+    }
+
+    /// Replaces the password with a hash that none matches, which also ends every earlier link.
+    private func invite(_ call: APICall) throws(Problem) {
+        guard call.caller.isAdmin else { throw .forbidden }
+        guard node.level >= .second else { throw .needsLevel }
+        let id = try call.id(0, as: AgentID.self)
+        guard let agent = state.agent(id) else { throw .notFound }
+        guard id != call.caller.agent else {
+            throw .invalid(
+                "An account cannot issue a link for itself.", hint: "Change the password instead.")
+        }
+        guard agent.isActive else {
+            throw .invalid("The account is deactivated.", hint: "Activate the account first.")
+        }
+        var change = AgentChange()
+        change.passwordHash = Text(configuration.limits.scrypt.decoy(isProvisional: true))
+        call.submit(.updateAgent(id, by: call.caller.agent, change)) { [self] _ in
+            guard let agent = state.agent(id) else { return call.respond(Problem.notFound) }
+            let link = PasswordLink(.invite, for: agent, now: logTime)
+            let url = link.url(
+                at: configuration.publicListener.baseURL, key: secrets.passwordLinkKey)
+            call.respond(Issued(url: url, expires: link.ends.text))
+        }
+    }
+
+    private func link(of token: String) -> PasswordLink? {
+        PasswordLink(token: token, in: state, key: secrets.passwordLinkKey, now: logTime)
+    }
+
+    /// Calls `proceed` if the request has a valid token, and refuses the request otherwise.
+    private func withLink<Body: Decodable>(
+        _ exchange: Exchange, token: KeyPath<Body, String>,
+        _ proceed: @escaping (PasswordLink, Body) -> Void
+    ) {
+        let body: Body
+        do {
+            try refuseCrossSite(exchange)
+            body = try exchange.body(Body.self)
+        } catch {
+            return refuse(exchange, error)
+        }
+        // The link may have been issued or used at another node a moment ago.
+        whenCurrent(exchange) { [self] result in
+            if case .failure(let problem) = result { return refuse(exchange, problem) }
+            // As a known network, so that guesses from elsewhere cannot block anybody's link.
+            let attempt = PasswordGate.Attempt(
+                login: Self.linkLogin, network: ClientNetwork(exchange.clientAddress), isKnown: true
+            )
+            guard passesGate(attempt, exchange) else { return }
+            guard let link = link(of: body[keyPath: token]) else {
+                passwordGate.end(attempt, isRight: false, now: loop.now)
+                metrics.count(.signInsRefused)
+                return refuse(exchange, Self.invalidLink)
+            }
+            proceed(link, body)
+        }
+    }
+
+    private func redeem(_ body: Redemption, _ exchange: Exchange) {
+        let password: [UInt8]
+        do {
+            password = try API.checkedPassword(body.password)
+        } catch {
+            return refuse(exchange, error)
+        }
+        let scrypt = configuration.limits.scrypt
+        let job = PasswordQueue.Job(run: { [self] finished in
+            let started = workers.passwords.submit(on: loop) { () -> Text in
+                Text(scrypt.hash(password: password))
+            } completion: { [self] hash in
+                store(hash, token: body.token, attempts: Self.maxRedeemAttempts, exchange)
+                finished()
+            }
+            guard !started else { return }
+            refuse(exchange, .overloaded)
+            finished()
+        })
+        if !quotas.passwords.add(job, for: .client(at: exchange.clientAddress)) {
+            refuse(exchange, .overloaded)
+        }
+    }
+
+    /// The command is conditional, so the cluster admits only the first of racing visitors.
+    private func store(_ hash: Text, token: String, attempts: Int, _ exchange: Exchange) {
+        guard !node.isRetired else { return refuse(exchange, .ending) }
+        if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
+        guard let link = link(of: token) else { return refuse(exchange, Self.invalidLink) }
+        guard attempts > 0 else { return refuse(exchange, .overloaded) }
+        let login = link.account?.login ?? PasswordLink.defaultLogin
+        var command = Command.bootstrap(login: login, name: login, passwordHash: hash)
+        if let id = link.account?.id {
+            guard let version = state.version(of: Setting(.agent, of: id)) else {
+                return refuse(exchange, .needsLevel)
+            }
+            var change = AgentChange()
+            change.passwordHash = hash
+            command = .ifUnchanged(since: version, .updateAgent(id, by: id, change))
+        }
+        node.submit(command) { [self] answer in
+            switch answer {
+            case .applied(_, .done(let id)):
+                guard let agent = state.agent(AgentID(id)) else {
+                    return refuse(exchange, .unknownOutcome)
+                }
+                let attempt = PasswordGate.Attempt(
+                    login: login, network: ClientNetwork(exchange.clientAddress))
+                admit(agent, from: networkHash(of: attempt), exchange)
+            case .applied: store(hash, token: token, attempts: attempts - 1, exchange)
+            case .refused(.noRoom): refuse(exchange, .disksFull)
+            case .unknown, .readable: refuse(exchange, .unknownOutcome)
+            case .refused: refuse(exchange, .noQuorum)
+            }
+        }
+    }
+
+    private static let invalidLink = Problem(
+        410, "invalid_link", "Link not valid",
+        detail: "The link has expired, has been used or has been replaced by a newer one.",
+        hint: "Sign in with your password, or ask an administrator for a new link.")
+}

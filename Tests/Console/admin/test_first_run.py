@@ -1,0 +1,179 @@
+"""The first run, from the link that `serve` prints to the first message."""
+
+import json
+import re
+
+import accessibility
+import pytest
+from driver.seeding import administrator
+from driver.waiting import wait_until
+from office import FAULTS
+from playwright.sync_api import expect
+
+PASSWORD = "a chosen password"
+SECRET = "AAHfiqksKZ8WmR2zSjiQ7d5ZzTjIu0WkPqY"
+
+
+@pytest.fixture
+def node(new_cluster):
+    """A new node without a password file."""
+    cluster = new_cluster()
+    node = cluster[1]
+    node.path.write_text(json.dumps({**node.configuration, "bootstrap": {"login": "admin"}}))
+    cluster.start()
+    return node
+
+
+@pytest.fixture
+def visit(chromium):
+    """Opens an address in a fresh browser."""
+    contexts, errors = [], []
+
+    def open_page(url):
+        contexts.append(chromium.new_context(viewport={"width": 1440, "height": 900}))
+        page = contexts[-1].new_page()
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        page.on("console", lambda message: errors.extend(
+            message.text for fault in FAULTS if fault in message.text))
+        page.goto(url)
+        return page
+
+    yield open_page
+    for context in contexts:
+        context.close()
+    assert errors == []
+
+
+def welcome_link(node):
+    return re.search(r"\S+#/welcome/\S+", node.log.read_text())[0]
+
+
+def choose_password(page, repeated=PASSWORD):
+    page.get_by_label("New password").fill(PASSWORD)
+    page.get_by_label("Repeat the password").fill(repeated)
+    page.get_by_role("button", name="Set password and sign in").click()
+
+
+def press(page, name):
+    page.get_by_role("button", name=name, exact=True).click()
+
+
+def expect_step(page, name):
+    expect(page.locator("[aria-current=step]")).to_contain_text(name)
+
+
+def test_from_the_printed_link_to_a_message_by_polling(node, visit, standin):
+    token = f"660001:{SECRET}"
+    standin.post("/standin/bots", {"token": token, "username": "acme_bot", "name": "Acme"})
+    standin.post(f"/bot{token}/setWebhook", {"url": f"{standin.url}/other-program"})
+    page = visit(welcome_link(node))
+    choose_password(page, "a typing error")
+    expect(page.get_by_role("main").get_by_role("alert")).to_have_text("The two passwords differ.")
+    assert accessibility.violations(page) == []
+    choose_password(page)
+    expect(page.get_by_role("heading", name="Set up your first project")).to_be_visible()
+    admin = administrator(node.url, PASSWORD)
+
+    page.get_by_label("Bot token").fill(token[:-1] + "Z")
+    press(page, "Check token")
+    expect(page.locator(".setup .said")).to_contain_text("Telegram does not accept this token")
+    assert admin.get("/api/v1/projects")["items"] == []
+    page.get_by_label("Bot token").fill(token)
+    press(page, "Check token")
+    expect(page.get_by_label("Project name")).to_have_value("Acme")
+    press(page, "Create project")
+
+    expect(page.get_by_role("radio", name="Long polling Recommended")).to_be_checked()
+    expect(page.locator(".setup-warning")).to_contain_text("/other-program")
+    assert accessibility.violations(page) == []
+    press(page, "Continue")
+    press(page, "Remove webhook")
+
+    own = page.get_by_role("checkbox", name="admin (you)")
+    expect(own).to_be_checked()
+    own.uncheck()
+    press(page, "Continue")
+    expect(page.locator(".setup .said")).to_contain_text("Choose at least one agent")
+    press(page, "Invite agent")
+    page.get_by_role("dialog").get_by_label("Name").fill("Ana Silva")
+    press(page, "Create account")
+    link = page.get_by_role("textbox", name="One-time link").input_value()
+    press(page, "Done")
+    expect(page.get_by_role("checkbox", name="Ana Silva")).to_be_checked()
+    own.check()
+    assert accessibility.violations(page) == []
+    ana = visit(link)
+    expect(ana.get_by_label("Login")).to_have_value("ana.silva")
+    choose_password(ana)
+    expect(ana.locator(".belief")).to_have_attribute("data-seen", "receiving")
+    expect(page.locator(".setup-team li", has_text="Ana Silva")).to_contain_text("Online")
+    press(page, "Continue")
+
+    page.get_by_role("radio", name="Online first").check()
+    press(page, "Continue")
+    expect_step(page, "Test")
+    page.get_by_role("link", name="Back").click()
+    expect_step(page, "Mode")
+    page.reload()
+    expect(page.get_by_role("radio", name="Online first")).to_be_checked()
+    press(page, "Continue")
+
+    expect(page.get_by_role("link", name="Open @acme_bot in Telegram")).to_have_attribute(
+        "href", "https://t.me/acme_bot")
+    expect(page.get_by_text("Waiting for the first message")).to_be_visible()
+    standin.customer_writes("acme_bot", 501, "Hello there")
+    arrival = page.locator(".setup-arrival")
+    expect(arrival).to_contain_text("Hello there")
+    expect(arrival).to_contain_text("Assigned to Ana Silva, because online first")
+    assert accessibility.violations(page) == []
+    page.get_by_role("link", name="Open the session").click()
+    expect(page.locator(".log")).to_contain_text("Hello there")
+    assert admin.get("/api/v1/projects")["items"][0]["intake"] == "polling"
+
+    page.goto(welcome_link(node))
+    expect(page.get_by_role("heading", name="This link is no longer valid")).to_be_visible()
+
+
+def test_a_team_of_one_receives_a_message_by_webhook(node, visit, standin):
+    token = f"660002:{SECRET}"
+    standin.post("/standin/bots", {"token": token, "username": "solo_bot", "name": "Solo"})
+    page = visit(welcome_link(node))
+    choose_password(page)
+    page.get_by_label("Bot token").fill(token)
+    press(page, "Check token")
+    press(page, "Create project")
+    page.get_by_role("radio", name=re.compile("^Webhook")).check()
+    expect(page.get_by_label("Public address", exact=True)).to_have_value(node.url)
+    for step in ("Team", "Mode", "Test"):
+        press(page, "Continue")
+        expect_step(page, step)
+    standin.customer_writes("solo_bot", 502, "Anybody there?")
+    expect(page.locator(".setup-arrival")).to_contain_text(
+        "Assigned to admin, the next eligible agent in the round robin.")
+    wait_until("Telegram has the webhook", lambda: standin.post(
+        f"/bot{token}/getWebhookInfo", {})["result"]["url"].startswith(f"{node.url}/telegram/"))
+
+    page.goto(f"{node.url}/#/admin/setup")
+    page.get_by_label("Bot token").fill(token)
+    press(page, "Check token")
+    expect(page.locator(".setup .said")).to_have_text(
+        "@solo_bot already belongs to the project Solo.")
+
+
+def test_a_public_address_recommends_a_webhook_and_a_missing_one_is_reported(new_office):
+    office = new_office()
+
+    def behind_a_public_name(route):
+        route.fulfill(json=route.fetch().json() | {
+            "entrances": [{"node": 1, "url": "https://support.example.com"}]})
+
+    page = office.desk_of_admin()
+    page.route("**/api/v1/projects/*/webhook", behind_a_public_name, times=1)
+    page.goto(f"{office.url}/#/admin/setup/{office.project}/connect")
+    expect(page.get_by_role("radio", name="Webhook Recommended")).to_be_checked()
+    expect(page.get_by_label("Public address", exact=True)).to_have_value(
+        "https://support.example.com")
+    page.get_by_role("navigation", name="Steps").get_by_role("link", name="Test").click()
+    expect(page.locator(".setup-warning")).to_contain_text("no webhook is registered")
+    office.customer_writes("Marta", "Hello")
+    expect(page.locator(".setup-arrival")).to_contain_text("The session is waiting")
