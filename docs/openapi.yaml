@@ -106,6 +106,88 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/sign-in/link/check:
+    post:
+      operationId: checkPasswordLink
+      tags: [signing in]
+      summary: Check a one-time link
+      description: >-
+        Returns the account whose password a welcome or invitation link sets, without using up the link. Invalid tokens
+        count as failed sign-ins of the client's address.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [token]
+              properties:
+                token: {type: string, description: The part of the link after the last slash.}
+      responses:
+        '200':
+          description: The link is valid.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [login, name]
+                properties:
+                  login: {type: string}
+                  name: {type: string}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/InvalidLink'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/sign-in/link:
+    post:
+      operationId: redeemPasswordLink
+      tags: [signing in]
+      summary: Choose a password with a one-time link
+      description: >-
+        Sets the account's password, ends its other sign-ins and sets the sign-in cookie. Only one request succeeds for
+        a link. Invalid tokens count as failed sign-ins of the client's address.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [token, password]
+              properties:
+                token: {type: string, description: The part of the link after the last slash.}
+                password: {type: string, description: '8 to 1,024 bytes.'}
+      responses:
+        '200':
+          description: The password is set and the agent is signed in.
+          headers:
+            Set-Cookie:
+              schema: {type: string}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [agent]
+                properties:
+                  agent: {$ref: '#/components/schemas/Named'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '410': {$ref: '#/components/responses/InvalidLink'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/sign-out:
     post:
       operationId: signOut
@@ -2316,6 +2398,89 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/agents/{id}/invitation:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: inviteAgent
+      tags: [administration]
+      summary: Issue an invitation or password reset link
+      description: >-
+        Returns a link with which the agent chooses a password. The link works once and expires after 7 days. The
+        agent's current password, sign-ins and earlier links end at once. The account must be active and must not be
+        the caller's own. Requires an administrator and feature level 2.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The link.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [url, expires]
+                properties:
+                  url: {type: string, description: "The link at this node's public URL. It also works at other nodes."}
+                  expires: {$ref: '#/components/schemas/Time'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/bots/check:
+    post:
+      operationId: checkBot
+      tags: [administration]
+      summary: Check a bot token
+      description: >-
+        Calls Telegram's `getMe` with the token and stores nothing. Fails with 422 `invalid_token` if Telegram rejects
+        the token. Requires an administrator, or the `manage` permission in `project`.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [token]
+              properties:
+                token: {type: string, description: "A bot token, or a text that contains one, such as BotFather's message."}
+                project: {$ref: '#/components/schemas/ID'}
+      responses:
+        '200':
+          description: The bot to which the token belongs.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, username, name]
+                properties:
+                  id: {type: string, description: The bot's Telegram ID.}
+                  username: {type: string}
+                  name: {type: string}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '502': {$ref: '#/components/responses/Telegram'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/agents/{id}/offline:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3040,6 +3205,9 @@ components:
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    InvalidLink:
+      description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: The resource has changed since the version in `If-Match` (`version_conflict`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -3134,6 +3302,8 @@ components:
             - head_too_large
             - hook_off
             - invalid
+            - invalid_link
+            - invalid_token
             - joining
             - journal_begins_later
             - journal_fails
@@ -4685,6 +4855,9 @@ components:
         name: {type: string}
         isAdmin: {type: boolean}
         isActive: {type: boolean}
+        hasChosenPassword:
+          type: boolean
+          description: False while the account waits for a one-time link to be used, or has the password that `serve` printed.
         away: {type: boolean}
         presence: {$ref: '#/components/schemas/PresenceWord'}
         openSessions:

@@ -26,6 +26,7 @@ package enum API {
         var name: String
         var isAdmin: Bool
         var isActive: Bool
+        var hasChosenPassword: Bool
         var away: Bool
         var presence: String
         var openSessions: Int

@@ -11,6 +11,8 @@ public struct Scrypt: Sendable {
 
     private static let saltLength = 16
     private static let hashLength = 32
+    /// Precedes the salt of a provisional hash. Every release verifies a salt of any length.
+    private static let provisionalMark = Array("temp".utf8)
     /// Memory that one hash may take; an encoded password that asks for more is refused.
     private static let maxMemoryBytes: UInt64 = 512 << 20
     private static let maxParallelism: UInt64 = 16
@@ -23,9 +25,9 @@ public struct Scrypt: Sendable {
     }
 
     /// `scrypt$N$r$p$salt$hash` for `password`, with a fresh salt; salt and hash are in
-    /// hexadecimal digits.
-    public func hash(password: [UInt8]) -> String {
-        let salt = SecureRandom.bytes(Self.saltLength)
+    /// hexadecimal digits. A provisional hash is that of a password which no person chose.
+    public func hash(password: [UInt8], isProvisional: Bool = false) -> String {
+        let salt = Self.salt(isProvisional: isProvisional)
         guard let hash = derive(password, salt, length: Self.hashLength) else {
             preconditionFailure("scrypt with N=\(cost) r=\(blockSize) p=\(parallelism)")
         }
@@ -34,8 +36,19 @@ public struct Scrypt: Sendable {
 
     /// What looks like the hash of a password and is that of none, made at once: to verify against
     /// it takes as long as against a real one.
-    public func decoy() -> String {
-        encoded(SecureRandom.bytes(Self.saltLength), SecureRandom.bytes(Self.hashLength))
+    public func decoy(isProvisional: Bool = false) -> String {
+        encoded(Self.salt(isProvisional: isProvisional), SecureRandom.bytes(Self.hashLength))
+    }
+
+    /// Whether a hash was made as provisional.
+    public static func isProvisional(_ encoded: [UInt8]) -> Bool {
+        let parts = encoded.split(separator: UInt8(ascii: "$"))
+        return parts.count == 6 && parts[4].count == 2 * (provisionalMark.count + saltLength)
+            && parts[4].starts(with: digits(provisionalMark).utf8)
+    }
+
+    private static func salt(isProvisional: Bool) -> [UInt8] {
+        (isProvisional ? provisionalMark : []) + SecureRandom.bytes(saltLength)
     }
 
     private func encoded(_ salt: [UInt8], _ hash: [UInt8]) -> String {

@@ -76,7 +76,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private var hasNewInput = false
     private var leaderlessSince: Int64?
     private(set) var role = Raft.RoleChange(role: .follower, term: .zero, leader: nil)
-    private var isBootstrapping = false
+    private lazy var firstAdministrator = FirstAdministrator(node: self)
     private var hasAgents = false
     private(set) var isStopping = false { didSet { workers.end.give() } }
     /// Whether this node votes: one that joins is promoted only near the tip of the log, and until
@@ -169,6 +169,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         forgetting.start()
         erasureWatch.start()
         clockWatch.start()
+        firstAdministrator.start()
         fileSender.start()
         hasNewInput = true
     }
@@ -443,37 +444,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         }
         if !hasAgents {
             hasAgents = !state.agents.isEmpty
-            if !hasAgents { bootstrap() }
+            if !hasAgents { firstAdministrator.create() }
         }
-    }
-
-    private func bootstrap() {
-        guard let first = configuration.bootstrap, !isBootstrapping else { return }
-        isBootstrapping = true
-        let password: String
-        do {
-            password = try Bootstrap.password(of: first)
-        } catch {
-            log.error(
-                "failed to create the first administrator", ["reason": .text(error.description)])
-            return
-        }
-        let scrypt = configuration.limits.scrypt
-        let started = workers.passwords.submit(on: loop) { () -> Text in
-            Text(scrypt.hash(password: Array(password.utf8)))
-        } completion: { [self] hash in
-            submit(.bootstrap(login: first.login, name: first.login, passwordHash: hash)) {
-                [self] answer in
-                isBootstrapping = false
-                guard case .applied(_, .done) = answer else { return }
-                log.info("created the first administrator", ["login": .text(first.login.string)])
-                if first.passwordFile == nil {
-                    Bootstrap.announce(
-                        login: first.login.string, password: password,
-                        url: configuration.publicListener.baseURL)
-                }
-            }
-        }
-        if !started { isBootstrapping = false }
     }
 }

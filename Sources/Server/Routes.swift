@@ -26,6 +26,10 @@ extension APIServer {
             try server.signOut(call)
         }
         addMoveRoutes(&routes)
+        addPasswordLinkRoutes(&routes)
+        api(.post, "/api/v1/bots/check", &routes) { server, call throws(Problem) in
+            try server.checkBot(call)
+        }
         routes.add(.get, "/api/v1/live") { [unowned self] exchange, _ in openLive(exchange) }
         addSessionRoutes(&routes)
         addFileRoutes(&routes)

@@ -26,7 +26,8 @@ extension RoutingState {
     package func detail(_ agent: Agent, for viewer: AgentID, at time: LogTime) -> API.AgentDetail {
         API.AgentDetail(
             id: "\(agent.id)", login: agent.login.string, name: agent.name.string,
-            isAdmin: agent.isAdmin, isActive: agent.isActive, away: agent.isAway,
+            isAdmin: agent.isAdmin, isActive: agent.isActive,
+            hasChosenPassword: agent.hasChosenPassword, away: agent.isAway,
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
             openSessions: openCount(of: agent.id, seenBy: viewer), openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),

@@ -16,6 +16,8 @@ package struct Secrets: Sendable {
     package let visitorKey: [UInt8]
     /// Authenticates what a console shows at another node to go on there.
     package let moveKey: [UInt8]
+    /// Authenticates the one-time links that set a password.
+    package let passwordLinkKey: [UInt8]
     /// Authenticates nodes to each other.
     package let peerKey: [UInt8]
     /// Authenticates operators' tools, which read the key file, to the operations listener.
@@ -31,6 +33,8 @@ package struct Secrets: Sendable {
         visitorKey = HKDF.derive(
             key: clusterKey, info: Array("roundhouse visitor".utf8), length: 32)
         moveKey = HKDF.derive(key: clusterKey, info: Array("roundhouse move".utf8), length: 32)
+        passwordLinkKey = HKDF.derive(
+            key: clusterKey, info: Array("roundhouse password link".utf8), length: 32)
         operatorKey = HKDF.derive(
             key: clusterKey, info: Array("roundhouse operator".utf8), length: 32)
         peerKey = HKDF.derive(key: clusterKey, info: Array("roundhouse peer".utf8), length: 32)

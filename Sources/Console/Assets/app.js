@@ -16,6 +16,7 @@ import {
 } from './state/store.js';
 import { applyTheme } from './lib/theme.js';
 
+const PASSWORD_LINK = /^#\/(welcome|invite)\//;
 const page = document.getElementById('page');
 let view = null;
 /** What an agent whose sign-in ended had not sent yet. */
@@ -29,7 +30,10 @@ addEventListener('hashchange', route);
 document.addEventListener('visibilitychange', headline);
 watch(headline);
 whenArrived(notify);
-start();
+addEventListener('hashchange', () => PASSWORD_LINK.test(location.hash) && location.reload());
+if (PASSWORD_LINK.test(location.hash)) {
+    import('./passwordlink.js').then(({ openPasswordLink }) => openPasswordLink(page));
+} else start();
 
 async function start(isFresh = false, luggage = arrived()) {
     readRoute();
@@ -47,6 +51,9 @@ async function start(isFresh = false, luggage = arrived()) {
 
 async function enter(luggage) {
     await begin();
+    if (!location.hash && state.me.agent.isAdmin && !state.me.projects.length) {
+        history.replaceState(null, '', '#/admin/setup');
+    }
     standBy();
     if (luggage && !luggage.isStrange) {
         unpack(luggage);

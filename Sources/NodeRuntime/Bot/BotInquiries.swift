@@ -66,6 +66,13 @@ package final class BotInquiries {
         }
     }
 
+    /// Asks which bot a token belongs to.
+    package func identify(
+        token: Text, completion: @escaping (CheckupEvidence.Answer<BotIdentity>) -> Void
+    ) {
+        client.call(.getMe, token: token) { completion(BotInquiries.read($0, BotIdentity.init)) }
+    }
+
     private func took(_ project: ProjectID, _ change: (inout Inquiry) -> Void) {
         guard inquiries[project] != nil else { return }
         change(&inquiries[project]!)

@@ -17,6 +17,7 @@ final class Quotas {
     /// Searches and click lists, which may read many hidden rows on the query thread.
     let scans = Quota("searches", each: 8)
     let whatIfs = Quota("what-if runs", each: 2)
+    let botChecks = Quota("bot token checks", each: 2, total: 4)
     let downloads = Quota("file downloads", each: 64)
     let consoles: Quota
     let passwords: PasswordQueue

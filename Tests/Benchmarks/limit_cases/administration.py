@@ -3,6 +3,8 @@
 import functools
 from datetime import date, timedelta
 
+from driver.api import Api
+from driver.seeding import TOKEN
 from driver.waiting import pause, wait_until
 
 from .operation import Operation, case
@@ -256,3 +258,22 @@ def list_links(world: World, op: Operation) -> None:
 @case("getLink", "drawLink")
 def one_link(world: World, op: Operation) -> None:
     op.worst("the largest link", world.links[0]["id"])
+
+
+@case("checkBot")
+def check_bot(_: World, op: Operation) -> None:
+    op.worst("a token in 2,048 bytes of text", body={"token": TOKEN.rjust(2048, ".")})
+    op.over("2,049 bytes of text", body={"token": TOKEN.rjust(2049, ".")})
+
+
+@case("inviteAgent")
+def invite_agent(world: World, op: Operation) -> None:
+    op.worst("no input", world.new_agent()["id"])
+
+
+@case("checkPasswordLink", "redeemPasswordLink")
+def password_link(world: World, op: Operation) -> None:
+    url = world.call("POST", f"/agents/{world.new_agent()['id']}/invitation")["url"]
+    body, nobody = {"token": url.rsplit("/", 1)[1], "password": PASSWORD}, Api(world.node.url)
+    op.over("a token of 250 KB", status=410, body={**body, "token": "t" * 250_000}, caller=nobody)
+    op.worst("the longest password", body=body, caller=nobody)

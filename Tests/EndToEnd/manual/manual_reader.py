@@ -25,6 +25,7 @@ from manual_pages import DOCS, Block, code_blocks
 BOT = "acme_support_bot"
 BOT_TOKEN = "123456789:AAExampleTokenFromBotFather"
 MARTA = 5550001
+PASSWORD = "the password that you chose"
 SERVE = "roundhouse serve --config node.json"
 # What differs between runs in a page's output: timestamps, "..." and IDs. The pages' example IDs
 # have two digits. 20 is the default session limit and is compared exactly.
@@ -181,7 +182,7 @@ class Reader:
         assert not page.blocks, f"{name} has an untested block:\n{page.blocks[0].text}"
 
     def start_node(self, page: Page) -> None:
-        page.run_through("> bot.token")
+        page.run_through("make build")
         self.shell.run("roundhouse key new > cluster.key")
         (self.directory / "node.json").write_text(self.localise(json.dumps({
             "node": 1, "dataDirectory": "roundhouse-data", "clusterKeyFile": "cluster.key",
@@ -191,16 +192,31 @@ class Reader:
             "hooks": {"allowPrivate": True},
             "limits": {"diskReserveMiB": 16, "passwordCost": 10},
         })))
-        page.run_through("ROUNDHOUSE_PASSWORD")
-        self.admin.sign_in("admin", self.shell.run('printf %s "$ROUNDHOUSE_PASSWORD"'))
+        self.choose_password(self.admin, page.run_through("#/welcome/"))
+
+    def choose_password(self, browser: Api, link: str) -> None:
+        """Opens a one-time link, which signs the browser in."""
+        answer = browser.send("POST", "/api/v1/sign-in/link", {
+            "token": link.strip().rsplit("/", 1)[1], "password": PASSWORD})
+        browser.cookie = answer.headers["Set-Cookie"].split(";")[0]
+
+    def set_up_project(self) -> None:
+        """Sends the requests of the console's guided setup, which Tests/Console clicks through."""
+        bot = self.admin.post("/api/v1/bots/check", {"token": BOT_TOKEN})
+        project = self.admin.post("/api/v1/projects", {
+            "name": "Support", "botUsername": bot["username"], "token": BOT_TOKEN})["id"]
+        self.admin.post(f"/api/v1/projects/{project}/polling")
+        ana = self.admin.post("/api/v1/agents", {
+            "login": "ana", "name": "Ana", "password": "replaced by the link"})["id"]
+        self.admin.put(f"/api/v1/projects/{project}/members",
+                       [{"agent": ana, "permissions": ["reply", "transfer"]}])
+        self.choose_password(self.ana, self.admin.post(f"/api/v1/agents/{ana}/invitation")["url"])
 
     def follow_tutorial(self) -> None:
         """Runs getting-started.md, including its steps in the browser and in Telegram."""
         with self.page("getting-started.md") as page:
             self.start_node(page)
-            password = page.run_through("agent create").split("password: ")[1].strip()
-            page.run_through("project members")
-            self.ana.sign_in("ana", password)
+            self.set_up_project()
             self.console = LiveFeed(self.ana)
             wait_until("Ana is receiving",
                        lambda: self.ana.get("/api/v1/me")["agent"]["presence"] == "receiving")

@@ -9,7 +9,7 @@ def test_the_tutorial_ends_with_an_answered_customer(tmp_path):
     with new_reader(tmp_path) as reader:
         reader.follow_tutorial()
         reader.wait_for_chat(MARTA, ["/start", "Hello", "How can I help?"])
-        assert (reader.directory / "bot.token").stat().st_mode & 0o077 == 0
+        assert reader.directory.stat().st_mode & 0o077 == 0
 
 
 @pytest.mark.parametrize("shown, actual, expected", [

@@ -31,7 +31,9 @@ from twin_worlds import BROWSER, HIDDEN_WORDS, UNUSED_ID, WORDS, World
 DESCRIPTION = pathlib.Path(__file__).resolve().parents[3] / "docs" / "openapi.yaml"
 SEEDS = range(int(os.environ.get("VISIBILITY_SEEDS", "1")))
 # These replace or end the caller's sign-in. The live feed has its own tests below.
-NOT_COMPARED = {"/sign-in", "/sign-in/move", "/sign-out", "/me/move", "/live"}
+NOT_COMPARED = {
+    "/sign-in", "/sign-in/move", "/sign-in/link", "/sign-in/link/check", "/sign-out", "/me/move",
+    "/live"}
 # Log indexes, measured durations and random values.
 VOLATILE = {
     "journal", "onlineSeconds", "meanOpen", "median", "p90", "expectedWaitSeconds", "secret",
