@@ -17,6 +17,7 @@ import {
 import { applyTheme } from './lib/theme.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
 
+const PASSWORD_LINK = /^#\/(welcome|invite)\//;
 const page = document.getElementById('page');
 let view = null;
 /** What an agent whose sign-in ended had not sent yet. */
@@ -30,7 +31,10 @@ addEventListener('hashchange', route);
 document.addEventListener('visibilitychange', headline);
 watch(headline);
 whenArrived(notify);
-start();
+addEventListener('hashchange', () => PASSWORD_LINK.test(location.hash) && location.reload());
+if (PASSWORD_LINK.test(location.hash)) {
+    import('./passwordlink.js').then(({ openPasswordLink }) => openPasswordLink(page));
+} else start();
 
 async function start(isFresh = false, luggage = arrived()) {
     readRoute();
@@ -48,6 +52,9 @@ async function start(isFresh = false, luggage = arrived()) {
 
 async function enter(luggage) {
     await begin();
+    if (!location.hash && state.me.agent.isAdmin && !state.me.projects.length) {
+        history.replaceState(null, '', '#/admin/setup');
+    }
     standBy();
     if (luggage && !luggage.isStrange) {
         unpack(luggage);
