@@ -8,7 +8,9 @@ import { fromLocal, toLocal, zone, zoneField } from './zone.js';
 
 const DAY = 86_400_000;
 /** The first and last day of each preset, counted back from today. */
-const PRESETS = { today: [0, 0], yesterday: [1, 1], week: [6, 0], month: [29, 0], quarter: [89, 0] };
+const PRESETS = {
+    today: [0, 0], yesterday: [1, 1], week: [6, 0], month: [29, 0], quarter: [89, 0],
+};
 
 const shifted = (date, days) => new Date(Date.parse(date) + days * DAY).toISOString().slice(0, 10);
 const today = () => toLocal(Date.now()).slice(0, 10);

@@ -1,5 +1,6 @@
 // The public URL of a magic link, and copying it to the clipboard.
 
+import { t } from '../../lib/i18n.js';
 import { inform, tell } from '../../lib/notice.js';
 
 /** What visitors open. */
@@ -9,8 +10,8 @@ export const address = (link) => link.url ?? `${location.origin}/${link.code}`;
 export async function copy(text) {
     try {
         await navigator.clipboard.writeText(text);
-        tell('Address copied', { detail: text });
+        tell(t('link.copied'), { detail: text });
     } catch {
-        inform('Copy it by hand', { detail: text });
+        inform(t('link.copyBlocked'), { detail: text });
     }
 }

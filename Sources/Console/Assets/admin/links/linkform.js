@@ -4,15 +4,15 @@ import { get, itemsIn, put } from '../../lib/api.js';
 import { saving } from '../../lib/conflict.js';
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { keeping, rulesField } from './linkrules.js';
+import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
+import { codeInput, explainTakenCode } from './linkparts.js';
+import { keeping, rulesField } from './linkrules.js';
 
-const OPENS = [['web', 't.me, works everywhere'], ['app', 'Telegram app directly']];
-const ADDRESSES = [['whole', 'Whole'], ['truncated', 'The network alone (/24, /48)'],
-    ['dropped', 'Nothing']];
-const UTM = [['source', 'Source'], ['medium', 'Medium'], ['campaign', 'Campaign'],
-    ['term', 'Term'], ['content', 'Content']];
+const OPENS = ['web', 'app'];
+const ADDRESSES = ['whole', 'truncated', 'dropped'];
+const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
 
 /** The form; `reload` loads the page anew. */
 export async function linkForm(link, reload) {
@@ -22,7 +22,7 @@ export async function linkForm(link, reload) {
     ]);
     const inputs = basics(link, pools);
     const preferred = preference(link, project);
-    const utm = UTM.map(([key]) => h('input', { maxlength: 100, value: link.utm?.[key] ?? '' }));
+    const utm = UTM.map((key) => h('input', { maxlength: 100, value: link.utm?.[key] ?? '' }));
     const rules = rulesField(link, projects, poolsOf);
     const said = h('p.said', { role: 'alert' });
     const show = () => { preferred.node.disabled = Boolean(inputs.pool.value); };
@@ -32,27 +32,26 @@ export async function linkForm(link, reload) {
         expires: momentOf(inputs.expires.value, link.expires),
         pool: inputs.pool.value, prefer: inputs.pool.value ? NOBODY : preferred.value(),
         language: inputs.language.value.trim(), addresses: inputs.addresses.value,
-        utm: Object.fromEntries(UTM.map(([key], at) => [key, utm[at].value.trim()])),
+        utm: Object.fromEntries(UTM.map((key, at) => [key, utm[at].value.trim()])),
         rules: rules.value(),
     });
-    const form = h('form.card.grid', {
+    const form = h('form.card.grid.link-form', {
         onchange: show,
         onsubmit: saving(said, async () => {
-            await put(`/links/${link.id}`, body(), link.etag);
-            tell('Link saved', { detail: 'Clicks follow it from now on.' });
+            await put(`/links/${link.id}`, body(), link.etag).catch(explainTakenCode);
+            tell(t('link.saved'));
             await reload();
         }, reload),
-    }, h('h2', `Settings, ${project.name}`), basicFields(inputs),
-    h('h3', 'Who has its sessions'),
-    field('Pool', inputs.pool, 'Its members alone, until the pool’s time is over.'),
-    field('Language', inputs.language, 'For example pt-br. Empty: the customer’s own.'),
+    }, h('h2', t('link.form.general')), basicFields(inputs),
+    h('h2', t('link.form.routing')),
+    h('p.hint.link-wide', t('link.form.routingHint', { project: project.name })),
+    field(t('link.pool'), inputs.pool, t('link.form.poolHint')),
+    field(t('link.by.language'), inputs.language, t('link.form.languageHint')),
     preferred.node,
-    h('h3', 'Where clicks come from'),
-    h('p.hint.wide', 'UTM values of clicks that bring none.'),
-    UTM.map(([, name], at) => field(name, utm[at])),
-    field('Kept of a visitor’s address', inputs.addresses),
-    h('h3', 'Parameter rules'), rules.node, said,
-    h('footer', h('button.primary', { type: 'submit' }, 'Save')));
+    h('h2', t('link.form.utm')), h('p.hint.link-wide', t('link.form.utmHint')),
+    UTM.map((key, at) => field(t(`link.by.${key}`), utm[at])),
+    h('h2', t('link.rule.title')), rules.node, said,
+    h('footer', h('button.primary', { type: 'submit' }, t('common.save'))));
     show();
     return form;
 }
@@ -62,33 +61,33 @@ const NOBODY = { agents: [], tags: [] };
 /** The pools of a project as choices. */
 async function poolsOf(project) {
     const pools = itemsIn((await get(`/projects/${project}/pools`)).data);
-    return [['', 'None'], ...pools.map((each) => [each.id, each.name])];
+    return [['', t('link.noPool')], ...pools.map((each) => [each.id, each.name])];
 }
 
 function basics(link, pools) {
     return {
         name: h('input', { required: true, maxlength: 100, value: link.name }),
-        code: h('input', {
-            required: true, pattern: '[A-Za-z0-9_\\-]{1,64}', autocapitalize: 'none',
-            spellcheck: 'false', value: link.code,
-        }),
+        code: codeInput({ required: true, value: link.code }),
         expires: h('input', { type: 'datetime-local', value: local(link.expires) }),
-        open: select(OPENS, link.open ?? 'web'),
+        open: select(OPENS.map((key) => [key, t(`link.open.${key}`)]), link.open ?? 'web'),
         enabled: h('input', { type: 'checkbox', checked: link.enabled }),
         pool: select(keeping(pools, link.pool), link.pool ?? ''),
         language: h('input', {
             maxlength: 35, value: link.language ?? '', autocapitalize: 'none',
             spellcheck: 'false',
         }),
-        addresses: select(ADDRESSES, link.addresses ?? 'whole'),
+        addresses: select(ADDRESSES.map((key) => [key, t(`link.addresses.${key}`)]),
+            link.addresses ?? 'whole'),
     };
 }
 
 const basicFields = (inputs) => [
-    field('Name', inputs.name, 'The source that agents see.'),
-    field('Code', inputs.code, 'The end of the address.'), field('Opens', inputs.open),
-    field('Expires', inputs.expires, 'Empty: never. A later moment renews it.'),
-    h('label.check', inputs.enabled, 'Switched on'),
+    field(t('common.name'), inputs.name, t('link.nameHint')),
+    field(t('link.code'), inputs.code, t('link.form.codeHint')),
+    field(t('link.form.open'), inputs.open),
+    field(t('link.expires'), inputs.expires, t('link.form.expiresHint')),
+    field(t('link.form.addresses'), inputs.addresses),
+    h('label.check.link-wide', inputs.enabled, t('link.form.enabled')),
 ];
 
 /** Agents and tags that come first: { node, value() }. */
@@ -99,16 +98,16 @@ function preference(link, project) {
         type: 'checkbox', value: id, checked: chosen.has(id),
     }));
     const name = (id) => project.members?.find((each) => each.agent?.id === id)?.agent.name
-        ?? state.agents.get(id)?.name ?? `agent ${id}`;
+        ?? state.agents.get(id)?.name ?? t('link.agentNumber', { id });
     const tags = h('input', { value: (link.prefer?.tags ?? []).join(', ') });
     return {
-        node: h('fieldset.wide', h('legend', 'Who comes first'),
-            h('p.hint', 'Only where it has no pool. The others come when none of them can.'),
-            h('div.permissions', boxes.map((box) => h('label.check', box, name(box.value)))),
-            field('Tags of members who come first', tags, 'With commas between them.')),
+        node: h('fieldset.link-wide', h('legend', t('link.form.prefer')),
+            h('p.hint', t('link.form.preferHint')),
+            h('div.link-agents', boxes.map((box) => h('label.check', box, name(box.value)))),
+            field(t('link.form.tags'), tags, t('link.form.tagsHint'))),
         value: () => ({
             agents: boxes.filter((box) => box.checked).map((box) => box.value),
-            tags: tags.value.split(',').map((tag) => tag.trim()).filter(Boolean),
+            tags: tags.value.split(/[,，]/).map((tag) => tag.trim()).filter(Boolean),
         }),
     };
 }

@@ -1,35 +1,43 @@
-// One magic link: its settings, its address as a QR code, its report and its clicks.
+// One magic link: its report, its settings, its address as a QR code, and its clicks.
 
-import { again, pageHead } from '../page.js';
 import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { again, card, pageHead, tabs } from '../page.js';
+import { address, copy } from './address.js';
 import { clickList } from './linkclicks.js';
 import { linkForm } from './linkform.js';
-import { reportCard } from './linkreport.js';
-import { address, copy } from './address.js';
+import { linkStatus } from './linkparts.js';
+import { linkReport } from './linkreport.js';
 
-/** Shows a link. */
-export async function openLink(page, id) {
+const TABS = { settings: linkForm, qr: qrCode, clicks: clickList };
+
+/** Shows a tab of a link, by default its report. */
+export async function openLink(page, id, tab) {
     const link = (await get(`/links/${id}`)).data;
-    const reload = () => again(() => openLink(page, id));
-    const clicks = clickList(link);
-    page.replaceChildren(
-        pageHead(link.name, address(link),
-            h('a.button', { href: '#/admin/links' }, 'All links')),
-        await linkForm(link, reload), symbol(link), reportCard(link, clicks.redraw), clicks.node);
+    const current = Object.hasOwn(TABS, tab ?? '') ? tab : 'report';
+    const head = [
+        pageHead(link.name, [h('code.link-address', address(link)), ' ', linkStatus(link)],
+            h('button', { type: 'button', onclick: () => copy(address(link)) }, icon('copy'),
+                t('link.copy')),
+            h('a.button', { href: '#/admin/links' }, t('link.all'))),
+        tabs(link.name, ['report', ...Object.keys(TABS)].map((name) =>
+            [`#/admin/links/${id}/${name}`, t(`link.tab.${name}`), name === current])),
+    ];
+    page.classList.add('link-page');
+    if (current === 'report') return linkReport(page, head, link);
+    const reload = () => again(() => openLink(page, id, tab));
+    page.replaceChildren(...head, await TABS[current](link, reload));
     return null;
 }
 
-/** The address as a QR code, to be printed. */
-function symbol(link) {
+function qrCode(link) {
     const path = `/api/v1/links/${link.id}/qr.svg`;
-    return h('section.card', h('h2', 'QR code'),
-        h('div.qr', h('img', { src: path, alt: `QR code of ${address(link)}`, width: 148,
-            height: 148 }),
-        h('div', h('p', h('code', address(link))),
-            h('p.actions',
-                h('button', { type: 'button', onclick: () => copy(address(link)) }, icon('copy'),
-                    'Copy the address'),
-                h('a.button', { href: path, download: `${link.code}.svg` },
-                    'Download as SVG')))));
+    return card(t('link.tab.qr'), h('div.link-qr',
+        h('img', {
+            src: path, alt: t('link.qrOf', { url: address(link) }), width: 220, height: 220,
+        }),
+        h('div', h('p', t('link.qrHint')),
+            h('a.button', { href: path, download: `${link.code}.svg` }, icon('download'),
+                t('link.qrDownload')))));
 }

@@ -1,128 +1,138 @@
-// What became of the clicks: the report on one link, and all links of a project side by side.
+// What became of the clicks: the report on one link, and on all links of a project.
 
-import { pageHead, table } from '../page.js';
-import { get } from '../../lib/api.js';
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { trouble } from '../../lib/notice.js';
-import { state } from '../../state/store.js';
-import { csvAddress, zone, zoneField, zoned } from '../zone.js';
+import { number } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { barChart, funnelChart } from '../charts/barchart.js';
+import { timeChart } from '../charts/timechart.js';
+import { COUNT, SHARE } from '../charts/units.js';
+import {
+    managedProjects, parameter, projectFilter, setParameters, table, tiles,
+} from '../page.js';
+import { compared, noProject, reportView, tableSection } from '../reports/view.js';
+import { csvAddress, zoned } from '../zone.js';
+import { deviceName } from './linkparts.js';
 
-const HOUR = 3_600_000;
-const SPANS = [['', 'All that is kept'], ['24', 'Last 24 hours'], ['168', 'Last 7 days'],
-    ['720', 'Last 30 days']];
-const PROPERTIES = [['source', 'Source'], ['medium', 'Medium'], ['campaign', 'Campaign'],
-    ['term', 'Term'], ['content', 'Content'], ['referrer', 'Referrer'],
-    ['network', 'IP range'], ['language', 'Language'], ['browser', 'Browser'],
-    ['system', 'System'], ['device', 'Device'], ['node', 'Node'], ['day', 'Day'],
-    ['hour', 'Hour']];
-const STEPS = [['clicks', 'Clicked'], ['starts', 'Started the bot'],
-    ['assigned', 'Given to an agent'], ['firstReplies', 'Got a first reply'],
-    ['completed', 'Completed']];
-const PARTS = [['breakdown', 'Breakdown'], ['totals', 'Totals'], ['funnel', 'Funnel'],
-    ['attribution', 'First and last link']];
+const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer', 'network',
+    'language', 'browser', 'system', 'device', 'node'];
+const STEPS = ['clicks', 'starts', 'assigned', 'firstReplies', 'completed'];
+const UNIQUE_HOURS = { usual: 24, most: 8784 };
 
-/** The card with a link's report. `zoneChanged` is called when another time zone is chosen. */
-export function reportCard(link, zoneChanged) {
-    const property = select(PROPERTIES, 'source');
-    return h('section.card.report', h('h2', 'Report'), report(
-        [field('Broken down by', property)],
-        () => [`/links/${link.id}/report`, { by: property.value }], (data, csv) => [
-            ...both(data),
-            table('Breakdown', [nameOf(PROPERTIES, data.by), 'Clicks', 'People', 'Unique'],
-                data.items.map((each) => [each.value || 'None', ...counts(each)]),
-                ['No clicks', 'Nothing to break down in this time.']),
-            downloads(csv),
-        ], zoneChanged));
+/** Fills the page with `head` and a link's report. Returns a function that stops it. */
+export function linkReport(page, head, link) {
+    const view = report(() => `/links/${link.id}/report`, (data) => data.items);
+    return show(page, head, view);
 }
 
-/** The page with all links of a project. */
-export async function openComparison(page) {
-    const managed = state.me.projects.filter((each) => state.me.agent.isAdmin
-        || each.permissions.includes('manage'));
-    const head = pageHead('Links compared', 'Which of a project’s links bring customers, and how '
-        + 'far they get.', h('a.button', { href: '#/admin/links' }, 'All links'));
-    if (!managed.length) {
-        page.replaceChildren(head, h('div.empty', h('p.title', 'No project to show'),
-            h('p', 'Reports are for managers of a project.')));
+/** The same for all links of a project, with a table that compares them. */
+export function projectReport(page, head) {
+    if (!managedProjects().length) {
+        page.replaceChildren(...head, noProject());
         return null;
     }
-    const project = select(managed.map((each) => [each.id, each.name]), managed[0].id);
-    page.replaceChildren(head, report([field('Project', project)],
-        () => [`/projects/${project.value}/links/report`, {}], (data, csv) => [
-            ...both(data),
-            table('Links', ['Link', 'Clicks', 'People', 'Unique', 'Started', 'Given', 'Replied',
-                'Completed', 'Led here first', 'Led here last'],
-            data.items.map(line),
-            ['No links', 'The project has none.']),
-            downloads(csv),
-        ]));
-    return null;
+    const project = projectFilter(() => view.draw());
+    const view = report(
+        () => `/projects/${project.id()}/links/report`, (data) => data.groups, comparison);
+    return show(page, head, view, project.node);
 }
 
-function line({ link, name, clicks, funnel, attribution }) {
-    return [
-        h('a', { href: `#/admin/links/${link}` }, name), ...counts(clicks),
-        ...STEPS.slice(1).map(([key]) => String(funnel[key])),
-        String(attribution.sessions.first), String(attribution.sessions.last),
-    ];
+function show(page, head, view, filter) {
+    page.classList.add('report-page');
+    page.replaceChildren(...head, h('div.filters', filter, view.filters), view.body);
+    view.draw();
+    return view.stop;
 }
 
-/** Choices, and below them what the node counts for them: read anew whenever one changes. */
-function report(choices, asked, parts, zoneChanged) {
-    const span = select(SPANS, '');
-    const unique = h('input', { type: 'number', min: 1, max: 8784, required: true, value: 24 });
-    const body = h('div.report');
-    let turn = 0;
-    const draw = async () => {
-        if (!unique.reportValidity()) return;
-        const mine = ++turn;
-        const [path, more] = asked();
-        const query = new URLSearchParams({ ...more, uniqueHours: unique.value, zone: zone() });
-        if (span.value) query.set('from', new Date(Date.now() - span.value * HOUR).toISOString());
-        body.setAttribute('aria-busy', 'true');
-        try {
-            const { data } = await get(`${path}?${query}`);
-            const csv = (what) => `${csvAddress(path, query)}&what=${what}`;
-            if (mine === turn) body.replaceChildren(...parts(data, csv));
-        } catch (problem) {
-            if (mine === turn) body.replaceChildren(trouble(problem, draw));
-        }
-        body.removeAttribute('aria-busy');
+function report(pathOf, groupsOf, footer) {
+    const changed = (values) => {
+        setParameters(values);
+        view.draw();
     };
-    const node = h('div.report', { onchange: draw }, h('div.choices', choices,
-        field('Time', span), zoneField(zoneChanged),
-        field('Unique again after (hours)', unique, 'Without a click.')), body);
-    draw();
-    return node;
+    const property = select(PROPERTIES.map((name) => [name, t(`link.by.${name}`)]),
+        PROPERTIES.find((name) => name === parameter('by')) ?? 'source',
+        { 'aria-label': t('link.breakdownBy'), onchange: () => changed({ by: property.value }) });
+    const unique = h('input', {
+        type: 'number', min: 1, max: UNIQUE_HOURS.most, required: true, value: parameter('unique'),
+        onchange: () => unique.reportValidity() && changed({ unique: unique.value }),
+    });
+    const view = reportView(async ({ read, interval, current, previous, comparable }) => {
+        if (!unique.validity.valid) unique.value = UNIQUE_HOURS.usual;
+        const [path, by] = [pathOf(), property.value];
+        const asked = { uniqueHours: unique.valueAsNumber };
+        const [data, before, earlier] = await Promise.all([
+            read(path, current, asked, { interval, by }), read(path, comparable, asked),
+            read(path, previous, asked, { interval })]);
+        const isCut = Date.parse(data.keptSince) > Date.parse(previous.from);
+        return () => [
+            isCut && h('p.report-note', t('link.keptSince', { time: zoned(data.keptSince) })),
+            keyFigures(data, before),
+            h('div.report-charts', clicksChart(data, earlier),
+                breakdownChart(groupsOf(data), by, property), funnel(data)),
+            footer?.(data, csvAddress(path, Object.entries({ ...current, ...asked }))),
+        ];
+    });
+    return { ...view, filters: [view.filters, field(t('link.uniqueHours'), unique)] };
 }
 
-/** What both reports tell. */
-function both(data) {
-    const { clicks, attribution } = data;
-    return [
-        !data.whole && h('p.alarm', { role: 'alert' }, 'These figures are incomplete: this node '
-            + 'is still building its report index. Try again in a minute.'),
-        data.keptSince && h('p.quiet', `Clicks are kept since ${zoned(data.keptSince)}.`),
-        h('dl.tiles', [
-            ['Clicks', clicks.total], ['By people', clicks.human],
-            ['Unique people', clicks.unique], ['Bots and previews', clicks.other],
-            ['Sessions led here first', attribution.sessions.first],
-            ['Sessions led here last', attribution.sessions.last],
-            ['Customers led here first', attribution.customers.first],
-            ['Customers led here last', attribution.customers.last],
-        ].map(([name, value]) => h('div', h('dt', name), h('dd', String(value))))),
-        table('Funnel', ['Step', 'Count', 'Of the clicks', 'Of the step before'],
-            STEPS.map(([key, name], at) => [
-                name, String(data.funnel[key]), share(data.funnel[key], data.funnel.clicks),
-                at ? share(data.funnel[key], data.funnel[STEPS[at - 1][0]]) : '—',
-            ]), ['', '']),
-    ].filter(Boolean);
+function keyFigures(data, before) {
+    const figure = (name, unit, value, options) =>
+        compared(name, unit, value(data), value(before), { better: 1, ...options });
+    const touches = (touch) => figure(t(`link.touch.${touch}`), COUNT,
+        (each) => each.attribution.sessions[touch],
+        { remark: t('link.customers', { count: data.attribution.customers[touch] }) });
+    return tiles([
+        figure(t('link.people'), COUNT, (each) => each.clicks.human),
+        figure(t('link.unique'), COUNT, (each) => each.clicks.unique),
+        figure(t('link.starts'), COUNT, (each) => each.funnel.starts),
+        figure(t('link.conversion'), SHARE,
+            ({ funnel: { clicks, starts } }) => (clicks ? starts / clicks : null)),
+        touches('first'), touches('last'),
+        figure(t('link.total'), COUNT, (each) => each.clicks.total, { better: 0 }),
+        figure(t('link.bots'), COUNT, (each) => each.clicks.other, { better: 0 }),
+    ]);
 }
 
-const share = (part, whole) => (whole ? `${Math.round(part / whole * 100)} %` : '—');
-const counts = (each) => [each.total, each.human, each.unique].map(String);
-const nameOf = (choices, key) => choices.find(([each]) => each === key)?.[1] ?? key;
+function clicksChart({ periods, interval }, earlier) {
+    return timeChart({
+        name: 'clicks', title: t('link.overTime'), hint: t('link.overTimeHint'), unit: COUNT,
+        periods, interval, previous: earlier.periods,
+        series: [{ name: t('link.people'), style: 'bar', value: (each) => each.clicks.human },
+            { name: t('link.unique'), style: 'dotted', value: (each) => each.clicks.unique }],
+    });
+}
 
-const downloads = (csv) => h('p.quiet.downloads', 'Download as CSV: ',
-    PARTS.map(([what, name]) => h('a', { href: csv(what), download: `${what}.csv` }, name)));
+function breakdownChart(groups, by, control) {
+    const label = (value) => {
+        if (value === '(rest)') return t('link.rest');
+        if (['browser', 'system', 'device'].includes(by)) return deviceName(value);
+        return value || t('link.notSet');
+    };
+    return barChart({
+        name: 'breakdown', title: t('link.breakdown'), hint: t('link.breakdownHint'), control,
+        columns: [{ name: t(`link.by.${by}`) },
+            ...[t('link.people'), t('link.unique'), t('link.total')]
+                .map((name) => ({ name, unit: COUNT }))],
+        rows: groups.map((each) => [label(each.value), each.human, each.unique, each.total]),
+    });
+}
+
+function funnel(data) {
+    return funnelChart({
+        name: 'funnel', title: t('link.funnel'), hint: t('link.funnelHint'),
+        steps: STEPS.map((step) => [t(`link.step.${step}`), data.funnel[step]]),
+    });
+}
+
+function comparison(data, download) {
+    const numeric = [t('link.total'), t('link.people'), t('link.unique'),
+        ...STEPS.slice(1).map((step) => t(`link.step.${step}`)),
+        t('link.touch.first'), t('link.touch.last')].map((name) => ({ name, isNumeric: true }));
+    const rows = data.items.map(({ link, name, clicks, funnel: steps, attribution }) => [
+        h('a', { href: `#/admin/links/${link}` }, name),
+        ...[clicks.total, clicks.human, clicks.unique, ...STEPS.slice(1).map((step) => steps[step]),
+            attribution.sessions.first, attribution.sessions.last].map(number)]);
+    return tableSection(t('link.compared'), download, 'links.csv',
+        table(t('link.compared'), [t('common.name'), ...numeric], rows,
+            [t('link.none'), t('link.noneHint')]));
+}

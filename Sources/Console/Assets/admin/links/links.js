@@ -1,101 +1,109 @@
 // Magic links: addresses that lead to a bot and say where a customer came from.
 
-import { again, pageHead, table } from '../page.js';
-import { get, itemsIn, post, put } from '../../lib/api.js';
+import { get, post, put } from '../../lib/api.js';
 import { field, formDialog, select } from '../../lib/dialog.js';
-import { h, icon } from '../../lib/dom.js';
-import { full } from '../../lib/format.js';
-import { address, copy } from './address.js';
-import { openLink } from './linkpage.js';
-import { openComparison } from './linkreport.js';
+import { h, icon, loadStyles } from '../../lib/dom.js';
+import { full, number } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
 import { state } from '../../state/store.js';
+import { again, managedProjects, pageHead, table, tabs } from '../page.js';
+import { address, copy } from './address.js';
+import { openLink } from './linkpage.js';
+import { codeInput, explainTakenCode, linkStatus } from './linkparts.js';
+import { projectReport } from './linkreport.js';
 
-/** Shows the links, one link, or all links of a project side by side ("compare"). */
-export async function openLinks(page, item) {
-    if (item === 'compare') return openComparison(page);
-    if (item) return openLink(page, item);
+await loadStyles('/assets/admin/links/links.css');
+
+/** Shows the links, one link, or the report on all links of a project ("compare"). */
+export async function openLinks(page, item, tab) {
+    if (item && item !== 'compare') return openLink(page, item, tab);
     const draw = () => again(() => openLinks(page));
-    const links = itemsIn((await get('/links')).data);
-    page.replaceChildren(
-        pageHead('Magic links', 'Put one address behind each advertisement or page. '
-            + 'The session shows which one brought the customer.',
-        h('a.button', { href: '#/admin/links/compare' }, icon('list'), 'Compare links'),
-        h('button.primary', { type: 'button', onclick: () => create(draw) }, icon('plus'),
-            'New link')),
-        table('Magic links', ['Name', 'Address', 'Project', 'Expires', 'Opens', 'Clicks', 'Starts',
-            'State', ''],
-            links.map((each) => row(each, draw)),
-            ['No links yet', 'Create one; its address works on every node at once.']));
+    const showList = item ? () => { location.hash = '#/admin/links'; } : draw;
+    const head = [
+        pageHead(t('nav.page.links'), t('link.intro'), managedProjects().length > 0
+            && h('button.primary', { type: 'button', onclick: () => create(showList) },
+                icon('plus'), t('link.new'))),
+        tabs(t('nav.page.links'), [['#/admin/links', t('link.tab.list'), !item],
+            ['#/admin/links/compare', t('link.tab.report'), Boolean(item)]]),
+    ];
+    if (item) return projectReport(page, head);
+    const links = await allLinks();
+    const focused = page.querySelector(':focus')?.dataset.toggle;
+    page.replaceChildren(...head, table(t('link.tab.list'),
+        [t('common.name'), t('common.project'), t('common.status'), t('link.expires'),
+            { name: t('link.people'), isNumeric: true },
+            { name: t('link.starts'), isNumeric: true }, ''],
+        links.map((each) => row(each, draw)), [t('link.none'), t('link.noneHint')]));
+    if (focused) page.querySelector(`[data-toggle="${focused}"]`)?.focus();
     return null;
 }
 
+async function allLinks() {
+    const links = [];
+    let cursor = null;
+    do {
+        const { data } = await get(`/links?${new URLSearchParams(cursor ? { cursor } : {})}`);
+        links.push(...data.items);
+        cursor = data.next;
+    } while (cursor);
+    return links;
+}
+
 function row(link, draw) {
-    const isOver = link.expires && new Date(link.expires) < new Date();
+    const { id, name, enabled } = link;
     return [
-        h('a', { href: `#/admin/links/${link.id}` }, link.name),
-        h('code', address(link)), projectName(link.project),
-        link.expires ? full(link.expires) : 'Never',
-        link.open === 'app' ? 'Telegram app' : 't.me',
-        String(link.humanClicks ?? '—'), String(link.starts ?? '—'),
-        h(link.enabled && !isOver ? 'span.on' : 'span.off',
-            isOver ? 'Expired' : link.enabled ? 'On' : 'Off'),
+        [h('a', { href: `#/admin/links/${id}` }, name), h('code.link-url', address(link))],
+        state.me.projects.find((each) => each.id === link.project)?.name
+            ?? t('link.projectNumber', { id: link.project }),
+        linkStatus(link), link.expires ? full(link.expires) : t('link.never'),
+        number(link.humanClicks), number(link.starts),
         h('span.rowactions',
             h('button', {
-                type: 'button', 'aria-label': `Copy the address of ${link.name}`,
+                type: 'button', 'aria-label': t('link.copyOf', { name }),
                 onclick: () => copy(address(link)),
-            }, icon('copy'), 'Copy'),
+            }, icon('copy'), t('common.copy')),
             h('a.button', {
-                href: `#/admin/links/${link.id}`,
-                'aria-label': `Settings and report of ${link.name}`,
-            }, 'Open'),
+                href: `#/admin/links/${id}/settings`, 'aria-label': t('link.editOf', { name }),
+            }, t('common.edit')),
             h('button', {
-                type: 'button',
-                'aria-label': `${link.enabled ? 'Switch off' : 'Switch on'} ${link.name}`,
-                onclick: () => change(link, { enabled: !link.enabled }, draw),
-            }, link.enabled ? 'Switch off' : 'Switch on')),
+                type: 'button', 'data-toggle': id,
+                'aria-label': t(enabled ? 'link.disableOf' : 'link.enableOf', { name }),
+                onclick: () => toggle(link, draw),
+            }, t(enabled ? 'link.disable' : 'link.enable'))),
     ];
 }
 
-const projectName = (id) => state.me.projects.find((each) => each.id === id)?.name
-    ?? `project ${id}`;
-
-async function change(link, what, draw) {
+async function toggle(link, draw) {
     try {
-        await put(`/links/${link.id}`, what, link.etag);
+        await put(`/links/${link.id}`, { enabled: !link.enabled }, link.etag);
     } catch (problem) {
-        alertOf(problem, `${link.name} was not changed`);
+        alertOf(problem, t('link.notChanged', { name: link.name }));
     }
     draw();
 }
 
-function create(draw) {
-    const name = h('input', { required: true, maxlength: 100 });
-    const code = h('input', {
-        pattern: '[A-Za-z0-9_\\-]{1,64}', autocapitalize: 'none', spellcheck: 'false',
-        placeholder: 'Chosen for you',
-    });
-    const managed = state.me.projects.filter((each) => state.me.agent.isAdmin
-        || each.permissions.includes('manage'));
-    const project = select(managed.map((each) => [each.id, each.name]), managed[0]?.id ?? '',
-        { required: true });
-    formDialog('New magic link', [
-        field('Name', name, 'The source that agents see, for example "Autumn newsletter".'),
-        field('Project', project),
-        field('Code', code, 'The end of the address. All else is set on the link’s own page.'),
+function create(created) {
+    const name = h('input', { required: true, maxlength: 100, autofocus: true });
+    const code = codeInput({ placeholder: t('link.codeGenerated') });
+    const managed = managedProjects();
+    const project = select(managed.map((each) => [each.id, each.name]),
+        (managed.find((each) => each.id === state.project) ?? managed[0]).id);
+    formDialog(t('link.newTitle'), [
+        field(t('common.name'), name, t('link.nameHint')), field(t('common.project'), project),
+        field(t('link.code'), code, t('link.codeFormat')),
     ], {
-        verb: 'Create',
+        verb: t('link.create'),
         submit: async () => {
-            const body = {
+            const { data } = await post('/links', {
                 name: name.value.trim(), project: project.value,
-                ...(code.value ? { code: code.value.trim() } : {}),
-            };
-            const { data } = await post('/links', body);
-            tell('Link created', data?.code && {
+                ...(code.value ? { code: code.value } : {}),
+            }).catch(explainTakenCode);
+            tell(t('link.created'), {
                 detail: address(data),
-                action: { name: 'Copy', run: () => copy(address(data)) },
+                action: { name: t('common.copy'), run: () => copy(address(data)) },
             });
-            draw();
+            created();
         },
     });
 }

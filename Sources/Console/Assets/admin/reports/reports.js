@@ -1,0 +1,122 @@
+// Reports on a project or one of its agents: key figures, charts, and the table of agents.
+
+import { field, select } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { number, percent } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { timeChart } from '../charts/timechart.js';
+import { COUNT, SHARE, TIME, WORK } from '../charts/units.js';
+import {
+    managedProjects, pageHead, parameter, projectFilter, setParameters, tiles,
+} from '../page.js';
+import { csvAddress } from '../zone.js';
+import { agentTable } from './agenttable.js';
+import { compared, noProject, reportView, tableSection } from './view.js';
+
+const TIMES = ['assignment', 'firstReply', 'resolution'];
+
+/** Shows the reports. */
+export function openReports(page) {
+    const head = pageHead(t('nav.page.numbers'), t('report.intro'));
+    if (!managedProjects().length) {
+        page.replaceChildren(head, noProject());
+        return null;
+    }
+    const view = reportView(load);
+    const chooseAgent = (id) => {
+        setParameters({ agent: id });
+        view.draw();
+    };
+    const project = projectFilter(() => chooseAgent(null));
+    const everybody = ['', t('report.allAgents')];
+    const agents = select([everybody], '', { onchange: () => chooseAgent(agents.value) });
+
+    async function load({ read, interval, current, previous, comparable }) {
+        const path = `/projects/${project.id()}/numbers`;
+        const totals = await read(path, current);
+        const agent = totals.agents.find((each) => each.agent.id === parameter('agent'))?.agent.id;
+        const asked = { interval, ...(agent && { agent }) };
+        const [before, series, earlier] = await Promise.all([read(path, comparable),
+            read(`${path}/series`, current, asked), read(`${path}/series`, previous, asked)]);
+        return () => {
+            const choices = [everybody, ...totals.agents.map((x) => [x.agent.id, x.agent.name])];
+            agents.replaceChildren(...choices.map(([value, name]) => h('option', { value }, name)));
+            agents.value = agent ?? '';
+            return [
+                totals.alert && h('p.alarm', { role: 'alert' }, t('report.alert', {
+                    now: percent(totals.all.successRate),
+                    before: percent(totals.before.successRate),
+                })),
+                keyFigures(totals, before, agent),
+                charts({ periods: series.periods, previous: earlier.periods, interval }, agent),
+                tableSection(t('report.agents'), csvAddress(path, Object.entries(current)),
+                    'agents.csv', agentTable(totals.agents)),
+            ];
+        };
+    }
+
+    page.classList.add('report-page');
+    page.replaceChildren(head,
+        h('div.filters', project.node, field(t('common.agent'), agents), view.filters), view.body);
+    view.draw();
+    return view.stop;
+}
+
+/** The figures of the project or of one agent; undefined if the report lacks the agent. */
+function figuresOf(totals, agent) {
+    const rows = totals.agents.filter((each) => !agent || each.agent.id === agent);
+    const online = rows.reduce((sum, each) => sum + each.onlineSeconds, 0);
+    const figures = agent ? rows[0]?.figures : totals.all;
+    return figures && { ...figures, online };
+}
+
+const volumeName = (agent) => t(agent ? 'report.assigned' : 'report.opened');
+
+function keyFigures(totals, previous, agent) {
+    const [now, before] = [figuresOf(totals, agent), figuresOf(previous, agent)];
+    return tiles([
+        compared(volumeName(agent), COUNT, now.sessions, before?.sessions,
+            { remark: t('report.completedCount', { count: now.completed }) }),
+        compared(t('report.success'), SHARE, now.successRate, before?.successRate,
+            { better: 1, remark: t('report.inTime', now) }),
+        compared(t('report.online'), WORK, now.online, before?.online),
+        agent ? [t('report.openNow'), number(now.openNow)]
+            : [t('report.waitingNow'), number(totals.unassignedNow),
+                t('report.openCount', { count: now.openNow })],
+        ...TIMES.map((key) => compared(t('report.medianOf', { name: t(`report.time.${key}`) }),
+            TIME, now[key].median, before?.[key].median, {
+                better: -1,
+                remark: now[key].count > 0 && t('report.p90Is', { time: TIME.text(now[key].p90) }),
+            })),
+        compared(t('report.offline'), COUNT, now.offline, before?.offline, { better: -1 }),
+    ]);
+}
+
+function charts(data, agent) {
+    const series = (name, style, value) => ({ name, style, value });
+    return h('div.report-charts',
+        timeChart({
+            ...data, name: 'volume', title: t('report.volume'), unit: COUNT,
+            hint: t(agent ? 'report.volumeHintAgent' : 'report.volumeHint'),
+            series: [
+                series(volumeName(agent), 'bar', (each) => (agent ? each.assigned : each.opened)),
+                series(t('report.completed'), 'dotted', (each) => each.completed)],
+        }),
+        timeChart({
+            ...data, name: 'success-rate', title: t('report.success'), unit: SHARE,
+            hint: t('report.successHint'),
+            series: [series(t('report.rate'), 'line', (each) => each.successRate)],
+        }),
+        TIMES.map((key) => timeChart({
+            ...data, name: key, title: t(`report.time.${key}`), unit: TIME,
+            hint: agent && key === 'firstReply'
+                ? t('report.firstReplyHintAgent') : t(`report.timeHint.${key}`),
+            series: [series(t('report.median'), 'line', (each) => each[key].median),
+                series(t('report.p90'), 'dotted', (each) => each[key].p90)],
+        })),
+        timeChart({
+            ...data, name: 'online-time', title: t('report.online'), unit: WORK,
+            hint: t(agent ? 'report.onlineHintAgent' : 'report.onlineHint'),
+            series: [series(t('report.online'), 'bar', (each) => each.onlineSeconds)],
+        }));
+}

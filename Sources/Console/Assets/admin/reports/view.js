@@ -1,0 +1,135 @@
+// What the reports on sessions and on links share: the time filters, loading, and comparisons.
+
+import { get } from '../../lib/api.js';
+import { field, select } from '../../lib/dialog.js';
+import { h, icon, set } from '../../lib/dom.js';
+import { percent } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { trouble } from '../../lib/notice.js';
+import { SHARE, shown } from '../charts/units.js';
+import { empty, parameter, setParameters } from '../page.js';
+import { rangeFilter } from '../range.js';
+
+const INTERVALS = ['hour', 'day'];
+/** The longest ranges, in days: by hour by default, by hour at all, and what the API accepts. */
+const HOURLY_DAYS = 2;
+const MAX_HOURLY_DAYS = 31;
+const MAX_DAYS = 9_999;
+
+/** The last request. They take turns, because a node limits an account's concurrent reports. */
+let queue = Promise.resolve();
+
+/**
+ * Returns { filters, body, draw(), stop() }. `load` gets { read, interval, current, previous,
+ * comparable } and returns a function that makes the content. `read(path, ...parameters)` gets a
+ * report. The last three are ranges. `comparable` is as much of `previous` as has passed of
+ * `current`.
+ */
+export function reportView(load) {
+    const range = rangeFilter(draw);
+    const interval = select(INTERVALS.map((name) => [name, t(`chart.interval.${name}`)]), '', {
+        onchange: () => {
+            setParameters({ interval: interval.value });
+            draw();
+        },
+    });
+    const body = h('div.report-body', h('p.quiet', { role: 'status' }, t('common.loading')));
+    let turn = 0;
+
+    /** Sets the interval for the range, and returns whether hours were wanted in vain. */
+    function fitInterval() {
+        const usual = range.days() <= HOURLY_DAYS ? 'hour' : 'day';
+        const wanted = INTERVALS.find((name) => name === parameter('interval')) ?? usual;
+        interval.value = range.days() > MAX_HOURLY_DAYS ? 'day' : wanted;
+        return interval.value !== wanted;
+    }
+
+    async function content(mine) {
+        const isCoarser = fitInterval();
+        if (range.days() > MAX_DAYS) {
+            return () => empty(t('report.tooLong'), t('report.tooLongHint', { count: MAX_DAYS }));
+        }
+        let isWhole = true;
+        const read = async (path, ...parameters) => {
+            const query = new URLSearchParams(Object.assign({}, ...parameters));
+            const request = queue.then(() => {
+                if (mine !== turn) throw new Error('A newer report replaced this one.');
+                return get(`${path}?${query}`);
+            });
+            // The caller handles the failure; the queue only needs the request to end.
+            queue = request.catch(() => {});
+            const { data } = await request;
+            isWhole &&= data.whole;
+            return data;
+        };
+        const [current, previous] = [range.query(), range.previous()].map(Object.fromEntries);
+        const make = await load({
+            read, interval: interval.value, current, previous,
+            comparable: comparable(current, previous),
+        });
+        return () => [
+            !isWhole && h('p.report-note', { role: 'alert' }, t('report.incomplete'), ' ',
+                h('button.quiet', { type: 'button', onclick: draw }, t('common.retry'))),
+            isCoarser && h('p.report-note', { role: 'status' },
+                t('report.daysInstead', { count: MAX_HOURLY_DAYS })),
+            make(),
+        ];
+    }
+
+    async function draw() {
+        const mine = ++turn;
+        set(body, { 'aria-busy': 'true' });
+        const make = await content(mine).catch((problem) => () => trouble(problem, draw));
+        if (mine !== turn) return;
+        const focused = document.activeElement;
+        body.replaceChildren(...[make()].flat(2).filter(Boolean));
+        if (body.contains(focused)) focused.focus({ preventScroll: true });
+        set(body, { 'aria-busy': null });
+    }
+
+    return {
+        filters: [...range.nodes, field(t('report.interval'), interval)], body, draw,
+        stop: () => { turn += 1; },
+    };
+}
+
+function comparable(current, previous) {
+    const passed = Date.now() - Date.parse(current.from);
+    if (passed <= 0 || Date.now() >= Date.parse(current.to)) return previous;
+    const end = Math.min(Date.parse(previous.to), Date.parse(previous.from) + passed);
+    return { ...previous, to: new Date(end).toISOString() };
+}
+
+/** A key figure for `tiles`, with its change. `better` is 1 if more is better, -1 if less is. */
+export function compared(name, unit, value, before, { better = 0, remark } = {}) {
+    return [name, shown(unit, value), [change(unit, value, before, better), h('span', remark)]];
+}
+
+function change(unit, value, before, better) {
+    if (!Number.isFinite(before)) return h('span', t('report.change.unknown'));
+    const values = { before: unit.text(before) };
+    const isLevel = () => unit.text(value) === values.before
+        || (unit !== SHARE && points(Math.abs(value / before - 1)) === 0);
+    if (!Number.isFinite(value) || !before || isLevel()) {
+        return h('span', t('report.change.was', values));
+    }
+    const size = unit === SHARE
+        ? t('report.change.points', { count: Math.abs(points(value) - points(before)) })
+        : percent(Math.abs(value / before - 1));
+    const tone = ['.report-worse', '', '.report-better'][Math.sign(value - before) * better + 1];
+    return h(`span${tone}`,
+        t(value > before ? 'report.change.up' : 'report.change.down', { ...values, size }));
+}
+
+const points = (share) => Math.round(share * 100);
+
+/** A titled table with the address of its CSV file. */
+export function tableSection(title, href, filename, ...content) {
+    return h('section.report-section',
+        h('header', h('h2', title), h('a.button', { href, download: filename },
+            icon('download'), t('common.downloadCSV'))),
+        content);
+}
+
+/** Takes the place of a report for somebody who manages no project. */
+export const noProject = () => empty(t('report.noProject'), t('report.noProjectHint'));
