@@ -4,6 +4,9 @@ import Wire
 
 /// Customers who come, ask, answer and leave, over and over.
 final class Demo {
+    /// The same ID as in `state-filler`, which writes the demo's history.
+    private static let firstKnownCustomer: Int64 = 4_000_000_001
+
     private let options: DemoOptions
     private unowned let world: World
     private var nextCustomer: Int64 = 5_000_000_001
@@ -17,7 +20,13 @@ final class Demo {
     }
 
     /// Lets the first customer come.
-    func start() { wait() }
+    func start() {
+        for number in 0..<Int64(options.known) {
+            let customer = world.customer(Self.firstKnownCustomer + number)
+            for bot in world.bots { bot.conversation(with: customer).isStarted = true }
+        }
+        wait()
+    }
 
     /// The next customer comes after a pause around the mean that the rate gives.
     private func wait() {

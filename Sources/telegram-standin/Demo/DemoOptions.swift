@@ -8,8 +8,10 @@ struct DemoOptions {
     var perMinute = 6.0
     /// Magic links that they click; without any they press Start.
     var links: [WebURL] = []
+    /// Customers of the demo's history, who have started every bot and so can receive replies.
+    var known = 0
 
-    /// `customers=N,rate=N,link=URL,...`.
+    /// `customers=N,rate=N,known=N,link=URL,...`.
     static func parse(_ text: String) throws(OptionError) -> DemoOptions {
         var options = DemoOptions()
         for part in text.split(separator: ",") {
@@ -29,6 +31,11 @@ struct DemoOptions {
                         "--demo rate must be above 0 and at most 60000 conversations per minute")
                 }
                 options.perMinute = rate
+            case "known":
+                guard let count = Int(value), (0...100_000).contains(count) else {
+                    throw OptionError("--demo known must be from 0 to 100000")
+                }
+                options.known = count
             case "link":
                 guard let url = WebURL(Text(value)) else {
                     throw OptionError("--demo link must be a URL")

@@ -37,6 +37,10 @@ final class FilledNode {
     /// How far the node's clocks are ahead of the real ones, in milliseconds.
     private var ahead: (monotonic: Int64, wall: Int64) = (0, 0)
 
+    /// Whether each turn waits for the log's disk write. Without the wait, many small turns share
+    /// a write, and the directory is valid only after `close`.
+    var waitsForDisk = true
+
     /// Opens the directory as a start does, and leads.
     init(directory: String, cluster: String, node: UInt64) throws {
         let identity = StoreIdentity(cluster: Text(cluster), node: NodeID(node))
@@ -130,7 +134,7 @@ final class FilledNode {
         if let failure = effects.failure { fatalError("the node must stop: \(failure)") }
         if let persist = effects.persist {
             log.submit(persist)
-            durable.wait()
+            if waitsForDisk { durable.wait() }
             replica.persisted(id: persist.id)
         }
         if let mark = effects.mark {

@@ -1,23 +1,35 @@
 // Fills the data directory of a node that is down and has no peers: whole conversations go through
 // the real consensus, routing and files, without sockets. Prints what is there then as one line of
-// JSON. `make scale` uses it.
+// JSON. `make scale` and `make run` use it.
 //
 //     state-filler DIRECTORY CLUSTER NODE CLOSED OPEN [DAYS]
+//     state-filler DIRECTORY CLUSTER NODE demo
 //
 // The node must know one project, and its agents must have signed in. CLOSED and OPEN say how many
 // sessions are added that end completed and assigned. With DAYS, the completed sessions are short
 // visits through the project's links, spread over that many past days, for `make bench-reports`.
+//
+// `demo` creates the demo's project, team, links and history on a node that has no project yet.
 import Foundation
 
-let words = Array(CommandLine.arguments.dropFirst())
-guard (5...6).contains(words.count), let node = UInt64(words[2]), let closed = Int(words[3]),
-    let open = Int(words[4]), let days = words.count == 6 ? Int(words[5]) : 0, days >= 0
-else {
-    FileHandle.standardError.write(
-        Data("usage: state-filler DIRECTORY CLUSTER NODE CLOSED OPEN [DAYS]\n".utf8))
-    exit(64)
+func fail(_ message: String, status: Int32) -> Never {
+    FileHandle.standardError.write(Data("\(message)\n".utf8))
+    exit(status)
 }
+
+let usage = "usage: state-filler DIRECTORY CLUSTER NODE (CLOSED OPEN [DAYS] | demo)"
+let words = Array(CommandLine.arguments.dropFirst())
+guard (4...6).contains(words.count), let node = UInt64(words[2]) else { fail(usage, status: 64) }
 do {
+    if words[3...] == ["demo"] {
+        let filled = try FilledNode(directory: words[0], cluster: words[1], node: node)
+        try DemoHistory(at: filled).play()
+        print(filled.close())
+        exit(0)
+    }
+    guard words.count > 4, let closed = Int(words[3]), let open = Int(words[4]),
+        let days = words.count == 6 ? Int(words[5]) : 0, days >= 0
+    else { fail(usage, status: 64) }
     let filled = try FilledNode(directory: words[0], cluster: words[1], node: node)
     if days > 0 {
         var visits = try Visits(at: filled)
@@ -27,6 +39,5 @@ do {
     talk.hold(closed: days > 0 ? 0 : closed, open: open)
     print(filled.close())
 } catch {
-    FileHandle.standardError.write(Data("state-filler: \(error)\n".utf8))
-    exit(1)
+    fail("state-filler: \(error)", status: 1)
 }

@@ -1,0 +1,37 @@
+"""The demo's made-up history."""
+
+import datetime
+
+from driver.api import Api
+from driver.configuration import make_cluster
+from driver.history import start_with_history
+from driver.processes import Cluster
+from driver.waiting import free_ports
+
+
+def test_every_node_reports_the_same_two_weeks(tmp_path):
+    make_cluster(tmp_path, [free_ports(3) for _ in range(3)], changes={
+        "limits": {"diskReserveMiB": 16, "passwordCost": 10}})
+    cluster = Cluster(tmp_path, bound=True)
+    try:
+        seeded = start_with_history(cluster)
+        assert len({status["digest"] for status in cluster.wait_level()}) == 1
+        you = Api(cluster[1].url, seen=seeded.admin.seen)
+        you.sign_in("you", seeded.agents[0]["password"])
+        now = datetime.datetime.now(datetime.UTC)
+        week = {"from": f"{now - datetime.timedelta(7):%FT%TZ}", "to": f"{now:%FT%TZ}"}
+        project = f"/api/v1/projects/{seeded.project}"
+        report, *others = [
+            you.at(node.url).get(f"{project}/numbers", **week) for node in cluster.nodes]
+        assert [other["all"] for other in others] == [report["all"]] * 2
+        assert "demo" in report["project"]["name"]
+        assert report["all"]["sessions"] > 200 and report["before"]["judged"] > 150
+        assert 0.6 < report["all"]["successRate"] < 1
+        assert report["all"]["handedOn"] > 0 and report["all"]["meanOpen"] > 0
+        assert (report["unassignedNow"], report["all"]["openNow"]) == (0, 0)
+        assert len({agent["onlineSeconds"] for agent in report["agents"]} - {0}) == 5
+        links = you.at(cluster[3].url).get(f"{project}/links/report", by="source", **week)
+        assert len(links["groups"]) > 4
+        assert all(0 < x["funnel"]["starts"] < x["funnel"]["clicks"] for x in links["items"])
+    finally:
+        cluster.kill()
