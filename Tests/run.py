@@ -26,7 +26,8 @@ QUICK_MALLOC = ["GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count
 # Without a place for it, each process of pytest spends ten seconds on rewriting assertions.
 BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONTWRITEBYTECODE": ""}
 # The stages use the programs of the stage "build" and do not build them again.
-BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS), builds.BUILT: "roundhouse,telegram-standin,http-probe"}
+BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS),
+            builds.BUILT: "roundhouse,telegram-standin,http-probe,state-filler"}
 # A command with this prefix gets only the processor time that the other stages leave.
 IDLE = ["chrt", "--idle", "0"]
 # .ci/run sets this variable: every skipped test then counts as failed.

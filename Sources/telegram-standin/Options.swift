@@ -50,7 +50,8 @@ struct Options {
           --bot-rate N[/BURST]      messages per second per bot (default 30/30); 0 means no limit
           --seed N                  random seed
           --demo KEY=VALUE,...      simulate customers: customers=N at a time (default 12), rate=N
-                                    new conversations per minute (default 6), link=URL (repeatable)
+                                    new conversations per minute (default 6), link=URL (repeatable),
+                                    known=N customers from ID 4000000001 who have started the bots
         """
 
     /// The options that these arguments state.

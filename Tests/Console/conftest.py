@@ -22,7 +22,7 @@ QUICK_LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
 
 def pytest_configure(config):
     if not (config.option.collectonly or config.option.help):
-        builds.update("roundhouse", "telegram-standin")
+        builds.update("roundhouse", "telegram-standin", "state-filler")
     config.pluginmanager.import_plugin("browsers")
 
 

@@ -29,7 +29,7 @@ LAG_SECONDS = 0.06
 def pytest_configure(config):
     """A test that hangs fails by its name; one that measures time runs with none beside it."""
     if not (config.option.collectonly or config.option.help):
-        builds.update("roundhouse", "telegram-standin")
+        builds.update("roundhouse", "telegram-standin", "state-filler")
     config.pluginmanager.import_plugin("browsers")
     config.addinivalue_line("markers", "alone: what it measures is time, so nothing runs beside it")
     if config.pluginmanager.hasplugin("timeout"):

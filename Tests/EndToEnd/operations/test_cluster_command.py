@@ -84,6 +84,7 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
                    or "Ctrl-C" in output.read_text(), 60)
         text = output.read_text()
         assert demo.poll() is None, text
+        assert "demo history" in text
         urls = re.findall(r"^  (http://\S+)$", text, re.M)
         assert len(urls) == 3
         login, password = re.search(r"Sign in as (\S+) with the password: (.+)", text).groups()
@@ -93,7 +94,8 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
         api.sign_in(login, password)
         # The simulated customers write, and the simulated colleagues answer.
         wait_until("conversations", lambda: [
-            s for s in api.sessions("all") if s["lastMessage"]
+            s for s in api.get("/api/v1/sessions", list="all")["items"]
+            if s["state"] == "assigned" and s["lastMessage"]
             and s["lastMessage"]["from"] == "agent"], 60)
         os.killpg(demo.pid, signal.SIGINT)
         assert demo.wait(40) == 0, output.read_text()
