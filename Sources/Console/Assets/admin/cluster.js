@@ -1,74 +1,173 @@
-// The cluster as this node sees it.
+// The cluster: a diagram of its nodes, recent elections and leadership transfer.
 
-import { pageHead, table } from './page.js';
-import { get } from '../lib/api.js';
-import { h } from '../lib/dom.js';
+import { get, post } from '../lib/api.js';
+import { formDialog } from '../lib/dialog.js';
+import { h, icon, loadStyles, set } from '../lib/dom.js';
+import { duration, full, number } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { tell } from '../lib/notice.js';
+import { pageHead, pill, table, tiles } from './page.js';
+import { refreshing, updateChildren, updateRows } from './refresh.js';
 
-const EVERY = 3_000;
+await loadStyles('/assets/admin/cluster.css');
 
-const TILES = [
-    ['node', 'This node'], ['role', 'Role'], ['leader', 'Leader'], ['term', 'Term'],
-    ['commit', 'Committed'], ['applied', 'Applied'], ['durable', 'Durable'],
-];
+/** A node reports itself as catching up beyond this many entries. */
+const HIGH_LAG = 1000;
+/** A node logs a warning beyond this clock offset, in milliseconds. */
+const HIGH_SKEW = 5000;
 
-/** Shows the node's status and keeps it current; gives the way to stop. */
-export async function openCluster(page) {
-    const body = h('div');
-    const draw = async () => {
-        const { data } = await get('/cluster');
-        body.replaceChildren(...parts(data));
-    };
-    try {
-        await draw();
-    } catch (problem) {
-        if (problem.status !== 404 && problem.status !== 403) throw problem;
-        body.replaceChildren(h('div.empty', h('p.title', 'Not shown here'),
-            h('p', problem.status === 403 ? 'Only administrators see the cluster.'
-                : 'This node does not offer its status on the public address. On the machine, '
-                    + 'run "roundhouse status".')));
+const nodeName = (node) => t('cluster.node', { node: String(node) });
+
+/** Shows the cluster and keeps it current; returns the function that stops it. */
+export function openCluster(page) {
+    const summary = h('p.clusterhealth', { role: 'status' });
+    const figures = tiles([]);
+    const leader = h('ul.clusterleader');
+    const vacant = h('p.clusternode.clustervacant', t('cluster.noLeader'));
+    const followers = h('ul.clusterfollowers');
+    const elections = h('div');
+    const content = h('div.clusterview', summary, figures,
+        h('section.card', h('h2', t('cluster.nodes')),
+            h('div.clusterdiagram', h('div.clusterroot', leader, vacant), followers)),
+        h('div.clusterelections', h('h2', t('cluster.elections')),
+            h('p.hint', t('cluster.electionsHint')), elections));
+    let shownElections = null;
+
+    function show(cluster) {
+        const [tone, text] = health(cluster);
+        set(summary, { 'data-tone': tone });
+        updateChildren(summary, icon(tone === 'good' ? 'check' : 'warn'), text);
+        updateChildren(figures, ...tiles(keyFigures(cluster)).children);
+        for (const [list, leads] of [[leader, true], [followers, false]]) {
+            const nodes = cluster.nodes.filter(({ role }) => (role === 'leader') === leads);
+            updateRows(list, nodes.map((member) => ({ member, cluster })),
+                ({ member }) => member.node, () => nodeCard(live.now));
+            list.hidden = !nodes.length;
+        }
+        vacant.hidden = !leader.hidden;
+        if (shownElections === JSON.stringify(cluster.elections)) return;
+        shownElections = JSON.stringify(cluster.elections);
+        elections.replaceChildren(table(t('cluster.elections'),
+            [t('cluster.time'), t('cluster.elected'), { name: t('cluster.term'), isNumeric: true }],
+            cluster.elections.map((each) =>
+                [full(each.at), nodeName(each.leader), number(each.term)]),
+            [t('cluster.noElections'), t('cluster.noElectionsHint')]));
     }
-    page.replaceChildren(pageHead('Cluster', 'As the node that served this page sees it.'), body);
-    const timer = setInterval(() => {
-        if (document.hidden) return;
-        draw().catch(() => {}); // The banner shows a lost connection; the next turn tries again.
-    }, EVERY);
-    return () => clearInterval(timer);
+
+    const live = refreshing(content, async () => (await get('/cluster/overview')).data, show);
+    page.replaceChildren(pageHead(t('nav.page.cluster'), t('cluster.intro')), live.node);
+    return live.stop;
 }
 
-function parts(status) {
-    const known = new Set([...TILES.map(([key]) => key), 'members', 'membership', 'index']);
-    // Only the leader knows how far the others are.
-    const logs = new Map((status.members ?? []).map((each) => [String(each.id), each]));
-    const rest = Object.entries(status).filter(([key]) => !known.has(key));
+/** How many more voters can fail before the quorum is lost; negative if it is lost. */
+function spareVoters({ nodes }) {
+    const voters = nodes.filter(({ role }) => role !== 'learner');
+    return voters.filter((each) => each.isReachable).length - Math.floor(voters.length / 2) - 1;
+}
+
+const isSkewed = (member) => Math.abs(member.clockSkewMilliseconds) > HIGH_SKEW;
+const needsAttention = (member) => member.isReady === false || member.lag > HIGH_LAG
+    || ['low', 'full'].includes(member.disk) || isSkewed(member);
+
+function health(cluster) {
+    const down = cluster.nodes.filter((each) => !each.isReachable).length;
+    const troubled = cluster.nodes.filter(needsAttention).length;
+    if (cluster.leader === null) {
+        return ['bad', t(spareVoters(cluster) < 0 ? 'cluster.noQuorum' : 'cluster.electing')];
+    }
+    if (down) return ['warn', t('cluster.down', { count: down })];
+    if (troubled) return ['warn', t('cluster.troubled', { count: troubled })];
+    return ['good', t(cluster.nodes.length > 1 ? 'cluster.healthy' : 'cluster.single')];
+}
+
+function keyFigures(cluster) {
+    const { nodes, level } = cluster;
+    const count = nodes.filter((each) => each.isReachable).length;
+    const supported = Math.min(...nodes.map((each) => each.newestLevel ?? 0));
     return [
-        h('dl.tiles', TILES.filter(([key]) => status[key] !== undefined).map(([key, name]) =>
-            h('div', h('dt', name), h('dd', shown(status[key]))))),
-        table('Nodes', ['Node', 'Part', 'Reached', 'Has the log through', 'Behind by'],
-            (status.membership ?? []).map((each) => {
-                const log = logs.get(String(each.node));
-                return [`Node ${each.node}`, part(each, status), shown(each.isReachable),
-                    shown(log?.match), shown(log?.lag)];
-            }), ['No members reported', 'The node has not joined a cluster yet.']),
-        rest.length > 0 && h('section.card', h('h2', 'More'), h('dl.facts',
-            rest.map(([key, value]) => h('div', h('dt', words(key)), h('dd', shown(value)))))),
+        [t('common.name'), cluster.cluster],
+        [t('cluster.reachable'), t('cluster.ofTotal', { count, total: nodes.length })],
+        [t('cluster.tolerance'), t('cluster.spare', { count: Math.max(0, spareVoters(cluster)) })],
+        [t('cluster.level'), number(level),
+            supported > level && t('cluster.levelAvailable', { level: supported })],
+    ];
+}
+
+function nodeCard(reload) {
+    let id = null;
+    const details = h('div');
+    const button = h('button', { type: 'button', onclick: () => transfer(id, reload) },
+        icon('transfer'), t('cluster.makeLeader'));
+    const node = h('li', h('div.clusternode', details, button));
+
+    function update({ member, cluster }) {
+        id = member.node;
+        node.classList.toggle('isdown', !member.isReachable);
+        updateChildren(details,
+            h('div.clustertitle', icon('cluster'), h('h3', nodeName(id)), statusPill(member),
+                id === cluster.node && h('span.hint', t('cluster.thisNode'))),
+            h('dl', facts(member, cluster)
+                .map(([name, value]) => h('div', h('dt', name), h('dd', value)))));
+        button.hidden = member.role !== 'follower' || !member.isReachable || !cluster.leader;
+        set(button, { 'aria-label': t('cluster.makeLeaderNamed', { name: nodeName(id) }) });
+    }
+
+    return { node, update };
+}
+
+function statusPill({ role, isReachable, isReady }) {
+    if (!isReachable) return pill(t('cluster.unreachable'), 'bad');
+    return [pill(t(`cluster.role.${role}`), role === 'leader' ? 'good' : 'plain'),
+        isReady === false && pill(t('cluster.notReady'), 'warn')];
+}
+
+function facts(member, { nodes }) {
+    const { version, peer, newestLevel, clockSkewMilliseconds: skew } = member;
+    const isOlder = newestLevel && nodes.some((each) => each.newestLevel > newestLevel);
+    const offset = { time: duration(Math.abs(skew) / 1000) };
+    return [
+        [t('cluster.lag'), lagText(member)],
+        [t('cluster.disk'), diskText(member)],
+        [t('cluster.version'), [version ?? t('cluster.unknown'), ' ',
+            Boolean(isOlder) && pill(t('cluster.older'), 'warn')]],
+        peer && [t('cluster.address'), peer],
+        isSkewed(member) && [t('cluster.clock'),
+            pill(t(skew > 0 ? 'cluster.clockAhead' : 'cluster.clockBehind', offset), 'warn')],
     ].filter(Boolean);
 }
 
-function part(member, status) {
-    const id = String(member.node);
-    const name = id === String(status.leader) ? 'Leader' : member.isVoter ? 'Follower' : 'Learner';
-    return id === String(status.node) ? `${name}, this one` : name;
+function lagText({ lag, isReachable }) {
+    if (lag === null || (!isReachable && !lag)) return t('cluster.unknown');
+    if (lag === 0) return t('cluster.caughtUp');
+    const text = t('cluster.entries', { count: lag });
+    return lag > HIGH_LAG ? pill(text, 'warn') : text;
 }
 
-function shown(value) {
-    if (value === null || value === undefined) return '—';
-    if (typeof value === 'boolean') return value ? 'yes' : 'no';
-    if (typeof value !== 'object') return String(value);
-    return Object.entries(value).map(([key, each]) => `${words(key)} ${shown(each)}`).join(', ');
+function diskText({ disk, diskFreeBytes: bytes }) {
+    if (!disk) return t('cluster.unknown');
+    const state = t(`cluster.diskState.${disk}`);
+    if (bytes === null) return state;
+    const size = bytes < 2 ** 30 ? `${number(Math.round(bytes / 2 ** 20))} MiB`
+        : `${number(bytes / 2 ** 30)} GiB`;
+    return [t('cluster.free', { size }), ' ',
+        disk !== 'ok' && pill(state, disk === 'full' ? 'bad' : 'warn')];
 }
 
-function words(key) {
-    if (key === 'stateWritten') return 'Saved in state.db through';
-    const text = key.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase();
-    return text.charAt(0).toUpperCase() + text.slice(1);
+function transfer(to, reload) {
+    const name = nodeName(to);
+    formDialog(t('cluster.transferTitle', { name }), h('p', t('cluster.transferText')), {
+        verb: t('cluster.transfer'),
+        submit: async ({ said }) => {
+            try {
+                await post('/cluster/transfer', { to });
+            } catch (problem) {
+                if (problem.code !== 'wrong_state') throw problem;
+                said.textContent = t('cluster.refused', { name });
+                return false;
+            }
+            tell(t('cluster.transferred', { name }));
+            reload();
+            return true;
+        },
+    });
 }

@@ -1,104 +1,105 @@
-// API tokens for integrations: made, shown once, revoked. For administrators.
+// API tokens for integrations: created, shown once and revoked. For administrators.
 
-import { again, pageHead, table } from './page.js';
 import { get, itemsIn, post, remove } from '../lib/api.js';
 import { ask, field, formDialog, secretDialog, select } from '../lib/dialog.js';
 import { h, icon } from '../lib/dom.js';
 import { full } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
 import { alertOf, tell } from '../lib/notice.js';
 import { state } from '../state/store.js';
+import { again, pageHead, pill, table } from './page.js';
 
-const SCOPES = [
-    ['read', 'Read', 'looks at everything that the agent may see'],
-    ['sessions', 'Sessions', 'answers, claims, hands on, completes'],
-    ['manage', 'Manage', 'changes projects, members, agents and links'],
-];
+const SCOPES = ['read', 'sessions', 'manage'];
 
 /** Shows the tokens. */
 export async function openTokens(page) {
-    if (!state.me.agent.isAdmin) {
-        page.replaceChildren(pageHead('API tokens', 'Tokens are kept by administrators.'));
-        return;
+    const list = h('div');
+    const reload = () => again(load);
+    const add = h('button.primary', { type: 'button', onclick: () => create(reload) },
+        icon('plus'), t('tokens.new'));
+
+    async function load() {
+        const tokens = itemsIn((await get('/tokens')).data);
+        const hadFocus = list.contains(document.activeElement);
+        list.replaceChildren(table(t('nav.page.tokens'),
+            [t('common.name'), t('tokens.account'), t('tokens.scopes'), t('tokens.created'),
+                t('tokens.expires'), ''],
+            tokens.map((each) => row(each, reload)), [t('tokens.none'), t('tokens.noneHint')]));
+        if (hadFocus) add.focus();
     }
-    const draw = () => again(() => openTokens(page));
-    const tokens = itemsIn((await get('/tokens')).data);
-    page.replaceChildren(
-        pageHead('API tokens', 'What other programs sign in with. A token acts for one agent, '
-            + 'within its scopes, until it ends or is revoked.',
-        h('button.primary', { type: 'button', onclick: () => create(draw) }, icon('plus'),
-            'New token')),
-        table('API tokens', ['Name', 'Acts for', 'Scopes', 'Made', 'Ends', ''],
-            tokens.map((each) => row(each, draw)),
-            ['No tokens yet', 'Make one for each program, so that one can be revoked alone.']));
+
+    await load();
+    page.replaceChildren(pageHead(t('nav.page.tokens'), t('tokens.intro'), add), list);
 }
 
-function row(token, draw) {
+function row(token, reload) {
     return [
         token.name, token.agent.name,
-        SCOPES.filter(([key]) => token.scopes.includes(key)).map(([, name]) => name).join(', '),
-        full(token.createdAt), endOf(token),
+        SCOPES.filter((scope) => token.scopes.includes(scope))
+            .map((scope) => [pill(t(`tokens.scope.${scope}`)), ' ']),
+        full(token.createdAt), expiry(token),
         h('span.rowactions', h('button', {
-            type: 'button', 'aria-label': `Revoke ${token.name}`,
-            onclick: () => revoke(token, draw),
-        }, 'Revoke')),
+            type: 'button', 'aria-label': t('tokens.revokeNamed', { name: token.name }),
+            onclick: () => revoke(token, reload),
+        }, t('tokens.revoke'))),
     ];
 }
 
-function endOf({ expiresAt }) {
-    if (!expiresAt) return 'When revoked';
-    return new Date(expiresAt) > new Date() ? full(expiresAt)
-        : h('span.off', `Ended ${full(expiresAt)}`);
+function expiry({ expiresAt }) {
+    if (!expiresAt) return t('tokens.never');
+    const isExpired = new Date(expiresAt) <= new Date();
+    return [full(expiresAt), ' ', isExpired && pill(t('tokens.expired'), 'warn')];
 }
 
-async function create(draw) {
+async function create(reload) {
     let agents;
     try {
-        agents = itemsIn((await get('/agents')).data).filter((each) => each.isActive !== false);
+        agents = itemsIn((await get('/agents')).data).filter((each) => each.isActive);
     } catch (problem) {
-        alertOf(problem, 'No token can be made now');
+        alertOf(problem, t('tokens.noAccounts'));
         return;
     }
     const name = h('input', { required: true, maxlength: 100, autocomplete: 'off' });
     const agent = select(agents.map((each) => [each.id, each.name]), state.me.agent.id);
-    const scopes = SCOPES.map(([key, label, what]) => h('label.check',
-        h('input', { type: 'checkbox', name: 'scope', value: key, checked: key === 'read' }),
-        `${label}: ${what}`));
-    const ends = h('input', { type: 'datetime-local' });
-    formDialog('New API token', [
-        field('Name', name, 'What it is for, for example "Billing system".'),
-        field('Acts for', agent, 'It never exceeds what this agent may do.'),
-        h('fieldset', h('legend', 'Scopes'), scopes),
-        field('Ends', ends, 'Empty: when it is revoked.'),
+    const scopes = SCOPES.map((scope) => h('label.check',
+        h('input', { type: 'checkbox', name: 'scope', value: scope, checked: scope === 'read' }),
+        t(`tokens.allows.${scope}`)));
+    const expires = h('input', { type: 'datetime-local' });
+    formDialog(t('tokens.newTitle'), [
+        field(t('common.name'), name, t('tokens.nameHint')),
+        field(t('tokens.account'), agent, t('tokens.accountHint')),
+        h('fieldset', h('legend', t('tokens.scopes')), scopes),
+        field(t('tokens.expires'), expires, t('tokens.expiresHint')),
     ], {
-        verb: 'Make token',
+        verb: t('tokens.create'),
         submit: async ({ form, said }) => {
             const chosen = new FormData(form).getAll('scope');
-            if (!chosen.length) {
-                said.textContent = 'Choose one scope at least.';
+            const end = expires.value ? new Date(expires.value) : null;
+            if (!chosen.length || (end && end <= new Date())) {
+                said.textContent = t(chosen.length ? 'tokens.pastExpiry' : 'tokens.noScope');
                 return false;
             }
             const { data } = await post('/tokens', {
                 name: name.value.trim(), agent: agent.value, scopes: chosen,
-                ...(ends.value ? { expiresAt: new Date(ends.value).toISOString() } : {}),
+                expiresAt: end?.toISOString(),
             });
-            draw();
-            secretDialog(`The token "${data.name}"`,
-                'Copy it now: it is not shown again. Who has it acts for the agent.',
-                'The token', data.token);
+            reload();
+            secretDialog(t('tokens.createdTitle', { name: data.name }), t('tokens.copyNow'),
+                t('tokens.token'), data.token);
             return true;
         },
     });
+    name.focus();
 }
 
-async function revoke(token, draw) {
-    const isSure = await ask(`Revoke ${token.name}?`, 'What uses it is refused from now on, at '
-        + 'every node. This cannot be undone.', 'Revoke');
-    if (!isSure) return;
+async function revoke({ id, name }, reload) {
+    const title = t('tokens.revokeTitle', { name });
+    if (!await ask(title, t('tokens.revokeText'), t('tokens.revoke'))) return;
     try {
-        await remove(`/tokens/${token.id}`);
-        tell(`${token.name} is revoked`);
+        await remove(`/tokens/${id}`);
+        tell(t('tokens.revoked', { name }));
     } catch (problem) {
-        alertOf(problem, `${token.name} was not revoked`);
+        alertOf(problem, t('tokens.notRevoked', { name }));
     }
-    draw();
+    reload();
 }

@@ -1,0 +1,131 @@
+// Assignment records: who received which session, when and why.
+
+import { get } from '../lib/api.js';
+import { dialog, field, select } from '../lib/dialog.js';
+import { h, loadStyles } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
+import { trouble } from '../lib/notice.js';
+import { causeText, reasonTexts } from '../lib/words.js';
+import { project as projectOf } from '../state/store.js';
+import {
+    empty, managedProjects, pageHead, parameter, pill, projectFilter, setParameters,
+} from './page.js';
+import { pagedTable } from './paged.js';
+import { rangeFilter } from './range.js';
+import { zoned } from './zone.js';
+
+await loadStyles('/assets/admin/records.css');
+
+const CAUSES = ['new', 'reopen', 'drain', 'claim', 'transfer', 'giveBack', 'unanswered', 'gone',
+    'leaving', 'reopenByHand'];
+
+/** Shows the records, newest first. */
+export async function openAssignments(page) {
+    const title = t('nav.page.assignments');
+    if (!managedProjects().length) {
+        page.replaceChildren(pageHead(title, t('assignments.intro')),
+            empty(t('board.noProject'), t('board.noProjectHint')));
+        return;
+    }
+    const accounts = (await get('/agents')).data.items;
+    const records = pagedTable({
+        label: title, filename: 'assignments.csv', row, source,
+        columns: [t('assignments.time'), t('common.customer'), t('common.agent'),
+            t('assignments.cause'), t('assignments.method'), ''],
+        whenEmpty: [t('assignments.none'), t('assignments.noneHint')],
+    });
+    const project = projectFilter(() => {
+        listAgents('');
+        filtered();
+    });
+    const range = rangeFilter(records.reload);
+    const agent = h('select', { onchange: filtered });
+    const cause = select(
+        [['', t('assignments.allCauses')], ...CAUSES.map((c) => [c, causeText({ cause: c })])],
+        CAUSES.includes(parameter('cause')) ? parameter('cause') : '', { onchange: filtered });
+
+    /** Former members have records too, so the other accounts follow the members. */
+    function listAgents(chosen) {
+        const { members } = projectOf(project.id());
+        const others = accounts.filter(({ id }) => !members.some((each) => each.id === id));
+        const options = (agents) => agents.map(({ id, name }) => h('option', { value: id }, name));
+        agent.replaceChildren(h('option', { value: '' }, t('assignments.allAgents')),
+            ...options(members));
+        if (others.length) {
+            agent.append(h('optgroup', { label: t('assignments.otherAccounts') }, options(others)));
+        }
+        agent.value = [...members, ...others].some(({ id }) => id === chosen) ? chosen : '';
+    }
+
+    function filtered() {
+        setParameters({ agent: agent.value, cause: cause.value });
+        records.reload();
+    }
+
+    function source() {
+        const query = range.query();
+        if (agent.value) query.set('agent', agent.value);
+        if (cause.value) query.set('cause', cause.value);
+        return { path: `/projects/${project.id()}/assignments`, query };
+    }
+
+    listAgents(parameter('agent'));
+    records.node.classList.add('assignmentlog');
+    page.replaceChildren(pageHead(title, t('assignments.intro'), records.download),
+        h('div.filters.recordfilters', project.node, field(t('common.agent'), agent),
+            field(t('assignments.cause'), cause), range.nodes),
+        records.node);
+    await records.reload();
+}
+
+const customerName = ({ customer }) => customer?.name ?? t('assignments.erased');
+
+function method({ mode, actor }) {
+    if (!mode) return actor ? t('assignments.by', actor) : t('assignments.handOver');
+    const name = t(`assignments.mode.${mode}`);
+    return actor ? t('assignments.modeFor', { mode: name, name: actor.name }) : name;
+}
+
+function row(record) {
+    const { at, session, agent, previous, cause } = record;
+    return [
+        h('time.recordtime', { datetime: at }, zoned(at)),
+        h('a', { href: `#/all/${session}` }, customerName(record)),
+        [agent.name, previous && h('p.hint', t('assignments.from', { name: previous.name }))],
+        causeText({ cause }),
+        [method(record), ' ', record.override && pill(t('assignments.override'), 'warn')],
+        h('span.rowactions', h('button', {
+            type: 'button', onclick: () => explain(record),
+            'aria-label': t('assignments.detailsOf', { name: customerName(record) }),
+        }, t('assignments.details'))),
+    ];
+}
+
+/** The candidates are in the session's history, at the record's ordinal. */
+function explain(record) {
+    const body = h('div.recorddetails', { tabindex: '0' });
+    async function load() {
+        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        try {
+            const { data } = await get(
+                `/sessions/${record.session}/history?limit=1&before=${Number(record.ordinal) + 1}`);
+            const decision = data.items[0]?.decision;
+            body.replaceChildren(decision ? h('ul', decision.candidates.map(candidate))
+                : h('p.hint', t('assignments.noCandidates')));
+        } catch (problem) {
+            body.replaceChildren(trouble(problem, load));
+        }
+    }
+    dialog(t('assignments.why', { name: customerName(record), agent: record.agent.name }),
+        h('p.hint', [zoned(record.at), causeText({ cause: record.cause }), method(record)]
+            .join(' · ')), body);
+    load();
+}
+
+function candidate({ agent, reasons, chosen }) {
+    const verdict = reasons.length ? pill(t('assignments.ineligible'), 'warn')
+        : pill(t('assignments.eligible'));
+    return h('li',
+        h('div', h('p.title', agent.name), reasonTexts(reasons).map((text) => h('p.hint', text))),
+        chosen ? pill(t('assignments.chosen'), 'good') : verdict);
+}

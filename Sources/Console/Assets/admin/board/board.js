@@ -1,0 +1,98 @@
+// The live board: a project's agents, rotation and queue.
+
+import { get } from '../../lib/api.js';
+import { h, loadStyles, setText } from '../../lib/dom.js';
+import { duration, number } from '../../lib/format.js';
+import { has, t } from '../../lib/i18n.js';
+import {
+    empty, managedProjects, pageHead, parameter, projectFilter, setParameters, tiles,
+} from '../page.js';
+import { refreshing, updateChildren } from '../refresh.js';
+import { reassign } from './reassign.js';
+import { sessionPanel } from './sessions.js';
+import { teamList } from './team.js';
+
+await loadStyles('/assets/admin/board/board.css');
+
+/** Sessions listed at first, and after "Load more". */
+const FEW = 50;
+const MANY = 200;
+
+/** Shows the board and keeps it current; returns the function that stops it. */
+export function openBoard(page) {
+    const head = pageHead(t('nav.page.board'), t('board.intro'));
+    if (!managedProjects().length) {
+        page.replaceChildren(head, empty(t('board.noProject'), t('board.noProjectHint')));
+        return null;
+    }
+    let chosen = /^[1-9]\d{0,15}$/.test(parameter('agent') ?? '') ? parameter('agent') : null;
+    let limit = FEW;
+    let latest = null;
+
+    const project = projectFilter(() => {
+        select(null);
+        live.reset();
+    });
+    const figures = tiles([]);
+    const rule = h('p.hint');
+    const team = teamList((id) => choose(id === chosen ? null : id));
+    const panel = sessionPanel({
+        showQueue: () => choose(null),
+        showMore: () => {
+            limit = MANY;
+            live.now();
+        },
+        reassign: (session) => reassign(session, latest.agents, live.now),
+    });
+    const content = h('div.liveboard', figures, h('div.boardcolumns',
+        h('section.card', h('h2', t('board.agents')), rule, team.node), panel.node));
+
+    function select(id) {
+        [chosen, limit] = [id, FEW];
+        setParameters({ agent: id });
+    }
+
+    async function choose(id) {
+        select(id);
+        await live.now();
+        panel.focus();
+    }
+
+    async function load() {
+        const query = new URLSearchParams({ limit, ...(chosen && { agent: chosen }) });
+        return (await get(`/projects/${project.id()}/board?${query}`)).data;
+    }
+
+    function show(board) {
+        const member = board.agents.find(({ agent }) => agent.id === chosen);
+        if (chosen && !member) {
+            select(null);
+            live.reset();
+            return;
+        }
+        latest = board;
+        updateChildren(figures, ...tiles(keyFigures(board)).children);
+        setText(rule, has(`board.rule.${board.rule}`) ? t(`board.rule.${board.rule}`) : '');
+        team.update(board.agents, chosen, project.id());
+        panel.update(board, member, limit < MANY);
+    }
+
+    const live = refreshing(content, load, show);
+    page.replaceChildren(head, h('div.filters', project.node), live.node);
+    return live.stop;
+}
+
+function keyFigures({ agents, waiting, waitingSince, at, rule }) {
+    const online = agents.filter(({ agent }) => agent.presence === 'receiving').length;
+    const open = agents.reduce((sum, each) => sum + each.openSessions, 0);
+    const next = agents.find((each) => each.place === 1)?.agent.name
+        ?? t(rule === 'random' ? 'board.next.random' : 'board.next.nobody');
+    const waited = Math.max(0, Date.parse(at) - Date.parse(waitingSince)) / 1000;
+    return [
+        [t('board.waiting'), number(waiting)],
+        [t('board.longestWait'), waitingSince ? duration(waited) : '—'],
+        [t('board.openSessions'), number(open)],
+        [t('board.online'), t('board.ofTotal', { count: online, total: agents.length })],
+        [t('board.nextSession'), next],
+    ];
+}

@@ -1,0 +1,69 @@
+// The board's list of sessions: the queue, or the open sessions of one agent.
+
+import { h, set, setText } from '../../lib/dom.js';
+import { duration } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { said } from '../../lib/words.js';
+import { isWritable } from '../../state/store.js';
+import { empty, pill } from '../page.js';
+import { updateChildren, updateRows } from '../refresh.js';
+
+/** Returns { node, focus(), update(board, chosen member, whether more can be loaded) }. */
+export function sessionPanel({ showQueue, showMore, reassign }) {
+    const title = h('h2', { tabindex: '-1' });
+    const back = h('button.quiet', { type: 'button', onclick: showQueue }, t('board.showQueue'));
+    const list = h('ul.boardsessions');
+    const nothing = h('div');
+    const shown = h('p.hint');
+    const more = h('button', { type: 'button', onclick: showMore }, t('common.loadMore'));
+    const footer = h('footer', shown, more);
+    const node = h('section.card.boardpanel', h('header', title, back), list, nothing, footer);
+
+    function update({ sessions, waiting, at }, member, hasMore) {
+        const focused = node.contains(document.activeElement) ? document.activeElement : null;
+        const total = member ? member.openSessions : waiting;
+        setText(title, member ? t('board.sessionsOf', { name: member.agent.name })
+            : t('board.waitingSessions'));
+        back.hidden = !member;
+        updateRows(list, sessions.map((session) => ({ session, at })), (each) => each.session.id,
+            () => sessionRow(reassign));
+        updateChildren(nothing, !sessions.length && (member
+            ? empty(t('board.noSessions'), t('board.noSessionsHint'))
+            : empty(t('board.noQueue'), t('board.noQueueHint'))));
+        footer.hidden = sessions.length >= total;
+        more.hidden = !hasMore;
+        setText(shown, t('board.showing', { count: sessions.length, total }));
+        if (focused && !focused.offsetParent) title.focus({ preventScroll: true });
+    }
+
+    return { node, update, focus: () => title.focus() };
+}
+
+function sessionRow(reassign) {
+    let current = null;
+    const link = h('a.title');
+    const marks = h('span.boardmarks');
+    const preview = h('p.hint');
+    const button = h('button', { type: 'button', onclick: () => reassign(current) });
+
+    function update({ session, at }) {
+        current = session;
+        const { customer: { name }, lastMessage, owner, waitingSince } = session;
+        const age = (since) => duration(Math.max(0, Date.parse(at) - Date.parse(since)) / 1000);
+        setText(link, name);
+        set(link, { href: `#/${owner ? 'all' : 'waiting'}/${session.id}` });
+        updateChildren(marks,
+            h('span.hint', waitingSince ? t('board.waitingFor', { time: age(waitingSince) })
+                : t('board.openFor', { time: age(session.openedAt) })),
+            session.isAlerted && pill(t('board.noFirstReply'), 'bad'),
+            session.pool && pill(session.pool.name));
+        setText(preview, lastMessage ? said(lastMessage) : '');
+        setText(button, t(owner ? 'board.transfer' : 'board.assign'));
+        set(button, {
+            disabled: !isWritable(),
+            'aria-label': t(owner ? 'board.transferNamed' : 'board.assignNamed', { name }),
+        });
+    }
+
+    return { node: h('li', h('div', h('p', link, marks), preview), button), update };
+}

@@ -1,0 +1,17 @@
+// A board member's status and load in words.
+
+import { t } from '../../lib/i18n.js';
+import { pill } from '../page.js';
+
+/** The one status of a member. Absence takes precedence over capacity. */
+export function statusPill({ agent, reasons }) {
+    if (agent.presence === 'away') return pill(t('status.away'), 'warn');
+    if (agent.presence === 'hidden') return pill(t('status.hidden'), 'warn');
+    if (agent.presence !== 'receiving') return pill(t('status.offline'));
+    const isFull = reasons.some(({ code }) => ['atCapacity', 'rateLimited'].includes(code));
+    return isFull ? pill(t('status.atCapacity'), 'bad') : pill(t('status.online'), 'good');
+}
+
+/** "3 of 6". */
+export const loadText = ({ load, limit }) => (limit
+    ? t('board.ofTotal', { count: load, total: limit }) : t('board.noLimit', { count: load }));

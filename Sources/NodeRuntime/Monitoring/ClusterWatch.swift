@@ -1,0 +1,115 @@
+import APIModels
+import Base
+import Peers
+import Raft
+import Replica
+import Routing
+import Transport
+import Wire
+
+/// Exchanges `SharedStatus` with the peers, so that every node can describe the whole cluster and a
+/// restarted node learns of earlier elections. Loop's thread only.
+final class ClusterWatch {
+    private static let interval: Duration = .seconds(1)
+    /// The only release that does not answer probes.
+    private static let versionWithoutProbes = "0.1.0"
+
+    private unowned let node: Node
+    /// Newest first.
+    private var elections: [SharedStatus.Election] = []
+
+    init(node: Node) { self.node = node }
+
+    /// Refreshes the shared status once a second until the node stops.
+    func start() {
+        mergeElections()
+        node.share(status: ownStatus.encoded)
+        _ = node.loop.schedule(after: Self.interval) { [weak self] in
+            guard let self, !node.isStopping else { return }
+            start()
+        }
+    }
+
+    /// This node has learned who leads.
+    func saw(_ leader: NodeID, in term: Term) {
+        let now = node.clusterTime.milliseconds
+        add([.init(term: term.rawValue, leader: leader.rawValue, milliseconds: now)])
+    }
+
+    var overview: ClusterOverview {
+        mergeElections()
+        let status = node.replica.status
+        return ClusterOverview(
+            cluster: node.configuration.cluster.string, node: node.configuration.node.rawValue,
+            leader: status.leader?.rawValue, term: status.term.rawValue,
+            level: status.level.rawValue,
+            nodes: status.configuration.members.sorted().map { describe($0, status) },
+            elections: elections.map {
+                ClusterOverview.Election(
+                    term: $0.term, leader: $0.leader,
+                    at: LogTime(milliseconds: $0.milliseconds).text)
+            })
+    }
+
+    private var ownStatus: SharedStatus {
+        SharedStatus(
+            version: Roundhouse.version, room: node.disk.room, freeBytes: node.disk.free,
+            isReady: node.whyNotReady == nil, elections: elections)
+    }
+
+    private func status(of peer: NodeID) -> SharedStatus? {
+        node.replica.status(of: peer).flatMap { SharedStatus($0.bytes) }
+    }
+
+    private func mergeElections() {
+        add(node.peers.reachable.flatMap { status(of: $0)?.elections ?? [] })
+    }
+
+    /// Keeps the earliest sighting of each term.
+    private func add(_ seen: [SharedStatus.Election]) {
+        let byTerm = Dictionary((elections + seen).map { ($0.term, $0) }) { first, second in
+            first.milliseconds <= second.milliseconds ? first : second
+        }
+        elections = Array(
+            byTerm.values.sorted { $0.term > $1.term }.prefix(SharedStatus.maxElections))
+    }
+
+    private func describe(_ id: NodeID, _ cluster: Replica.Status) -> ClusterOverview.Member {
+        let isOwn = id == node.configuration.node
+        let isUp = node.peers.isUp(id)
+        let shared = isOwn ? ownStatus : status(of: id)
+        let isFirstRelease = isUp && !node.peers.levels(of: id).answersProbes
+        let voterRole = id == cluster.leader ? "leader" : "follower"
+        let room = shared?.room ?? node.replica.room(of: id)
+        let clock = node.replica.clockReport.clocks.first { $0.node == id }
+        return ClusterOverview.Member(
+            node: id.rawValue,
+            role: cluster.configuration.voters.contains(id) ? voterRole : "learner",
+            isReachable: isOwn || isUp, isReady: shared?.isReady,
+            peer: cluster.configuration.address(of: id).map { String(decoding: $0, as: UTF8.self) },
+            lag: lag(of: id, cluster), disk: room.map { "\($0)" }, diskFreeBytes: shared?.freeBytes,
+            version: isFirstRelease ? Self.versionWithoutProbes : shared?.version,
+            newestLevel: cluster.newestLevels.first { $0.id == id }?.newest.rawValue,
+            clockSkewMilliseconds: clock?.skewMilliseconds)
+    }
+
+    /// The number of log entries by which a member trails the leader; nil if unknown.
+    private func lag(of id: NodeID, _ cluster: Replica.Status) -> UInt64? {
+        guard let leader = cluster.leader else { return nil }
+        guard id != leader else { return 0 }
+        func lead(_ member: NodeID) -> Int64? {
+            member == node.configuration.node ? 0 : node.replica.status(of: member)?.lead
+        }
+        // A leader that answers no probes still reports its applied index with each heartbeat.
+        let heard = cluster.heard.map {
+            Int64(clamping: $0.rawValue) - Int64(clamping: cluster.applied.rawValue)
+        }
+        if let leaders = lead(leader) ?? heard, let members = lead(id) {
+            return UInt64(clamping: leaders &- members)
+        }
+        // A new leader has no position yet for a member that has not responded to it.
+        guard let match = cluster.members.first(where: { $0.id == id })?.match, match > .zero
+        else { return nil }
+        return max(cluster.last, match).rawValue - match.rawValue
+    }
+}

@@ -1,0 +1,60 @@
+import Replica
+import Wire
+
+/// The monitoring data that a node passes to its peers. A later release may append fields.
+struct SharedStatus {
+    /// A leader, and when a node first saw it in its term.
+    struct Election {
+        var term: UInt64
+        var leader: UInt64
+        var milliseconds: Int64
+    }
+    /// So many elections fit into `PeerStatus.maxBytes` with room to spare.
+    static let maxElections = 20
+
+    var version: String
+    var room: Room
+    var freeBytes: UInt64?
+    var isReady: Bool
+    /// Newest first.
+    var elections: [Election]
+}
+
+extension SharedStatus {
+    var encoded: [UInt8] {
+        var writer = ByteWriter()
+        writer.text(Text(version))
+        writer.u8(room.rawValue)
+        writer.bool(freeBytes != nil)
+        if let freeBytes { writer.varint(freeBytes) }
+        writer.bool(isReady)
+        writer.varint(UInt64(elections.count))
+        for election in elections {
+            writer.varint(election.term)
+            writer.varint(election.leader)
+            writer.zigzag(election.milliseconds)
+        }
+        return writer.bytes
+    }
+
+    /// Nil if the bytes are incomplete, as they are while the peer starts.
+    init?(_ bytes: [UInt8]) {
+        var reader = ByteReader(bytes)
+        do throws(WireError) {
+            version = try reader.text().string
+            guard let room = Room(rawValue: try reader.u8()) else { return nil }
+            self.room = room
+            freeBytes = try reader.bool() ? try reader.varint() : nil
+            isReady = try reader.bool()
+            elections = []
+            for _ in 0..<(try reader.count(limit: Self.maxElections)) {
+                elections.append(
+                    Election(
+                        term: try reader.varint(), leader: try reader.varint(),
+                        milliseconds: try reader.zigzag()))
+            }
+        } catch {
+            return nil
+        }
+    }
+}

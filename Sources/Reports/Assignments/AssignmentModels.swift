@@ -1,0 +1,53 @@
+import APIModels
+import Base
+import Routing
+import Storage
+import Wire
+
+extension API {
+    /// One assignment of a session to an agent.
+    package struct Assignment: Encodable {
+        var at: String
+        var session: String
+        var ordinal: String
+        /// Null once the customer is erased.
+        @Null var customer: Named?
+        var agent: Named
+        var cause: String
+        @Null var mode: String?
+        @Null var previous: Named?
+        @Null var actor: Named?
+        var override: Bool
+
+        package init(_ record: AssignmentRecord, in state: RoutingState, zone: Zone) {
+            at = zone.text(record.position.at)
+            session = "\(record.position.session)"
+            ordinal = "\(record.position.ordinal)"
+            customer = state.session(SessionID(record.position.session)).flatMap {
+                state.isForgotten($0) ? nil : Named(id: "\($0.user)", name: $0.name.string)
+            }
+            agent = state.named(record.agent)
+            cause = record.cause.word
+            mode = record.mode?.word
+            previous = record.previous.map { state.named($0) }
+            actor = record.actor.map { state.named($0) }
+            override = record.isOverride
+        }
+
+        /// The header of the CSV export.
+        package static let columns = [
+            "at", "session", "customerId", "customer", "agentId", "agent", "cause", "mode",
+            "previousId", "previous", "actorId", "actor", "override",
+        ]
+
+        /// The record in the CSV export.
+        package var row: [String] {
+            func cells(_ named: Named?) -> [String] { [named?.id ?? "", named?.name ?? ""] }
+            let groups: [[String]] = [
+                [at, session], cells(customer), cells(agent), [cause, mode ?? ""], cells(previous),
+                cells(actor), ["\(override)"],
+            ]
+            return groups.flatMap(\.self)
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import Routing
+
+/// A request for a project's assignment records, newest first.
+package struct AssignmentQuery: Sendable {
+    let project: ProjectID
+    let agent: AgentID?
+    let cause: Decision.Cause?
+    /// In milliseconds since 1970, inclusive.
+    let from: Int64
+    /// The exclusive end: at first that of the time range, later that of the previous page.
+    private(set) var before: AssignmentRecord.Position
+
+    package init(
+        of project: ProjectID, agent: AgentID?, cause: Decision.Cause?, in span: Range<Int64>
+    ) {
+        self.project = project
+        self.agent = agent
+        self.cause = cause
+        from = span.lowerBound
+        before = .init(at: span.upperBound, session: .min, ordinal: .min)
+    }
+
+    /// The same query for the records that are older than a position.
+    package func continued(from position: AssignmentRecord.Position) -> AssignmentQuery {
+        var query = self
+        query.before = min(before, position)
+        return query
+    }
+
+    /// The newest matching records. The cost depends on `limit`, not on the size of the range.
+    package func records(
+        in store: ReportStore, limit: Int
+    ) throws(StorageError) -> [AssignmentRecord] {
+        try store.read(AssignmentTable.self) { (table) throws(StorageError) in
+            var found: [AssignmentRecord] = []
+            for cause in cause.map({ [$0] }) ?? AssignmentRecord.causes {
+                found += try table.records(self, cause: cause, limit: limit)
+            }
+            return Array(found.sorted { $0.position > $1.position }.prefix(limit))
+        }
+    }
+}

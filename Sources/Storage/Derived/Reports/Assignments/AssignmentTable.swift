@@ -1,0 +1,111 @@
+import Routing
+
+/// Every assignment in reports.db, ordered by time within each cause. A query for all causes merges
+/// their ranges, so two orders serve every combination of filters without skipping rows.
+struct AssignmentTable: ReportAggregate {
+    static let version = 1
+    static let schema = [
+        "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
+            + " agent INTEGER, cause INTEGER, mode INTEGER, previous INTEGER, actor INTEGER,"
+            + " override INTEGER, PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
+        "CREATE INDEX assignments_by_time ON assignments(project, cause, at, session, ordinal)",
+        "CREATE INDEX assignments_by_agent"
+            + " ON assignments(project, cause, agent, at, session, ordinal)",
+    ]
+    /// Stored in place of an absent mode or agent.
+    private static let absent: Int64 = -1
+    /// Shorter histories are cheap to read again.
+    private static let longHistory: Int64 = 200
+    /// `itemsRead` is emptied beyond this many sessions.
+    private static let maxLongHistories = 2_000
+
+    private let sql: StatementCache
+    /// How far long histories were read. An assignment never changes, even through erasure.
+    private var itemsRead: [SessionID: Int64] = [:]
+
+    init(_ database: Database) { sql = StatementCache(database) }
+
+    var buffered: Int { 0 }
+
+    func flush() {}
+
+    mutating func take(_ change: ReportChange) throws(StorageError) {
+        guard case .session(let id, let session, let history) = change else { return }
+        var start = itemsRead.removeValue(forKey: id) ?? 0
+        if start > history.count { start = 0 }
+        var records: [AssignmentRecord] = []
+        if let session {
+            var ordinal = start
+            try history.forEach(from: start) { item in
+                if let record = AssignmentRecord(item, ordinal: ordinal, of: session) {
+                    records.append(record)
+                }
+                ordinal += 1
+            }
+        }
+        let rows = "assignments WHERE session = ? AND ordinal >= ?"
+        let stored = try select("\(rows) ORDER BY ordinal", [id.rawValue, start])
+        let kept = zip(stored, records).prefix { $0 == $1 }.count
+        if kept < stored.count {
+            try sql.run("DELETE FROM \(rows)", [id.rawValue, stored[kept].position.ordinal])
+        }
+        for record in records[kept...] { try insert(record) }
+        guard history.count >= Self.longHistory else { return }
+        if itemsRead.count >= Self.maxLongHistories { itemsRead.removeAll() }
+        itemsRead[id] = history.count
+    }
+
+    /// The newest records of one cause that match a query.
+    func records(
+        _ query: AssignmentQuery, cause: Decision.Cause, limit: Int
+    ) throws(StorageError) -> [AssignmentRecord] {
+        let source =
+            query.agent == nil
+            ? "assignments INDEXED BY assignments_by_time WHERE"
+            : "assignments INDEXED BY assignments_by_agent WHERE agent = ? AND"
+        let end = query.before
+        let numbers: [Int64] = [
+            query.project.rawValue, Int64(cause.rawValue), query.from, end.at, end.session,
+            end.ordinal, Int64(limit),
+        ]
+        return try select(
+            "\(source) project = ? AND cause = ? AND at >= ? AND (at, session, ordinal) < (?, ?, ?)"
+                + " ORDER BY at DESC, session DESC, ordinal DESC LIMIT ?",
+            (query.agent.map { [$0.rawValue] } ?? []) + numbers)
+    }
+
+    private func insert(_ record: AssignmentRecord) throws(StorageError) {
+        let mode = record.mode.map { Int64($0.rawValue) } ?? Self.absent
+        let previous = record.previous?.rawValue ?? Self.absent
+        let actor = record.actor?.rawValue ?? Self.absent
+        try sql.run(
+            "REPLACE INTO assignments VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            [
+                record.position.session, record.position.ordinal, record.position.at,
+                record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
+                previous, actor, record.isOverride ? 1 : 0,
+            ])
+    }
+
+    private func select(
+        _ source: String, _ numbers: [Int64]
+    ) throws(StorageError) -> [AssignmentRecord] {
+        var records: [AssignmentRecord] = []
+        try sql.run("SELECT * FROM \(source)", numbers) { row in
+            func agent(_ column: Int32) -> AgentID? {
+                row.integer(column) == Self.absent ? nil : AgentID(row.integer(column))
+            }
+            guard let cause = UInt8(exactly: row.integer(5)).flatMap(Decision.Cause.init(rawValue:))
+            else { return }
+            records.append(
+                AssignmentRecord(
+                    position: .init(
+                        at: row.integer(2), session: row.integer(0), ordinal: row.integer(1)),
+                    project: ProjectID(row.integer(3)), agent: AgentID(row.integer(4)),
+                    cause: cause,
+                    mode: UInt8(exactly: row.integer(6)).flatMap(Mode.init(rawValue:)),
+                    previous: agent(7), actor: agent(8), isOverride: row.integer(9) != 0))
+        }
+        return records
+    }
+}

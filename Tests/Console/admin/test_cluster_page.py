@@ -1,0 +1,33 @@
+"""The Cluster page."""
+
+import accessibility
+from playwright.sync_api import expect
+
+
+def test_a_follower_shows_every_node_transfers_leadership_and_notices_failures(new_office):
+    office = new_office(3)
+    office.admin.post("/api/v1/cluster/transfer", {"to": 2})
+    page = office.desk_of_admin(at="#/admin/cluster")
+    one, two, three = (page.locator(".clusternode", has_text=f"Node {n}") for n in (1, 2, 3))
+    expect(page.get_by_text("All nodes are healthy")).to_be_visible()
+    expect(one).to_contain_text("FollowerServes this page")
+    expect(two.locator(".pill")).to_have_text("Leader")
+    for fact in ("Follower", "Up to date", "iB free", office.cluster[3].status()["version"]):
+        expect(three).to_contain_text(fact)
+
+    three.get_by_role("button", name="Make leader").click()
+    assert accessibility.violations(page) == []
+    assert office.cluster.leader().number == 2
+    page.get_by_role("button", name="Transfer leadership").click()
+    expect(three.locator(".pill")).to_have_text("Leader")
+    expect(page.locator("tbody tr").first).to_contain_text("Node 3")
+    expect(page.locator("tbody tr").nth(1)).to_contain_text("Node 2")
+
+    office.cluster[2].kill()
+    expect(two.locator(".pill")).to_have_text("Unreachable")
+    expect(two.get_by_role("button")).to_be_hidden()
+    expect(page.get_by_text("1 node is unreachable")).to_be_visible()
+    office.cluster[3].kill()
+    expect(page.locator(".clusterhealth")).to_contain_text("No quorum", timeout=15_000)
+    expect(page.get_by_role("button", name="Make leader")).to_have_count(0)
+    assert accessibility.violations(page) == []
