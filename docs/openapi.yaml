@@ -2205,6 +2205,60 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/overview:
+    get:
+      operationId: clusterOverview
+      tags: [administration]
+      summary: Retrieve the health of every node
+      description: >-
+        Returns each member's role, lag, disk and version, and the recent elections. Any node can respond. Figures
+        about other nodes can be two seconds old. Requires an administrator.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The cluster as seen by this node.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ClusterOverview'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/cluster/transfer:
+    post:
+      operationId: transferLeadership
+      tags: [administration]
+      summary: Transfer leadership
+      description: >-
+        Makes a reachable voter the leader, like `roundhouse transfer`. The responding node logs the request with the
+        caller's account. Requires an administrator.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [to]
+              properties:
+                to: {type: integer, minimum: 1, description: The ID of the node that becomes the leader.}
+      responses:
+        '204':
+          description: The node is the leader.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/agents:
     get:
       operationId: listAgents
@@ -2607,6 +2661,92 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/board:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: showBoard
+      tags: [administration]
+      summary: Retrieve the live board
+      description: >-
+        Returns each member's presence, load and place in the rotation, and the state of the queue. Requires the
+        `manage` permission.
+      parameters:
+        - name: agent
+          in: query
+          description: Return this agent's open sessions in `sessions`, instead of the waiting ones.
+          schema: {$ref: '#/components/schemas/ID'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The board.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Board'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/assignments:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listAssignments
+      tags: [administration]
+      summary: List assignment records
+      description: >-
+        Returns every assignment of a session to an agent, newest first. The candidates of a record are in the
+        session's history item with the record's `ordinal`. Requires the `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The start of the time range, inclusive, as an RFC 3339 timestamp.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp.
+          schema: {type: string}
+        - name: agent
+          in: query
+          description: Only return assignments to this agent.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: cause
+          in: query
+          description: Only return assignments with this cause.
+          schema: {$ref: '#/components/schemas/AssignmentCause'}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 500, default: 100}
+        - {$ref: '#/components/parameters/Cursor'}
+        - name: format
+          in: query
+          description: '`csv` returns all matching records from the cursor onward, and ignores `limit`.'
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of assignment records.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Assignments'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/projects/{id}/numbers:
@@ -5533,6 +5673,120 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Link'}}
         next: {$ref: '#/components/schemas/Next'}
 
+    Board:
+      type: object
+      required: [index, at, rule, waiting, waitingSince, agents, sessions]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        at: {$ref: '#/components/schemas/Time'}
+        rule:
+          description: |
+            How a new session without a pool or a preference would be assigned now:
+
+            - `inTurn`, `leastLoaded`, `random`: To an eligible agent, by that strategy.
+            - `offline`: In turn to agents who are not online, because no eligible agent is.
+            - `claimOnly`, `closed`, `nobody`: It would wait for a claim, for business hours or for an eligible agent.
+          type: string
+          enum: [inTurn, leastLoaded, random, offline, claimOnly, closed, nobody]
+        waiting: {type: integer, description: The number of waiting sessions.}
+        waitingSince: {type: [string, 'null'], description: The start of the longest wait.}
+        agents:
+          description: The project's members in list order.
+          type: array
+          items:
+            type: object
+            required: [agent, reasons, openSessions, load, limit, place]
+            properties:
+              agent:
+                type: object
+                required: [id, name, presence]
+                properties:
+                  id: {$ref: '#/components/schemas/ID'}
+                  name: {type: string}
+                  presence: {$ref: '#/components/schemas/PresenceWord'}
+              reasons: {type: array, items: {$ref: '#/components/schemas/Reason'}}
+              openSessions: {type: integer, description: The agent's open sessions in this project.}
+              load:
+                type: integer
+                description: >-
+                  The open sessions that count towards `limit`. Below the limit, sessions that the caller cannot see
+                  are left out.
+              limit:
+                type: [integer, 'null']
+                description: The account's or the project's open session limit, whichever leaves less capacity.
+              place:
+                type: [integer, 'null']
+                description: The place in the rotation, where 1 is next. Null if the agent is skipped or `rule` has no order.
+        sessions:
+          description: The first waiting sessions, or the oldest open sessions of `agent`.
+          type: array
+          items: {$ref: '#/components/schemas/Session'}
+    AssignmentCause:
+      description: See `cause` of a `Decision`.
+      type: string
+      enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand]
+    Assignments:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        next: {type: [string, 'null']}
+        items:
+          type: array
+          items:
+            type: object
+            required: [at, session, ordinal, customer, agent, cause, mode, previous, actor, override]
+            properties:
+              at: {$ref: '#/components/schemas/Time'}
+              session: {$ref: '#/components/schemas/ID'}
+              ordinal: {type: string, description: The position of the assignment in the session's history.}
+              customer: {$ref: '#/components/schemas/MaybeNamed', description: Null if the customer was erased.}
+              agent: {$ref: '#/components/schemas/Named'}
+              cause: {$ref: '#/components/schemas/AssignmentCause'}
+              mode:
+                description: The routing mode. Null if a person chose the agent.
+                enum: [roundRobin, onlineFirst, null]
+              previous: {$ref: '#/components/schemas/MaybeNamed', description: The agent who had the session until then.}
+              actor: {$ref: '#/components/schemas/MaybeNamed', description: The person who made the assignment.}
+              override: {type: boolean, description: Whether the assignment overrode the agent's presence or limits.}
+    ClusterOverview:
+      type: object
+      required: [cluster, node, leader, term, level, nodes, elections]
+      properties:
+        cluster: {type: string, description: The name of the cluster.}
+        node: {type: integer, description: The ID of the responding node.}
+        leader: {type: [integer, 'null']}
+        term: {type: integer}
+        level: {type: integer, description: The cluster's current feature level.}
+        nodes:
+          description: The members. A null field is unknown to the responding node.
+          type: array
+          items:
+            type: object
+            required: [node, role, isReachable, isReady, peer, lag, disk, diskFreeBytes, version, newestLevel,
+              clockSkewMilliseconds]
+            properties:
+              node: {type: integer}
+              role: {type: string, enum: [leader, follower, learner]}
+              isReachable: {type: boolean}
+              isReady: {type: [boolean, 'null']}
+              peer: {type: [string, 'null'], description: The address at which other nodes reach that node.}
+              lag: {type: [integer, 'null'], description: The number of log entries by which the node trails the leader.}
+              disk: {enum: [ok, low, full, null]}
+              diskFreeBytes: {type: [integer, 'null']}
+              version: {type: [string, 'null']}
+              newestLevel: {type: [integer, 'null'], description: The highest feature level that the node supports.}
+              clockSkewMilliseconds: {type: [integer, 'null'], description: Positive if the node's clock is ahead.}
+        elections:
+          description: The last 20 elections, newest first. They are lost when all nodes stop.
+          type: array
+          items:
+            type: object
+            required: [term, leader, at]
+            properties:
+              term: {type: integer}
+              leader: {type: integer}
+              at: {$ref: '#/components/schemas/Time'}
     Cluster:
       type: object
       required: [cluster, node, version, role, term, commit, applied, durable, last, base, digest, stateWritten,

@@ -48,6 +48,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) var disk: DiskWatch!
     private(set) lazy var backlog = BacklogWatch(node: self)
     private lazy var clockWatch = ClockWatch(node: self)
+    private(set) lazy var clusterWatch = ClusterWatch(node: self)
     private(set) var hours: HoursResolver!
     private(set) var frontDoor: FrontDoorWatch!
     private(set) var forgetting: Forgetting!
@@ -169,6 +170,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         forgetting.start()
         erasureWatch.start()
         clockWatch.start()
+        clusterWatch.start()
         fileSender.start()
         hasNewInput = true
     }
@@ -313,6 +315,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     /// The disk has more or less room than before.
     func roomChanged(to room: Room) { input { $0.roomChanged(to: room) } }
 
+    /// Sets the status that peers receive with each probe reply.
+    func share(status: [UInt8]) { replica.sharedStatus = status }
+
     /// The replica may know that a write of log.db is durable.
     func persisted(_ id: UInt64) { input { $0.persisted(id: id) } }
 
@@ -427,6 +432,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             leaderlessSince = nil
         }
         role = change
+        if let leader = change.leader { clusterWatch.saw(leader, in: change.term) }
     }
 
     /// What a leader does once its epoch has begun: first administrator, sender.

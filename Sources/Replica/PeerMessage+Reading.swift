@@ -76,7 +76,8 @@ struct FrameReader {
         case .probeReply:
             return .probeReply(
                 token: try reader.u64(), wall: LogTime(milliseconds: try reader.zigzag()),
-                writeMicroseconds: try reader.u32())
+                writeMicroseconds: try reader.u32(), applied: try index(),
+                status: try reader.blob(limit: PeerStatus.maxBytes))
         }
     }
 

@@ -31,8 +31,10 @@ enum PeerMessage: Hashable, Sendable {
     case room(Room)
     /// Asks for a `probeReply` with this token. Only sent to a peer whose handshake allows it.
     case probe(token: UInt64)
-    /// The sender's wall clock, and how long its last log write took.
-    case probeReply(token: UInt64, wall: LogTime, writeMicroseconds: UInt32)
+    /// The sender's wall clock, how long its last log write took, its applied index and its
+    /// `Replica.sharedStatus`.
+    case probeReply(
+        token: UInt64, wall: LogTime, writeMicroseconds: UInt32, applied: LogIndex, status: [UInt8])
 
     /// Requests on their way to the leader.
     struct Forward: Hashable, Sendable {
@@ -151,11 +153,13 @@ struct FrameWriter: Sendable {
         case .probe(let token):
             tag(.probe)
             writer.u64(token)
-        case .probeReply(let token, let wall, let writeMicroseconds):
+        case .probeReply(let token, let wall, let writeMicroseconds, let applied, let status):
             tag(.probeReply)
             writer.u64(token)
             writer.zigzag(wall.milliseconds)
             writer.u32(writeMicroseconds)
+            writer.varint(applied.rawValue)
+            writer.blob(status)
         }
     }
 

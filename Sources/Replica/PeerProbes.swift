@@ -20,6 +20,7 @@ struct PeerProbes: Sendable {
         var roundTrip = Duration.zero
         var write = Duration.zero
         var clock: WallOffset?
+        var status: PeerStatus?
     }
     /// By ascending number.
     private(set) var peers: [Peer] = []
@@ -66,7 +67,8 @@ struct PeerProbes: Sendable {
 
     /// Records a response; false if it does not belong to the outstanding probe.
     mutating func answered(
-        _ token: UInt64, by id: NodeID, wall: LogTime, write: Duration, now: Instant
+        _ token: UInt64, by id: NodeID, wall: LogTime, write: Duration, _ status: PeerStatus,
+        now: Instant
     ) -> Bool {
         guard let at = peers.firstIndex(where: { $0.id == id }), let sentAt = peers[at].sentAt,
             token == Self.token(at: sentAt)
@@ -76,6 +78,7 @@ struct PeerProbes: Sendable {
         peers[at].roundTrip = min(roundTrip, peers[at].lastRoundTrip ?? roundTrip)
         peers[at].lastRoundTrip = roundTrip
         peers[at].write = write
+        peers[at].status = status
         if roundTrip <= Self.clockRoundTrip {
             peers[at].clock = WallOffset(wall, at: sentAt.advanced(by: roundTrip / 2))
         }
@@ -114,8 +117,10 @@ extension Replica {
 
     mutating func answerProbe(_ token: UInt64, from peer: NodeID) {
         let microseconds = UInt32(clamping: Int64(raft.lastWriteDuration / .microseconds(1)))
-        outgoing.append(
-            (peer, .probeReply(token: token, wall: wall, writeMicroseconds: microseconds)))
+        let reply = PeerMessage.probeReply(
+            token: token, wall: wall, writeMicroseconds: microseconds, applied: mark.index,
+            status: sharedStatus)
+        outgoing.append((peer, reply))
     }
 
     /// Passes changed measurements on to the election timeouts and to log time.

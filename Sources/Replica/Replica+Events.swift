@@ -71,9 +71,12 @@ extension Replica {
             peerRooms[peer] = .ok
         case .room(let room): peerRooms[peer] = room
         case .probe(let token): answerProbe(token, from: peer)
-        case .probeReply(let token, let wall, let microseconds):
+        case .probeReply(let token, let wall, let microseconds, let applied, let bytes):
             let write = Duration.microseconds(microseconds)
-            if probes.answered(token, by: peer, wall: wall, write: write, now: now) { measured() }
+            let status = PeerStatus(applied: applied, ownApplied: mark.index, bytes: bytes)
+            if probes.answered(token, by: peer, wall: wall, write: write, status, now: now) {
+                measured()
+            }
         case .majority(let report):
             guard let mine = watch.digest(at: report.index) else { break }
             if mine == report.digest {

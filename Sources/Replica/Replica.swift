@@ -28,6 +28,8 @@ public struct Replica: Sendable {
     var clock: LogClock
     var agreement = ClockAgreement()
     var probes = PeerProbes()
+    /// Passed to peers with each probe reply, for monitoring. At most `PeerStatus.maxBytes`.
+    public var sharedStatus: [UInt8] = []
     /// Which entries tell the log's time.
     var entryAge = EntryAge()
     /// The time of the last applied entry.

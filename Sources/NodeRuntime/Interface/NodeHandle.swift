@@ -108,6 +108,8 @@ package struct NodeHandle {
     package var storageNotes: [String] { node.storageNotes }
     /// The body of `/status`.
     package var statusView: StatusView { node.statusView }
+    /// Every member's health and the recent elections.
+    package var clusterOverview: ClusterOverview { node.clusterWatch.overview }
     /// The body of `/metrics`.
     package var metricsText: String { node.metricsText }
     /// The counters and histograms.

@@ -116,7 +116,7 @@ extension RoutingState {
     /// The log index of the entry that finished an erasure last; 0: none was.
     public var lastErasure: Int64 { erasures.finished }
     /// Whether a session's customer was erased or is being erased: nothing new is said in it.
-    func isForgotten(_ session: Session) -> Bool {
+    public func isForgotten(_ session: Session) -> Bool {
         session.isErased
             || erasures.list.contains {
                 $0.user == session.user && $0.project == session.project

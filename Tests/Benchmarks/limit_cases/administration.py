@@ -183,9 +183,15 @@ def one_hook(world: World, op: Operation) -> None:
     op.worst("a hook with 1,000 waiting deliveries", hooks(world)[0])
 
 
-@case("cluster", "rebuildSearch")
+@case("cluster", "clusterOverview", "rebuildSearch")
 def without_input(world: World, op: Operation) -> None:
     op.worst("no input")
+
+
+@case("transferLeadership", is_last=True)
+def transfer_leadership(world: World, op: Operation) -> None:
+    op.over("an unknown node", body={"to": 65_536})
+    op.worst("to the measured node", body={"to": world.node.number})
 
 
 @case("listAgents")

@@ -88,6 +88,21 @@ def number_series(world: World, op: Operation) -> None:
     op.over("10,001 hours", world.project, query={**span, "to": "2027-02-21T17:00:00Z"})
 
 
+@case("showBoard")
+def board(world: World, op: Operation) -> None:
+    world.prepare("sessions")
+    op.worst("1,000 members, 200 sessions", world.project, query={"limit": 200})
+    op.over("201 sessions", world.project, query={"limit": 201})
+
+
+@case("listAssignments")
+def assignments(world: World, op: Operation) -> None:
+    world.prepare("sessions", "long_session")
+    op.worst("500 records", world.project, query={"limit": 500})
+    op.worst("all records as CSV", world.project, query={"format": "csv"})
+    op.over("501 records", world.project, query={"limit": 501})
+
+
 @case("exportSessions")
 def export_sessions(world: World, op: Operation) -> None:
     world.prepare("sessions", "long_session")
