@@ -33,6 +33,32 @@ extension API {
         var link: Named?
         var pool: Named?
         var session: String?
+        var code: String
+        var values: FindingValues
+
+        init(_ verdict: Checkup.Verdict, _ finding: CodedFinding, text: String = "") {
+            self.verdict = verdict.word
+            self.text = text
+            code = finding.code
+            values = finding.values
+        }
+    }
+    /// The values in the text of a finding.
+    struct FindingValues: Encodable {
+        var count: Int?
+        var limit: Int?
+        var seconds: Int64?
+        var at: String?
+        var node: String?
+        var project: String?
+        var language: String?
+        var username: String?
+        var url: String?
+        var expected: [String]?
+        /// The kind of a failure, which determines the fix.
+        var cause: String?
+        /// The failure as Telegram or the node reported it.
+        var reason: String?
     }
 }
 

@@ -20,8 +20,8 @@ package struct CheckupWords {
     {
         let findings = ClockFinding.all(in: report)
         let verdict = findings.map(\.verdict).max() ?? .ok
-        let evidence = findings.map { API.Evidence(verdict: $0.verdict.word, text: $0.text) }
-        let fine = API.Evidence(verdict: verdict.word, text: "No clock skew was detected.")
+        let evidence = findings.map { API.Evidence($0.verdict, .of($0, in: report), text: $0.text) }
+        let fine = API.Evidence(verdict, .clocksAgree, text: "No clock skew was detected.")
         return API.CheckupView(
             index: index, project: "\(project)", at: time.text,
             verdict: max(checkup.verdict, verdict).word, checks: checkup.ten.map(view),
@@ -48,7 +48,7 @@ package struct CheckupWords {
     }
 
     private func evidence(_ finding: Checkup.Finding) -> API.Evidence {
-        var evidence = API.Evidence(verdict: finding.verdict.word, text: "")
+        var evidence = API.Evidence(finding.verdict, .of(finding, in: state))
         switch finding {
         case .telegram(let finding): evidence.text = telegram(finding)
         case .link(let finding): tell(finding, in: &evidence)

@@ -42,6 +42,20 @@ extension Decision.Cause {
     }
 }
 
+extension Decision.Way {
+    var word: String {
+        switch self {
+        case .none: "none"
+        case .mode: "mode"
+        case .offline: "offline"
+        case .lastOwner: "lastAgent"
+        case .named: "manual"
+        case .behindQueue: "queued"
+        case .held: "closed"
+        }
+    }
+}
+
 extension Permissions {
     private static let names: [(Permissions, String)] = [
         (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
@@ -106,9 +120,12 @@ extension Candidate {
         reasons.views.map { reason in
             var reason = reason
             switch reason.code {
-            case "atCapacity": reason.text = "has \(open) of \(openLimit) sessions open"
+            case "atCapacity":
+                reason.text = "has \(open) of \(openLimit) sessions open"
+                (reason.count, reason.limit) = (Int(open), Int(openLimit))
             case "overSeat":
                 if let seats {
+                    reason.limit = Int(seats)
                     reason.text =
                         "has no seat (the project has \(seats) seat\(seats == 1 ? "" : "s"))"
                 }
@@ -116,11 +133,16 @@ extension Candidate {
                 if newPerMinute > 0 {
                     let figures = "\(newSessions) of \(newPerMinute)"
                     reason.text = "was assigned \(figures) new sessions in the last minute"
+                    (reason.count, reason.limit) = (Int(newSessions), Int(newPerMinute))
                 }
                 reason.text += until(rateLimitedUntil)
-            case "excluded": reason.text += until(excludedUntil)
+                reason.until = rateLimitedUntil?.text
+            case "excluded":
+                reason.text += until(excludedUntil)
+                reason.until = excludedUntil?.text
             case "notReceiving", "offline":
                 if let since { reason.text += " (since \(since.text))" }
+                reason.since = since?.text
             default: break
             }
             return reason

@@ -108,7 +108,7 @@ extension RoutingState {
     package func view(_ decision: Decision, index: Int64, at time: LogTime) -> API.Decision {
         API.Decision(
             index: "\(index)", at: time.text, cause: decision.cause.word,
-            mode: decision.mode.word, pool: decision.pool.map(named),
+            mode: decision.mode.word, method: decision.way.word, pool: decision.pool.map(named),
             tier: decision.tier.map { Int($0) }, chosen: decision.chosen.map(named),
             override: decision.isOverride,
             candidates: decision.candidates.map { view($0, chosen: decision.chosen) })

@@ -15,6 +15,17 @@ extension APIServer {
         api(.get, "/api/v1/projects/*/customers/*", &routes) { server, call throws(Problem) in
             try server.exportCustomer(call)
         }
+        api(.get, "/api/v1/projects/*/customers/*/summary", &routes) {
+            server, call throws(Problem) in
+            let project = try server.managedProject(call).id
+            let user = try call.id(1, as: TelegramID.self)
+            call.respond(
+                server.state.summary(
+                    of: user, in: project, for: call.caller.agent, at: server.logTime))
+        }
+        api(.get, "/api/v1/sessions/*/customer", &routes) { server, call throws(Problem) in
+            try server.showCustomerContext(call)
+        }
         api(.delete, "/api/v1/projects/*/customers/*", &routes) { server, call throws(Problem) in
             try server.eraseCustomer(call)
         }

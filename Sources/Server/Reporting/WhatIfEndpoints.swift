@@ -19,20 +19,38 @@ extension APIServer {
     private func askWhatIf(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
         let zone = try call.zone
+        let fits = try call.number("fit", default: 0, in: 0...1) == 1
         try call.hold(quotas.whatIfs)
         let now = logTime
         call.decodeOffLoop(API.WhatIfBody.self) { body throws(Problem) in
             (try body.span(now: now), try body.changes(for: project))
         } completion: { [self] span, changes in
+            let first = fits ? firstSession(of: project.id)?.openedAt : nil
             let run = WhatIfRun(
                 project: project.id,
-                sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]), span: span,
-                changes: changes, isEnding: { [end = workers.end] in end.isGiven })
-            flushAndPlay(run, zone, call)
+                sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]),
+                span: span.starting(at: first) ?? span, changes: changes,
+                isEnding: { [end = workers.end] in end.isGiven })
+            flushAndPlay(run, fits: fits, zone, call)
         }
     }
 
-    private func flushAndPlay(_ run: WhatIfRun, _ zone: Zone, _ call: APICall) {
+    /// The project's oldest session, by bisection, because sessions are listed newest first.
+    private func firstSession(of project: ProjectID) -> Session? {
+        guard var oldest = state.sessions(in: project, limit: 1).first else { return nil }
+        var low: Int64 = 0
+        while low < oldest.rawValue {
+            let middle = low + (oldest.rawValue - low + 1) / 2
+            if let older = state.sessions(in: project, before: SessionID(middle), limit: 1).first {
+                oldest = older
+            } else {
+                low = middle
+            }
+        }
+        return state.session(oldest)
+    }
+
+    private func flushAndPlay(_ run: WhatIfRun, fits: Bool, _ zone: Zone, _ call: APICall) {
         // The histories that are compared must be those of everything applied so far.
         let ticket = LoopBound(call, loop: loop)
         stores.state.flush(through: appliedIndex) { [loop, weak self] isWritten in
@@ -40,12 +58,12 @@ extension APIServer {
             loop.post {
                 let call = ticket.take()
                 guard isWritten, let server else { return call.respond(Problem.overloaded) }
-                server.play(run, zone, call)
+                server.play(run, fits: fits, zone, call)
             }
         }
     }
 
-    private func play(_ run: WhatIfRun, _ zone: Zone, _ call: APICall) {
+    private func play(_ run: WhatIfRun, fits: Bool, _ zone: Zone, _ call: APICall) {
         let (journal, reader) = (stores.journal, stores.reader)
         // One is played at a time, and some wait.
         let started = workers.whatIf.submit(on: loop) {
@@ -63,7 +81,14 @@ extension APIServer {
                 call.respond(
                     API.WhatIfView(
                         found, run.span, index: "\(appliedIndex)", zone: zone, named: state.named))
-            case .failure(let failure): respond(failure, zone, call)
+            case .failure(let failure):
+                guard fits, case .begins(let since) = failure,
+                    let span = run.span.starting(at: since)
+                else { return respond(failure, zone, call) }
+                let shorter = WhatIfRun(
+                    project: run.project, sessions: run.sessions, span: span, changes: run.changes,
+                    isEnding: run.isEnding)
+                play(shorter, fits: false, zone, call)
             }
         }
         if !started { call.respond(Problem.overloaded) }
@@ -81,6 +106,13 @@ extension APIServer {
             log.warning("routing journal error", ["reason": .text(reason)])
             call.respond(Problem.journalFails)
         }
+    }
+}
+
+extension Range<LogTime> {
+    /// The rest of the range from a moment on; nil if the range does not contain the moment.
+    fileprivate func starting(at start: LogTime?) -> Range<LogTime>? {
+        start.flatMap { contains($0) ? $0..<upperBound : nil }
     }
 }
 

@@ -1,46 +1,46 @@
-"""The checkup of a project, in its page."""
+"""The checkup of a project, in its tab."""
 
-import pytest
+import re
+
 from playwright.sync_api import expect
 
 
-@pytest.fixture
-def page(office):
-    made = office.desk_of_admin()
-    made.get_by_role("link", name="Manage").click()
-    made.get_by_role("link", name=f"Desk {office.run}").click()
-    return made
-
-
-def test_ten_checks_and_the_deliveries_each_with_verdict_and_evidence(page):
-    rows = page.get_by_role("region", name="Checkup").locator(".checks > li")
+def test_findings_lead_to_their_fix_and_a_failed_checkup_can_be_run_again(office):
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/checkup")
+    region = page.get_by_role("region", name="Checkup")
+    rows = region.locator("[data-check]")
     expect(rows).to_have_count(11)
     for row in rows.all():
-        expect(row.locator(".verdict")).not_to_be_empty()
+        expect(row.locator(".pill")).not_to_be_empty()
         expect(row.locator("ul > li").first).not_to_be_empty()
-    expect(page.get_by_role("region", name="Checkup").get_by_role("status")).to_contain_text(
-        "of 10 checks are good")
-
-
-def test_what_is_bad_says_what_to_do_and_is_good_when_that_is_done(page, office):
+    expect(region.get_by_role("status")).to_contain_text("of 11 checks passed")
+    expect(rows.first).to_have_attribute("data-verdict", "problem")
     roster = page.locator("[data-check=roster]")
-    expect(roster).to_have_attribute("data-verdict", "problem")
     expect(roster).to_contain_text("No active member has the Reply permission.")
     expect(roster.locator(".fix")).to_have_text(
         "Add an active member who has the Reply permission.")
+    expect(roster.get_by_role("link")).to_have_attribute(
+        "href", f"#/admin/projects/{office.project}/team")
+
+    page.route("**/checkup", lambda route: route.fulfill(status=503, body="{}"))
+    region.get_by_role("button", name="Run again").click()
+    expect(region.get_by_role("alert")).to_be_visible()
+    page.unroute("**/checkup")
     office.add_agent("Ana")
-    page.get_by_role("button", name="Run again").click()
+    region.get_by_role("button", name="Run again").click()
     expect(roster).to_have_attribute("data-verdict", "ok")
     expect(roster.locator(".fix")).to_have_count(0)
 
 
-@pytest.mark.mock
-def test_a_checkup_that_fails_can_be_run_again(page, node):
-    expect(page.locator("[data-check=roster]")).to_be_visible()
-    page.route("**/checkup", lambda route: route.fulfill(status=503, body="{}"))
-    page.get_by_role("button", name="Run again").click()
-    region = page.get_by_role("region", name="Checkup")
-    expect(region.get_by_role("alert")).to_be_visible()
-    page.unroute("**/checkup")
-    page.get_by_role("button", name="Run again").click()
-    expect(region.locator(".checks > li")).to_have_count(11)
+def test_the_checkup_is_in_chinese_with_its_values(office):
+    office.add_agent("Ana")
+    office.add_agent("Wei")
+    office.admin.put(f"/api/v1/projects/{office.project}", {"seats": 1})
+    link = office.admin.post(
+        "/api/v1/links", {"name": "Ad", "project": office.project, "enabled": False})
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/checkup", locale="zh-CN")
+    expect(page.locator("[data-check=seats]")).to_contain_text("Wei 有回复权限但没有坐席，项目共有 1 个坐席")
+    expect(page.locator("[data-check=links]").get_by_role("link", name="Ad")).to_have_attribute(
+        "href", f"#/admin/links/{link['id']}")
+    expect(page.get_by_role("region", name="健康检查")).not_to_contain_text(
+        re.compile(r"[a-z]+ [a-z]+ [a-z]+"))

@@ -1,42 +1,48 @@
-// What-if: how a time would have looked under other rules. For managers of a project.
+// What if: replays past traffic of a project under other routing settings.
 
-import { pageHead } from './page.js';
 import { call, get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
-import { h, icon } from '../lib/dom.js';
-import { explain } from '../lib/notice.js';
-import { BALANCES, MODES, OFFLINE, SCOPES, offlineValue } from './projects/projectform.js';
-import { state } from '../state/store.js';
+import { h, icon, loadStyles } from '../lib/dom.js';
+import { duration, number } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { explain, trouble } from '../lib/notice.js';
+import { empty, managedProjects, pageHead, projectFilter } from './page.js';
 import { whatIfReport } from './whatifreport.js';
 import { fromLocal, toLocal, zone, zoneField } from './zone.js';
 
-const HOUR = 3_600_000;
-/** A node plays one at a time and lets four wait. */
-const LONGEST = 600_000;
-const AS_IT_WAS = ['', 'As it was'];
+await loadStyles('/assets/admin/whatif.css');
+
+const DAY = 86_400_000;
+/** The request timeout in milliseconds. A node runs one simulation at a time and queues four. */
+const TIMEOUT = 600_000;
+/** The longest delay before an offline agent is assigned, in seconds. */
+const MAX_DELAY = 604_800;
+const CHOICES = {
+    mode: ['roundRobin', 'onlineFirst'],
+    balance: ['roundRobin', 'leastLoaded', 'random'],
+    scope: ['allAgents', 'specifiedAgents'],
+    assignOffline: ['default', 'never', 'after'],
+};
 
 /** Shows the form, and the report below it. */
 export async function openWhatIf(page) {
-    const managed = state.me.projects.filter((each) => state.me.agent.isAdmin
-        || each.permissions.includes('manage'));
-    const head = pageHead('What if', 'Plays a time of the past again under other rules, and '
-        + 'compares. Nothing is changed by it.');
-    if (!managed.length) {
-        page.replaceChildren(head, h('div.empty', h('p.title', 'No project to ask about'),
-            h('p', 'What-ifs are for managers of a project.')));
+    const head = pageHead(t('nav.page.whatif'), t('whatif.intro'));
+    if (!managedProjects().length) {
+        page.replaceChildren(head, empty(t('whatif.noProject'), t('whatif.noProjectHint')));
         return;
     }
-    const chosen = select(managed.map((each) => [each.id, each.name]), managed[0].id);
     const body = h('div');
-    const draw = async () => {
-        const { data } = await get(`/projects/${chosen.value}`);
-        if (data.id === chosen.value) body.replaceChildren(...form(data));
-    };
-    chosen.addEventListener('change', () => draw().catch((problem) => {
-        body.replaceChildren(h('p.alarm', { role: 'alert' }, explain(problem)));
-    }));
-    page.replaceChildren(head, h('div.choices', field('Project', chosen)), body);
+    const chosen = projectFilter(draw);
+
+    async function draw() {
+        const id = chosen.id();
+        const content = await get(`/projects/${id}`)
+            .then(({ data }) => form(data), (problem) => [trouble(problem, draw)]);
+        if (id === chosen.id()) body.replaceChildren(...content);
+    }
+
     await draw();
+    page.replaceChildren(head, h('div.filters', chosen.node), body);
 }
 
 function form(project) {
@@ -44,111 +50,148 @@ function form(project) {
     const rules = ruleFields(project);
     const members = memberFields(project);
     const said = h('p.said', { role: 'alert' });
-    const button = h('button.primary', { type: 'submit' }, 'Play it again');
-    const report = h('div.report');
-    const node = h('form.card.grid', {
+    const button = h('button.primary', { type: 'submit' }, t('whatif.run'));
+    const report = h('div.whatif-report');
+    const node = h('form.card.whatif-form', {
         onsubmit: async (event) => {
             event.preventDefault();
+            said.textContent = span.problem() ?? '';
+            if (said.textContent) return;
             button.disabled = true;
-            said.textContent = '';
-            const stop = passing(report);
+            const stop = showProgress(report);
             try {
                 const changes = { ...rules.changes(), ...members.changes() };
-                const query = new URLSearchParams({ zone: zone() });
-                const { data } = await call('POST', `/projects/${project.id}/what-if?${query}`,
-                    { ...span.value(), changes }, { timeout: LONGEST });
-                report.replaceChildren(...whatIfReport(data));
+                report.replaceChildren(...await simulate(project, { ...span.value(), changes }));
+                report.firstChild.scrollIntoView({ block: 'center' });
             } catch (problem) {
                 report.replaceChildren();
-                said.textContent = explain(problem);
-            } finally {
-                stop();
-                button.disabled = false;
+                said.textContent = problemText(problem);
             }
+            stop();
+            button.disabled = false;
         },
-    }, h('h2', 'The time and the rules'), span.fields, rules.fields, h('h3', 'Members'),
-    members.node, said, h('footer', button));
+    }, h('h2', t('whatif.period')), span.fields, h('h2', t('whatif.settings')), rules.fields,
+    project.members.length > 0 && [h('h2', t('whatif.team')), members.node], said,
+    h('footer', button));
     return [node, report];
 }
 
-/** Says how long it has been playing; gives the way to stop. */
-function passing(report) {
+/** The report, or an explanation if there is nothing to replay. */
+async function simulate({ id }, question) {
+    const nothing = (title, text) => [h('div', { role: 'status' }, empty(title, text))];
+    const sessions = await get(`/sessions?list=all&project=${id}&limit=1`);
+    if (!sessions.data.items.length) {
+        return nothing(t('whatif.noSessions'), t('whatif.noSessionsHint'));
+    }
+    try {
+        const query = new URLSearchParams({ zone: zone(), fit: 1 });
+        const { data } = await call(
+            'POST', `/projects/${id}/what-if?${query}`, question, { timeout: TIMEOUT });
+        return whatIfReport(data, question);
+    } catch (problem) {
+        if (problem.code !== 'journal_begins_later') throw problem;
+        return nothing(t('whatif.noHistory'), t('whatif.noHistoryHint'));
+    }
+}
+
+function problemText(problem) {
+    if (problem.code === 'stretch_too_long') return t('whatif.tooLong');
+    if (problem.code === 'journal_fails') return t('whatif.journalFails');
+    return problem.code === 'not_found' ? t('whatif.newerAgent') : explain(problem);
+}
+
+/** Shows the elapsed time. Returns a function that stops the clock. */
+function showProgress(report) {
     const began = Date.now();
-    const text = h('p.quiet', { role: 'status' }, 'The node plays it twice…');
-    const seconds = h('span', { 'aria-hidden': 'true' });
-    report.replaceChildren(h('div.card', h('progress', { 'aria-label': 'Playing' }), text,
-        seconds));
+    const elapsed = h('span.hint', { 'aria-hidden': 'true' });
+    report.replaceChildren(h('div.card', h('p', { role: 'status' }, t('whatif.running')),
+        h('progress', { 'aria-label': t('whatif.running') }), elapsed));
     const timer = setInterval(() => {
-        seconds.textContent = `${Math.round((Date.now() - began) / 1000)} s`;
+        elapsed.textContent = duration((Date.now() - began) / 1000);
     }, 1_000);
     return () => clearInterval(timer);
 }
 
 function spanFields() {
-    const now = Date.now();
     const from = h('input', {
-        type: 'datetime-local', required: true, value: toLocal(now - 24 * HOUR),
+        type: 'datetime-local', required: true, value: toLocal(Date.now() - DAY),
     });
-    const to = h('input', { type: 'datetime-local', value: '' });
-    return {
-        fields: [field('From', from, 'As far back as the node’s journal goes, some days.'),
-            field('To', to, 'Empty: now.'), zoneField()],
-        value: () => ({
-            from: fromLocal(from.value),
-            ...(to.value ? { to: fromLocal(to.value) } : {}),
-        }),
-    };
-}
-
-/** The rules; what is left as it was is not sent. */
-function ruleFields(project) {
-    const choice = (options) => select([AS_IT_WAS, ...options], '');
-    const number = (value) => h('input', {
-        type: 'number', min: 0, placeholder: `As it was (now ${value || 'no limit'})`,
+    const to = h('input', { type: 'datetime-local' });
+    const value = () => ({
+        from: fromLocal(from.value), to: to.value ? fromLocal(to.value) : undefined,
     });
-    const inputs = {
-        mode: choice(MODES), balance: choice(BALANCES), scope: choice(SCOPES),
-        seats: number(project.seats), openLimit: number(project.openLimit),
-        newPerMinute: number(project.newPerMinute),
-    };
-    const offline = choice(OFFLINE);
-    const seconds = h('input', { type: 'number', min: 0, max: 604_800, value: 60, disabled: true });
-    offline.addEventListener('change', () => { seconds.disabled = offline.value !== 'after'; });
     return {
-        fields: [
-            field('Mode', inputs.mode), field('Online first chooses', inputs.balance),
-            field('Scope', inputs.scope),
-            field('Give to agents who are not receiving', offline),
-            field('… after seconds', seconds), field('Seats', inputs.seats, '0: no limit.'),
-            field('Open sessions of one agent here', inputs.openLimit, '0: no limit of its own.'),
-            field('New sessions in a minute here', inputs.newPerMinute, '0: no limit of its own.'),
-        ],
-        changes: () => {
-            const found = Object.entries(inputs).filter(([, input]) => input.value !== '')
-                .map(([name, input]) => [name,
-                    input.type === 'number' ? Number(input.value) : input.value]);
-            if (offline.value) {
-                found.push(['assignOffline', offlineValue(offline.value, seconds.value)]);
-            }
-            return Object.fromEntries(found);
+        fields: [field(t('range.from'), from, t('whatif.fromHint')),
+            field(t('range.to'), to, t('whatif.toHint')), zoneField()],
+        value,
+        problem: () => {
+            const start = Date.parse(value().from);
+            const isValid = start < Date.now() && !(start >= Date.parse(value().to));
+            return isValid ? null : t('whatif.invalidPeriod');
         },
     };
 }
 
-/** The list: who takes part, in which order, with which limits over all projects. */
-function memberFields(project) {
-    let isOther = false;
-    const list = h('ol.members');
-    for (const each of project.members) list.append(memberRow(each, () => { isOther = true; }));
-    const rows = () => [...list.children];
+/** The routing settings. Those left unchanged are not sent. */
+function ruleFields(project) {
+    const choice = (name) => select([['', t('whatif.unchanged')],
+        ...CHOICES[name].map((code) => [code, t(`whatif.choice.${name}.${code}`)])], '');
+    const limit = (name) => h('input', {
+        type: 'number', min: 0,
+        placeholder: t('whatif.unchangedFrom',
+            { value: project[name] ? number(project[name]) : t('whatif.noLimit') }),
+    });
+    const inputs = {
+        mode: choice('mode'), balance: choice('balance'), scope: choice('scope'),
+        seats: limit('seats'), openLimit: limit('openLimit'), newPerMinute: limit('newPerMinute'),
+        assignOffline: choice('assignOffline'),
+    };
+    const delay = delayField();
+    inputs.assignOffline.addEventListener('change',
+        () => delay.show(inputs.assignOffline.value === 'after'));
+    const sent = ({ type, value }) => {
+        if (type === 'number') return Number(value);
+        return value === 'after' ? { afterSeconds: delay.seconds() } : value;
+    };
     return {
-        node: h('div.wide', h('p.hint', 'Who is ticked takes part, in this order. Limits are those '
-            + 'over all projects; empty: as they were.'), list),
+        fields: [Object.entries(inputs).map(([name, input]) => field(t(`whatif.field.${name}`),
+            input, input.type === 'number' && t('whatif.zeroHint'))), delay.node],
+        changes: () => Object.fromEntries(Object.entries(inputs)
+            .filter(([, input]) => input.value !== '').map(([name, input]) => [name, sent(input)])),
+    };
+}
+
+function delayField() {
+    const amount = h('input', {
+        type: 'number', min: 0, max: MAX_DELAY / 60, step: 'any', value: 5, required: true,
+        'aria-label': t('whatif.delay'),
+    });
+    const unit = select([['60', t('whatif.minutes')], ['3600', t('whatif.hours')]], '60', {
+        'aria-label': t('whatif.delayUnit'),
+        onchange: () => { amount.max = MAX_DELAY / unit.value; },
+    });
+    const node = h('fieldset', h('legend', t('whatif.delay')), h('div.whatif-delay', amount, unit));
+    const show = (isShown) => {
+        node.hidden = !isShown;
+        node.disabled = !isShown;
+    };
+    show(false);
+    return { node, show, seconds: () => Math.round(amount.value * unit.value) };
+}
+
+/** Who takes part, in which order, and with which account limits. */
+function memberFields(project) {
+    let isEdited = false;
+    const list = h('ol.whatif-members',
+        project.members.map((each) => memberRow(each, () => { isEdited = true; })));
+    const collect = (read) => [...list.children].map(read).filter(Boolean);
+    return {
+        node: h('div.whatif-wide', h('p.hint', t('whatif.teamHint')), list),
         changes: () => {
-            const limits = rows().map((row) => row.limits()).filter(Boolean);
+            const limits = collect((row) => row.limits());
             return {
                 ...(limits.length ? { agents: limits } : {}),
-                ...(isOther ? { members: rows().map((row) => row.member()).filter(Boolean) } : {}),
+                ...(isEdited ? { members: collect((row) => row.member()) } : {}),
             };
         },
     };
@@ -156,35 +199,32 @@ function memberFields(project) {
 
 function memberRow({ agent, permissions, inScope, tags }, edited) {
     const { name } = agent;
-    const takesPart = h('input', {
-        type: 'checkbox', checked: true, 'aria-label': `${name} takes part`, onchange: edited,
+    const takesPart = h('input', { type: 'checkbox', checked: true, onchange: edited });
+    const limit = (setting) => h('input', {
+        type: 'number', min: 0, placeholder: t(`whatif.member.${setting}`),
+        'aria-label': t(`whatif.memberLabel.${setting}`, { name }),
     });
-    const number = (what) => h('input', { type: 'number', min: 0, placeholder: what,
-        'aria-label': `${name}: ${what}` });
-    const open = number('Open at most');
-    const rate = number('New in a minute');
-    const move = (by) => () => {
-        const other = by < 0 ? node.previousElementSibling : node.nextElementSibling;
-        if (!other) return;
-        if (by < 0) other.before(node);
-        else other.after(node);
-        edited();
+    const inputs = { openLimit: limit('openLimit'), newPerMinute: limit('newPerMinute') };
+    const move = (label, isUp) => h('button.bare', {
+        type: 'button', 'aria-label': label,
+        onclick: () => {
+            // Moving the neighbour keeps the focus on this button.
+            const other = isUp ? node.previousElementSibling : node.nextElementSibling;
+            if (!other) return;
+            if (isUp) node.after(other);
+            else node.before(other);
+            edited();
+        },
+    }, icon(isUp ? 'up' : 'lower'));
+    const node = h('li', h('label.check', takesPart, name),
+        h('span.whatif-limits', Object.values(inputs)),
+        move(t('whatif.moveUp', { name }), true), move(t('whatif.moveDown', { name }), false));
+    node.member = () => takesPart.checked && { agent: agent.id, permissions, inScope, tags };
+    node.limits = () => {
+        const given = Object.entries(inputs).filter(([, input]) => input.value !== '')
+            .map(([setting, input]) => [setting, Number(input.value)]);
+        return takesPart.checked && given.length > 0
+            && { agent: agent.id, ...Object.fromEntries(given) };
     };
-    const node = h('li', h('label.check', takesPart, h('span.name', name)),
-        h('span.permissions', open, rate),
-        h('span.moves',
-            h('button.bare.up', {
-                type: 'button', 'aria-label': `Move ${name} up`, onclick: move(-1),
-            }, icon('up')),
-            h('button.bare.lower', {
-                type: 'button', 'aria-label': `Move ${name} down`, onclick: move(1),
-            }, icon('lower'))));
-    node.member = () => (takesPart.checked
-        ? { agent: agent.id, permissions, inScope, tags } : null);
-    node.limits = () => (open.value === '' && rate.value === '' ? null : {
-        agent: agent.id,
-        ...(open.value === '' ? {} : { openLimit: Number(open.value) }),
-        ...(rate.value === '' ? {} : { newPerMinute: Number(rate.value) }),
-    });
     return node;
 }

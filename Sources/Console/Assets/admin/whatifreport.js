@@ -1,100 +1,90 @@
-// The report of a what-if: figures side by side, who was given what, and which sessions differ.
+// The report of a simulation: both replays side by side, and the sessions that differ.
 
-import { table } from './page.js';
 import { h } from '../lib/dom.js';
+import { duration, number } from '../lib/format.js';
+import { t } from '../lib/i18n.js';
+import { table } from './page.js';
 import { zone, zoned } from './zone.js';
 
-/** The report as elements. */
-export function whatIfReport(data) {
+/** By field: its format, and whether less is better. */
+const FIGURES = {
+    assigned: [number, false],
+    handedOn: [number, true],
+    medianWaitSeconds: [duration, true],
+    p95WaitSeconds: [duration, true],
+    longestWaitSeconds: [duration, true],
+    unassignedSeconds: [duration, true],
+    waiting: [number, true],
+};
+
+/** The report as elements. `question` is the body of the request. */
+export function whatIfReport(data, question) {
     const { asItWas, asAsked } = data;
+    const sides = [t('whatif.actual'), t('whatif.simulated')];
+    const numeric = [...sides, t('whatif.difference')].map((name) => ({ name, isNumeric: true }));
+    const agents = shares(asItWas.agents, asAsked.agents);
+    const section = (title, columns, rows) => (
+        rows.length ? [h('h2', title), table(title, columns, rows)] : []);
     return [
-        h('section.card', { 'aria-label': 'Report' },
-            h('h2', `${zoned(data.from)} to ${zoned(data.to)} (${zone()})`),
-            h('p', { role: 'status' }, verdict(data)), notes(data)),
-        table('Figures', ['', 'As it was', 'As asked', 'Difference'],
-            FIGURES.map(([name, key, shown, isLessBetter]) => [
-                name, shown(asItWas[key]), shown(asAsked[key]),
-                difference(asItWas[key], asAsked[key], shown, isLessBetter),
-            ]), ['', '']),
-        h('h2', 'Sessions of each agent'),
-        table('Sessions of each agent', ['Agent', 'As it was', 'As asked', 'Difference'],
-            shares(asItWas.agents, asAsked.agents),
-            ['Nobody was given a session', 'Choose another time.']),
-        h('h2', 'Sessions that came to other agents'),
-        table('Sessions that came to other agents', ['Session', 'As it was', 'As asked'],
+        h('section.card', { 'aria-label': t('whatif.result') }, h('h2', t('whatif.result')),
+            h('div', { role: 'status' }, verdict(data).map((text) => h('p', text))),
+            h('p.hint', t('whatif.span',
+                { from: zoned(data.from), to: zoned(data.to), zone: zone() })),
+            caveats(data, question).map((text) => h('p.hint', text))),
+        table(t('whatif.comparison'), [t('whatif.metric'), ...numeric],
+            Object.entries(FIGURES).map(([key, style]) => (
+                [t(`whatif.figure.${key}`), ...compared(asItWas[key], asAsked[key], ...style)]))),
+        ...section(t('whatif.perAgent'), [t('common.agent'), ...numeric],
+            agents.map(({ name, was, is }) => [name, ...compared(was, is, number, false)])),
+        ...section(t('whatif.changedSessions'), [t('whatif.session'), ...sides],
             data.differences.map((each) => [
                 h('a', { href: `#/all/${each.session}` }, each.session),
                 path(each.asItWas), path(each.asAsked),
-            ]),
-            ['Every session came to the same agents', 'The rules made no difference to who was '
-                + 'given what.']),
+            ])),
     ];
 }
 
-const FIGURES = [
-    ['Given to agents', 'assigned', String],
-    ['Handed on', 'handedOn', String, true],
-    ['Waited (median)', 'medianWaitSeconds', length, true],
-    ['Waited (95 in 100 less)', 'p95WaitSeconds', length, true],
-    ['Waited longest', 'longestWaitSeconds', length, true],
-    ['Waited, all together', 'unassignedSeconds', length, true],
-    ['Still waiting at the end', 'waiting', String, true],
-];
-
 function verdict({ changed, asItWas, asAsked }) {
-    const waits = asAsked.unassignedSeconds - asItWas.unassignedSeconds;
-    const sessions = changed === 0 ? 'No session would have come to another agent'
-        : `${changed} ${changed === 1 ? 'session' : 'sessions'} would have come to other agents`;
-    if (Math.abs(waits) < 1) return `${sessions}; customers would have waited as long.`;
-    return `${sessions}; customers would have waited ${length(Math.abs(waits))} `
-        + `${waits < 0 ? 'less' : 'more'} in all.`;
+    if (!changed && !asItWas.assigned && !asItWas.waiting && !asItWas.handedOn) {
+        return [t('whatif.noTraffic')];
+    }
+    const longer = asAsked.unassignedSeconds - asItWas.unassignedSeconds;
+    const time = duration(Math.abs(longer));
+    return [
+        changed ? t('whatif.changed', { count: changed }) : t('whatif.noneChanged'),
+        Math.abs(longer) < 1 ? t('whatif.sameWait')
+            : t(longer < 0 ? 'whatif.shorterWait' : 'whatif.longerWait', { time }),
+    ];
 }
 
-/** What limits the report, where something does. */
-function notes({ notRepeated, unknown, record, changed, differences }) {
-    const found = [
-        notRepeated > 0 && `${notRepeated} of the things that agents did found no place under `
-            + 'these rules.',
-        unknown > 0 && `${unknown} were done with sessions that had been completed for long.`,
-        record.different > 0 && `${record.different} of ${record.compared} assignments as it was `
-            + 'differ from the histories: the journal lacks something, the report is not whole.',
-        changed > differences.length && `The first ${differences.length} of ${changed} sessions `
-            + 'are listed.',
+function caveats({ from, notRepeated, unknown, record, changed, differences }, question) {
+    return [
+        Date.parse(from) > Date.parse(question.from) && t('whatif.shortened'),
+        !Object.keys(question.changes).length && t('whatif.nothingChanged'),
+        notRepeated > 0 && t('whatif.notRepeated', { count: notRepeated }),
+        unknown > 0 && t('whatif.unknown', { count: unknown }),
+        record.different > 0
+            && t('whatif.incomplete', { count: record.different, total: record.compared }),
+        changed > differences.length
+            && t('whatif.truncated', { count: differences.length, total: changed }),
     ].filter(Boolean);
-    return found.length > 0 && h('ul.notes', found.map((text) => h('li.quiet', text)));
 }
 
 function shares(before, after) {
     const rows = new Map(before.map(({ agent, assigned }) => [agent.id,
         { name: agent.name, was: assigned, is: 0 }]));
     for (const { agent, assigned } of after) {
-        const row = rows.get(agent.id) ?? { name: agent.name, was: 0 };
-        rows.set(agent.id, { ...row, is: assigned });
+        rows.set(agent.id, { name: agent.name, was: 0, ...rows.get(agent.id), is: assigned });
     }
-    return [...rows.values()].map(({ name, was, is }) => [
-        name, String(was), String(is), signed(is - was, String),
-    ]);
+    return [...rows.values()];
 }
 
-function difference(was, is, shown, isLessBetter) {
-    if (was === null || is === null) return '—';
-    const by = is - was;
-    const text = signed(by, shown);
-    if (!isLessBetter || Math.abs(by) < 0.05) return text;
-    return h(by < 0 ? 'span.on' : 'span.bad', text);
+/** The cells for an actual value, a simulated one and their difference. */
+function compared(was, is, format, isLessBetter) {
+    const cells = [was, is].map((value) => (value === null ? '—' : format(value)));
+    if (was === null || is === null || Math.abs(is - was) < 0.5) return [...cells, '—'];
+    const text = `${is < was ? '−' : '+'}${format(Math.abs(is - was))}`;
+    return [...cells, isLessBetter ? h(is < was ? 'span.on' : 'span.bad', text) : text];
 }
 
-function signed(by, shown) {
-    if (Math.abs(by) < 0.05) return 'the same';
-    return `${by < 0 ? '−' : '+'}${shown(Math.abs(by))}`;
-}
-
-const path = (agents) => (agents.length ? agents.map((each) => each.name).join(', then ')
-    : 'Nobody');
-
-function length(seconds) {
-    if (seconds === null) return '—';
-    if (seconds < 90) return `${Math.round(seconds * 10) / 10} s`;
-    if (seconds < 5_400) return `${Math.round(seconds / 60)} min`;
-    return `${(seconds / 3600).toFixed(1)} h`;
-}
+const path = (agents) => agents.map(({ name }) => name).join(' → ') || t('whatif.unassigned');

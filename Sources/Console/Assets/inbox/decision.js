@@ -1,48 +1,49 @@
-// Why this agent, or why nobody yet: each candidate with every reason.
+// A routing decision: how the agent was chosen, and the reasons against each other member.
 
 import { h, icon } from '../lib/dom.js';
 import { full } from '../lib/format.js';
+import { has, t } from '../lib/i18n.js';
+import { causeText, modeName, reasonTexts } from '../lib/words.js';
 import { state } from '../state/store.js';
-import { causeText, reasonTexts } from '../lib/words.js';
 
-/** The candidates of a decision, in list order, each with every reason against. */
+/** Members beyond this many are behind a disclosure. */
+const SHOWN = 8;
+
+/** An agent's name, marked if it is the signed-in agent. */
+export const nameOf = ({ id, name }) => (id === state.me.agent.id ? t('why.you', { name }) : name);
+
+/** The members of a decision with their reasons: the chosen one, then the rest in list order. */
 export function candidates(list) {
-    return h('ul.candidates', list.map((each) => {
-        const reasons = reasonTexts(each.reasons ?? []);
-        return h(each.chosen ? 'li.chosen' : reasons.length ? 'li.refused' : 'li.free',
-            icon(each.chosen ? 'check' : reasons.length ? 'close' : 'clock'),
-            h('div', h('span.name', nameOf(each.agent)),
-                each.chosen && h('span.verdict', 'chosen'),
-                !each.chosen && !reasons.length && h('span.verdict', 'could have had it'),
-                reasons.length > 0 && h('ul.reasons', reasons.map((text) => h('li', text)))));
-    }));
+    const ordered = [...list.filter((each) => each.chosen), ...list.filter((each) => !each.chosen)];
+    const rest = ordered.slice(SHOWN);
+    const more = rest.length > 0 && h('details', {
+        ontoggle: () => {
+            if (more.children.length === 1) more.append(h('ul.candidates', rest.map(candidate)));
+        },
+    }, h('summary', t('why.moreAgents', { count: rest.length })));
+    return [h('ul.candidates', ordered.slice(0, SHOWN).map(candidate)), more];
 }
 
-function nameOf(agent) {
-    if (agent.id === state.me.agent.id) return `${agent.name} (you)`;
-    return agent.name;
+function candidate({ agent, chosen, reasons = [] }) {
+    const isRefused = reasons.length > 0;
+    return h(chosen ? 'li.chosen' : isRefused ? 'li.refused' : 'li.free',
+        icon(chosen ? 'check' : isRefused ? 'close' : 'person'),
+        h('div', h('span.name', nameOf(agent)),
+            (chosen || !isRefused) && h('span.verdict', t(chosen ? 'why.chosen' : 'why.eligible')),
+            isRefused && h('ul.reasons', reasonTexts(reasons).map((text) => h('li', text)))));
 }
 
 /** A decision in full. */
 export function decisionCard(decision) {
+    const method = `why.method.${decision.method}`;
     return h('div.decision',
         h('p.cause', causeText(decision)),
-        decision.override && h('p.hint', 'Override: a person decided so although load or presence '
-            + 'spoke against it.'),
+        has(method) && h('p', t(method, { mode: modeName(decision.mode) })),
+        decision.pool && h('p.hint', t('why.pool', { pool: decision.pool.name })),
+        decision.tier !== undefined && h('p.hint', t('why.preference')),
+        decision.override && h('p.hint', t('why.override')),
         candidates(decision.candidates ?? []),
-        h('p.figures', `Log index ${decision.index} · `,
-            h('time', { datetime: decision.at }, full(decision.at))));
-}
-
-/** All that stands in the way of a waiting session. */
-export function blockersCard(blockers) {
-    if (!blockers.length) {
-        return h('p.hint', 'This project has no members who could answer. '
-            + 'A manager adds them under Manage, Projects.');
-    }
-    const free = blockers.filter((each) => !(each.reasons ?? []).length);
-    return h('div.decision',
-        free.length > 0 && h('p.hint', 'Somebody is free: it is assigned in a moment, '
-            + 'unless the project leaves sessions to be claimed.'),
-        candidates(blockers));
+        h('p.figures', h('time', {
+            datetime: decision.at, title: t('why.logIndex', { index: decision.index }),
+        }, full(decision.at))));
 }

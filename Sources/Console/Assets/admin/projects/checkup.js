@@ -1,31 +1,51 @@
-// The checkup of a project: ten checks with verdict, evidence and what to do.
+// The checkup of a project: each check with its verdict, findings and fixes.
 
 import { call, get } from '../../lib/api.js';
-import { h, icon, set } from '../../lib/dom.js';
-import { full } from '../../lib/format.js';
-import { explain, trouble } from '../../lib/notice.js';
+import { h, icon, loadStyles, set } from '../../lib/dom.js';
+import { duration, full } from '../../lib/format.js';
+import { has, parts, t } from '../../lib/i18n.js';
+import { alertOf, trouble } from '../../lib/notice.js';
+import { pill } from '../page.js';
 
+await loadStyles('/assets/admin/projects/checkup.css');
+
+/** The tone and icon of each verdict, worst first. */
 const VERDICTS = {
-    ok: ['Good', 'check'], warning: ['Look at it', 'warn'], problem: ['Problem', 'warn'],
-    unknown: ['Not known', 'info'],
+    problem: ['bad', 'warn'], warning: ['warn', 'warn'], unknown: ['plain', 'info'],
+    ok: ['good', 'check'],
 };
 
-/** The card; it looks at once, and again when asked to. */
+/** The project tab in which the findings of a check are fixed, and the exceptions by finding. */
+const CHECK_TABS = {
+    botToken: 'telegram', webhook: 'telegram', roster: 'team', scope: 'team', seats: 'routing',
+    signIns: 'team',
+};
+const FINDING_TABS = {
+    emptyPool: 'pools', poolOutOfScope: 'pools', linkToOtherBot: 'telegram',
+    blockedCustomerWrote: 'privacy',
+};
+
+/** The card. It runs the checkup at once, and again on request. */
 export function openCheckup(id) {
     const said = h('p.hint', { role: 'status' });
-    const list = h('ul.checks', { 'aria-label': 'Checks' });
-    const again = h('button', { type: 'button', onclick: run }, icon('reopen'), 'Run again');
+    const list = h('ul.checkup-list', { 'aria-label': t('checkup.checks') });
+    const again = h('button', { type: 'button', onclick: run }, icon('reopen'), t('checkup.again'));
 
     async function run() {
         set(again, { disabled: true });
-        said.textContent = 'Looking, and asking Telegram…';
+        said.textContent = t('checkup.running');
         try {
             const { data } = await get(`/projects/${id}/checkup`);
             // Clocks concern the whole cluster, so they are listed only when one is wrong.
             const clocks = data.clocks && data.clocks.verdict !== 'ok' ? [data.clocks] : [];
-            list.replaceChildren(...[...clocks, ...data.checks, data.deliveries]
-                .map((check) => row(check, register)));
-            said.textContent = `${summary(data)} ${full(data.at)}`;
+            const rank = ({ verdict }) => Object.keys(VERDICTS).indexOf(verdict);
+            const checks = [...clocks, ...data.checks, data.deliveries]
+                .sort((a, b) => rank(a) - rank(b));
+            list.replaceChildren(...checks.map((check) => row(check, id, register)));
+            said.textContent = t('checkup.summary', {
+                count: checks.filter(({ verdict }) => verdict === 'ok').length,
+                total: checks.length, time: full(data.at),
+            });
         } catch (problem) {
             said.textContent = '';
             list.replaceChildren(h('li', trouble(problem)));
@@ -38,29 +58,52 @@ export function openCheckup(id) {
             await call('POST', `/projects/${id}/webhook`, { url }, { timeout: 40_000 });
             await run();
         } catch (problem) {
-            said.textContent = explain(problem);
+            alertOf(problem, t('checkup.notRegistered'));
         }
     }
 
     run();
-    return h('section.card', { 'aria-label': 'Checkup' }, h('h2', 'Checkup'), said, list,
-        h('footer', again));
+    return h('section.card', { 'aria-label': t('checkup.title') },
+        h('div.checkup-head', h('div', h('h2', t('checkup.title')), said), again), list);
 }
 
-function summary({ checks, deliveries }) {
-    const good = checks.filter((each) => each.verdict === 'ok').length;
-    const rest = deliveries.verdict === 'ok' ? '' : ', and messages that did not arrive';
-    return `${good} of ${checks.length} checks are good${rest}.`;
+function row(check, project, register) {
+    const verdict = Object.hasOwn(VERDICTS, check.verdict) ? check.verdict : 'unknown';
+    const [tone, mark] = VERDICTS[verdict];
+    const title = `checkup.check.${check.id}`;
+    const open = check.evidence.filter((each) => each.verdict !== 'ok' && each.code !== 'more');
+    const fixes = new Set(open.map((each) => fixText(each) ?? check.fix).filter(Boolean));
+    const tabs = new Set(open.map(({ code, link }) => (
+        FINDING_TABS[code] ?? (!link && CHECK_TABS[check.id]))).filter(Boolean));
+    return h('li', { 'data-check': check.id, 'data-verdict': verdict },
+        h('h3', icon(mark), has(title) ? t(title) : check.title,
+            pill(t(`checkup.verdict.${verdict}`), tone)),
+        h('ul', check.evidence.map((each) => h('li', { 'data-verdict': each.verdict },
+            findingText(each), each.values?.reason && h('code', each.values.reason)))),
+        [...fixes].map((text) => h('p.fix', text)),
+        h('div.checkup-actions',
+            [...tabs].map((tab) => h('a', { href: `#/admin/projects/${project}/${tab}` },
+                t(`checkup.open.${tab}`))),
+            check.registerURL && h('button', {
+                type: 'button', onclick: () => register(check.registerURL),
+            }, t('checkup.register'))));
 }
 
-function row(check, register) {
-    const [word, mark] = VERDICTS[check.verdict] ?? VERDICTS.unknown;
-    return h('li', { 'data-check': check.id, 'data-verdict': check.verdict },
-        h('h3', icon(mark), check.title, h('span.verdict', word)),
-        h('ul', check.evidence.map((each) =>
-            h('li', { 'data-verdict': each.verdict }, each.text))),
-        check.fix && h('p.fix', check.fix),
-        check.registerURL && h('button', {
-            type: 'button', onclick: () => register(check.registerURL),
-        }, 'Register the webhook again'));
+function findingText({ code, values, text, agent, link, pool, session }) {
+    if (!has(`checkup.finding.${code}`)) return text;
+    return parts(`checkup.finding.${code}`, {
+        ...values,
+        at: values.at && full(values.at),
+        duration: values.seconds && duration(values.seconds),
+        expected: values.expected?.join(', '),
+        agent: agent?.name,
+        pool: pool?.name,
+        link: link && h('a', { href: `#/admin/links/${link.id}` }, link.name),
+        session: session && h('a', { href: `#/all/${session}` }, session),
+    });
+}
+
+function fixText({ code, values }) {
+    const key = values?.cause ? `checkup.cause.${values.cause}` : `checkup.fix.${code}`;
+    return has(key) ? t(key) : null;
 }

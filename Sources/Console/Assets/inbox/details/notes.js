@@ -1,9 +1,10 @@
-// What is written about a session: tags, remarks for the team, notes for oneself.
+// The card for a session's tags, private notes and team notes.
 
-import { call, newKey, post } from '../lib/api.js';
-import { h, icon } from '../lib/dom.js';
-import { alertOf } from '../lib/notice.js';
-import { absorbSession, isWritable, may, project, talk } from '../state/store.js';
+import { call, newKey, post } from '../../lib/api.js';
+import { h, icon } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { alertOf } from '../../lib/notice.js';
+import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
 
 /** The card's row in the panel; it is kept while one types. */
 export function aboutRow(each) {
@@ -16,7 +17,7 @@ export function aboutRow(each) {
 }
 
 function aboutPart({ each }) {
-    return h('section.card', h('h2', 'Tags and notes'), tagList(each), writing(each));
+    return h('section.card', h('h2', t('notes.card')), tagList(each), writing(each));
 }
 
 function tagList(each) {
@@ -35,12 +36,12 @@ function tagList(each) {
                 const { data, index } = await post(`/sessions/${each.id}/tags`, change);
                 if (data) absorbSession(data, index);
             } catch (problem) {
-                alertOf(problem, 'Not tagged');
+                alertOf(problem, t('notes.notTagged'));
                 button.disabled = !isWritable();
             }
         },
     }, isSet && icon('check'), tag);
-    return h('div.tagset', { role: 'group', 'aria-label': 'Tags' },
+    return h('div.tagset', { role: 'group', 'aria-label': t('notes.tags') },
         set.map((tag) => toggle(tag, true)), others.map((tag) => toggle(tag, false)));
 }
 
@@ -50,8 +51,8 @@ let field = null;
 function writing(each) {
     const one = talk(each.id);
     const text = h('textarea', {
-        rows: 2, maxlength: 1000, dir: 'auto', 'aria-label': 'About this session',
-        placeholder: 'The customer sees nothing of this',
+        rows: 2, maxlength: 1000, dir: 'auto', 'aria-label': t('notes.field'),
+        placeholder: t('notes.placeholder'),
         oninput: () => { one.about = text.value; },
     });
     text.value = one.about;
@@ -70,12 +71,12 @@ function writing(each) {
     return h('div.about', text, h('footer',
         h('button', {
             type: 'button', disabled: isOff, onclick: write('notes'),
-            title: 'Nobody else can ever read it; others see that there is a note',
-        }, 'Note for me'),
+            title: t('notes.privateHint'),
+        }, t('notes.private')),
         h('button', {
             type: 'button', disabled: isOff, onclick: write('remarks'),
-            title: 'All who see the session can read it',
-        }, 'Remark for the team')));
+            title: t('notes.teamHint'),
+        }, t('notes.team'))));
 }
 
 function redraft(one, words) {
@@ -94,8 +95,7 @@ async function send(one, kind, words) {
     } catch (problem) {
         if (problem.isUncertain) one.unsure = { stamp, key };
         redraft(one, [words, one.about].filter(Boolean).join('\n'));
-        alertOf(problem, problem.isUncertain
-            ? 'Perhaps not written. Press again: it is written once' : 'Not written');
+        alertOf(problem, t(problem.isUncertain ? 'notes.uncertain' : 'notes.notSaved'));
     }
     one.notes.splice(one.notes.indexOf(words), 1);
 }

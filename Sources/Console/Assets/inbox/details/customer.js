@@ -1,0 +1,129 @@
+// The cards about the customer: profile and source, earlier sessions, and privacy actions.
+
+import { get } from '../../lib/api.js';
+import { face, h } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
+import { locale, t } from '../../lib/i18n.js';
+import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
+import { reachOf, said } from '../../lib/words.js';
+import { loadTalk } from '../../state/load.js';
+import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
+
+const LANGUAGES = new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
+const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
+const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
+
+/** Returns a function that gives the rows { profile, earlier, privacy } for one session. */
+export function customerCards(redraw) {
+    let context = null;
+    let hasFailed = false;
+    let requested = null;
+    let turn = 0;
+
+    async function load(id) {
+        const mine = ++turn;
+        const answer = await get(`/sessions/${id}/customer`).catch(() => null);
+        if (mine !== turn) return;
+        context = answer?.data ?? null;
+        hasFailed = !answer;
+        redraw();
+    }
+
+    return (each) => {
+        const wanted = JSON.stringify([each.source, each.previous, each.customer.id]);
+        if (requested !== wanted && (each.source || each.previous || requested)) load(each.id);
+        requested = wanted;
+        const mayAct = manages(each.project) || isMine(each);
+        return {
+            profile: {
+                key: 'customer', part: () => profile(each, context?.utm),
+                stamp: JSON.stringify([each.customer, each.source, context?.utm,
+                    project(each.project).name]),
+            },
+            earlier: (hasFailed || context?.earlier.length > 0) && {
+                key: 'earlier', stamp: JSON.stringify(context),
+                part: () => (context ? earlier(context) : failure(() => load(each.id))),
+            },
+            privacy: mayAct && {
+                key: 'privacy', part: () => privacy(each),
+                stamp: JSON.stringify(
+                    [each.customer, each.version, manages(each.project), isWritable()]),
+            },
+        };
+    };
+}
+
+function profile(each, utm) {
+    const { id, name, username, language, firstSource, isBarred, unreachable } = each.customer;
+    const fact = (label, value) => value && h('div', h('dt', label), h('dd', value));
+    const isOtherFirst = firstSource && firstSource.link !== each.source?.link;
+    return h('section.card', h('h2.unseen', t('common.customer')),
+        h('div.panel-person', face(name, id), h('div', h('p.title', { dir: 'auto' }, name),
+            username && h('a', {
+                href: `https://t.me/${encodeURIComponent(username)}`, target: '_blank',
+                rel: 'noopener noreferrer',
+            }, `@${username}`))),
+        isBarred && h('p.panel-warning', t('privacy.isBlocked')),
+        unreachable && h('p.panel-warning', reachOf(unreachable).fact),
+        h('dl.panel-facts',
+            fact(t('privacy.telegramID'), !isErased(each) && id),
+            fact(t('panel.language'), language && languageName(language)),
+            fact(t('panel.source'), sourceText(each.source)),
+            utm && UTM.map((part) => fact(t(`panel.utm.${part}`), utm[part])),
+            fact(t('panel.firstSource'), isOtherFirst && sourceText(firstSource)),
+            fact(t('panel.pool'), each.pool?.name),
+            fact(t('common.project'), project(each.project).name),
+            fact(t('panel.opened'), full(each.openedAt)),
+            fact(t('panel.sessionID'), each.id)));
+}
+
+function sourceText(source) {
+    if (!source) return t('panel.direct');
+    if (source.status === 'foreignToken') return t('panel.foreignLink');
+    const name = source.name || t('panel.unnamedLink');
+    return source.status === 'shared' ? t('panel.sharedLink', { name }) : name;
+}
+
+function languageName(tag) {
+    try {
+        return LANGUAGES.of(tag);
+    } catch {
+        return tag;
+    }
+}
+
+function earlier(context) {
+    const row = ({ id, openedAt, agent, lastMessage, canOpen }) => h('li',
+        h(canOpen ? 'a' : 'div', { href: canOpen && `#/all/${id}` },
+            h('time', { datetime: openedAt, title: full(openedAt) },
+                DATE.format(new Date(openedAt))),
+            h('span.hint', agent?.name),
+            lastMessage && h('span.panel-preview', { dir: 'auto' }, said(lastMessage))));
+    const isPartial = context.hasMore || context.earlier.some((each) => !each.canOpen);
+    return h('section.card', h('h2', t('panel.earlier')),
+        h('ul.panel-earlier', context.earlier.map(row)),
+        isPartial && h('p.hint', t('panel.earlierHint')));
+}
+
+function failure(retry) {
+    return h('section.card', h('p.hint', t('panel.contextFailed')),
+        h('button.quiet', { type: 'button', onclick: retry }, t('common.retry')));
+}
+
+function privacy(each) {
+    const isManager = manages(each.project);
+    if (isErased(each)) return isManager ? erasure(each) : h('div');
+    return h('section.card', h('h2', t('privacy.title')), privacyButtons({
+        project: each.project, customer: each.customer, version: each.version, isManager,
+        isOff: !isWritable(), changed: () => loadTalk(each.id),
+    }));
+}
+
+function erasure(each) {
+    const body = h('div', h('p.hint', t('common.loading')));
+    followErasures(each.project, body, (erasures) => {
+        const found = erasures.find(({ customer }) => customer === each.customer.id);
+        body.replaceChildren(found ? erasureProgress(found) : h('p', t('privacy.erased')));
+    });
+    return h('section.card', h('h2', t('privacy.erasure')), body);
+}

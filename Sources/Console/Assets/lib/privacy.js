@@ -1,0 +1,152 @@
+// Blocking, exporting and erasing a customer, for the customer panel and the project's Privacy tab.
+
+import { call, get, newKey, post } from './api.js';
+import { formDialog } from './dialog.js';
+import { h, icon, loadStyles } from './dom.js';
+import { t } from './i18n.js';
+import { alertOf, tell, trouble } from './notice.js';
+
+await loadStyles('/assets/lib/privacy.css');
+
+/** How often unfinished erasures are read again, in milliseconds. */
+const POLL = 3_000;
+/** How long the browser gets to start a download, in milliseconds. */
+const DOWNLOAD = 60_000;
+
+/**
+ * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
+ * Block is offered. `version` is that of the session shown; `changed` is called after a change.
+ */
+export function privacyButtons(target) {
+    const { customer, isManager, hasData = true, isOff = false } = target;
+    const button = (mark, label, action, disabled = isOff) => h('button', {
+        type: 'button', disabled, onclick: (event) => action(target, event.currentTarget),
+    }, icon(mark), label);
+    return h('div.privacy-buttons',
+        customer.isBarred ? isManager && button('check', t('privacy.unblock'), unblock)
+            : button('block', t('privacy.block'), block),
+        isManager && hasData && [button('download', t('privacy.export'), download, false),
+            button('trash', t('privacy.eraseCustomer'), erase)]);
+}
+
+const pathOf = ({ project, customer }) => `/projects/${project}/customers/${customer.id}`;
+
+function block(target) {
+    const { name } = target.customer;
+    formDialog(t('privacy.blockTitle', { name }), h('p', t('privacy.blockText')), {
+        verb: t('privacy.block'),
+        isDanger: true,
+        reload: target.changed,
+        submit: async () => {
+            await post(`${pathOf(target)}/block`, { blocked: true, version: target.version });
+            tell(t('privacy.blocked', { name }));
+            target.changed();
+        },
+    });
+}
+
+async function unblock(target) {
+    try {
+        await post(`${pathOf(target)}/block`, { blocked: false });
+        tell(t('privacy.unblocked', { name: target.customer.name }));
+        target.changed();
+    } catch (problem) {
+        alertOf(problem, t('privacy.notUnblocked'));
+    }
+}
+
+/** Reads every page of the export. A page may end within a session. */
+async function readExport(target) {
+    const { data: all } = await get(pathOf(target));
+    while (all.next) {
+        const { data } = await get(`${pathOf(target)}?cursor=${all.next}`);
+        for (const session of data.sessions) {
+            const last = all.sessions.at(-1);
+            if (last?.id === session.id) last.items = last.items.concat(session.items);
+            else all.sessions.push(session);
+        }
+        all.next = data.next;
+    }
+    return { ...all, whole: true };
+}
+
+async function download(target, button) {
+    button.disabled = true;
+    try {
+        const text = JSON.stringify(await readExport(target), null, 2);
+        const href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+        h('a', { href, download: `customer-${target.customer.id}.json` }).click();
+        setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD);
+    } catch (problem) {
+        alertOf(problem, t('privacy.notExported'));
+    }
+    button.disabled = false;
+}
+
+function erase(target) {
+    const key = newKey();
+    formDialog(t('privacy.eraseTitle', { name: target.customer.name }),
+        [h('p', t('privacy.eraseText')), h('p.hint', t('privacy.eraseKept'))], {
+            verb: t('privacy.erase'),
+            isDanger: true,
+            submit: async () => {
+                await call('DELETE', pathOf(target), undefined, { key });
+                tell(t('privacy.erasureStarted'));
+                target.changed();
+            },
+        });
+}
+
+/** An erasure's progress on each node. */
+export function erasureProgress({ done, finishedAt, nodes }) {
+    const count = nodes.filter((each) => each.done).length;
+    return h('div.privacy-progress', { 'data-done': String(done) },
+        h('p.title', done ? t('privacy.erasedEverywhere')
+            : t('privacy.erasing', { count, total: nodes.length })),
+        !done && finishedAt && h('p.hint', t('privacy.purging')),
+        h('ul', nodes.map((each) => h('li', { 'data-done': String(each.done) },
+            icon(each.done ? 'check' : 'clock'),
+            t(each.done ? 'privacy.nodeDone' : 'privacy.nodePending', { node: each.node })))));
+}
+
+async function readErasures(project) {
+    const erasures = [];
+    let cursor = null;
+    do {
+        const { data } = await get(
+            `/projects/${project}/erasures${cursor ? `?cursor=${cursor}` : ''}`);
+        erasures.push(...data.items);
+        cursor = data.next;
+    } while (cursor);
+    return erasures.reverse();
+}
+
+/**
+ * Calls `draw` with a project's erasures, newest first, and again on progress while `node` is on
+ * the page. Failures are shown in `node`. Returns a function that reads the erasures again.
+ */
+export function followErasures(project, node, draw) {
+    let timer = null;
+    let turn = 0;
+    let drawn = null;
+    async function read() {
+        const mine = ++turn;
+        clearTimeout(timer);
+        const erasures = await readErasures(project).catch((problem) => problem);
+        if (mine !== turn) return;
+        const hasFailed = erasures instanceof Error;
+        const stamp = hasFailed ? 'failed'
+            : JSON.stringify(erasures.map(({ id, sessions, finishedAt, nodes }) => (
+                [id, sessions, finishedAt, nodes.map(({ done }) => done)])));
+        if (stamp !== drawn) {
+            if (hasFailed) node.replaceChildren(trouble(erasures, read));
+            else draw(erasures);
+        }
+        drawn = stamp;
+        if (hasFailed || erasures.some(({ done }) => !done)) {
+            timer = setTimeout(() => node.isConnected && read(), POLL);
+        }
+    }
+    read();
+    return read;
+}
