@@ -730,6 +730,32 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/sessions/{id}/customer:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: customerContext
+      tags: [sessions]
+      summary: Retrieve a session's UTM values and earlier sessions
+      description: >-
+        Available to everyone who can see the session.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The UTM values and up to 20 earlier sessions of the customer.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerContext'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/sessions/{id}/canned:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -1145,6 +1171,37 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/customers/{user}/summary:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: The customer's Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: customerSummary
+      tags: [administration]
+      summary: Look up a customer
+      description: >-
+        Also answers for a Telegram user who has never written, because such a user can be blocked. Requires the
+        `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: Whether the user is blocked, and their latest session.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerSummary'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/projects/{id}/erasures:
     parameters:
@@ -1724,6 +1781,12 @@ paths:
         snapshot restarts the journal. A node runs one simulation at a time and queues four more, with at most two per
         account.
       parameters:
+        - name: fit
+          in: query
+          description: >-
+            With 1, the time range starts no earlier than the project's first session and the beginning of the journal.
+            The response's `from` is the start that was used.
+          schema: {type: integer, enum: [0, 1], default: 0}
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3604,6 +3667,54 @@ components:
           description: >-
             False if `releases` may be incomplete. The node evaluates at most 64 changes: project settings first, then
             future times, then members in list order.
+        waiting:
+          description: The state of the project and its queue. Present only together with `blockers`.
+          type: object
+          required: [claimOnly, closed, ahead, assignable]
+          properties:
+            claimOnly: {type: boolean, description: Whether the project leaves sessions to be claimed.}
+            closed: {type: boolean, description: Whether the project is outside its business hours and holds sessions.}
+            opensAt: {$ref: '#/components/schemas/Time', description: When a closed project opens. Absent if unknown.}
+            ahead: {type: integer, maximum: 100, description: "The sessions ahead in the queue, counted up to 100."}
+            assignable: {type: boolean, description: Whether an agent is available and the queue is being assigned.}
+    CustomerContext:
+      type: object
+      required: [utm, earlier, hasMore]
+      properties:
+        utm:
+          description: The UTM values of the click behind the session's `source`. Null unless it is the customer's own.
+          type: [object, 'null']
+          properties:
+            source: {type: string}
+            medium: {type: string}
+            campaign: {type: string}
+            term: {type: string}
+            content: {type: string}
+        earlier:
+          description: The customer's earlier sessions, newest first.
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [id, openedAt, agent, lastMessage, canOpen]
+            properties:
+              id: {$ref: '#/components/schemas/ID'}
+              openedAt: {$ref: '#/components/schemas/Time'}
+              agent: {$ref: '#/components/schemas/MaybeNamed', description: The session's last agent.}
+              lastMessage: {$ref: '#/components/schemas/Session/properties/lastMessage'}
+              canOpen:
+                type: boolean
+                description: False if the caller can read the session's history only with the parameter `from`.
+        hasMore: {type: boolean, description: Whether the customer has more sessions than are listed.}
+    CustomerSummary:
+      type: object
+      required: [user, isBarred, session]
+      properties:
+        user: {$ref: '#/components/schemas/ID'}
+        isBarred: {type: boolean, description: Whether the team has blocked the user.}
+        session:
+          description: The customer's latest session, or null if there is none.
+          oneOf: [{$ref: '#/components/schemas/Session'}, {type: 'null'}]
     Release:
       description: One change that would allow an unassigned session to be assigned.
       type: object
@@ -3663,6 +3774,10 @@ components:
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
             away, notReceiving, offline, neverSignedIn]
         text: {type: string, description: A human-readable explanation.}
+        count: {type: integer, description: "Open sessions for `atCapacity`, or new sessions for `rateLimited`."}
+        limit: {type: integer, description: "The limit for `atCapacity` and `rateLimited`, or the seats for `overSeat`."}
+        since: {$ref: '#/components/schemas/Time', description: When `notReceiving` or `offline` began.}
+        until: {$ref: '#/components/schemas/Time', description: When `rateLimited` or `excluded` ends.}
     Candidate:
       description: A project member as evaluated for one session.
       type: object
@@ -3697,6 +3812,18 @@ components:
           type: string
           enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand]
         mode: {$ref: '#/components/schemas/Mode'}
+        method:
+          description: |
+            How the agent was chosen, or why none was:
+
+            - `mode`: The routing mode chose among the available agents.
+            - `offline`: No eligible agent was online, and `assignOffline` applied.
+            - `lastAgent`: The session returned to its previous agent.
+            - `manual`: A person chose the agent.
+            - `none`, `queued`, `closed`: No agent was chosen, earlier sessions were waiting, or the project was outside
+              business hours.
+          type: string
+          enum: [mode, offline, lastAgent, manual, none, queued, closed]
         pool:
           $ref: '#/components/schemas/Named'
           description: The pool that restricted the decision. Absent if no pool applied.
@@ -3995,6 +4122,7 @@ components:
               session: {$ref: '#/components/schemas/ID'}
               at: {$ref: '#/components/schemas/Time'}
               text: {type: string}
+              customer: {type: string, description: The customer's name. Absent if the caller cannot see the session.}
         next: {$ref: '#/components/schemas/Next'}
     TagsChange:
       type: object
@@ -4541,10 +4669,38 @@ components:
           maxItems: 21
           items:
             type: object
-            required: [verdict, text]
+            required: [verdict, text, code, values]
             properties:
               verdict: {$ref: '#/components/schemas/Verdict'}
               text: {type: string}
+              code:
+                description: The kind of finding. Later releases may add codes; show `text` for an unknown one.
+                type: string
+                enum: [clocksAgree, logTimeAhead, logTimeBehind, clockAhead, clockBehind, more, bot, noToken,
+                  tokenRefused, otherBot, telegramUnavailable, webhook, noWebhook, foreignWebhook, otherAddress,
+                  updatesPending, webhookError, webhookNotChecked, polling, webhookBlocksPolling, pollingFails,
+                  syncFails, missingUpdates, noLinks, linksWork, linkDisabled, linkExpired, linkToOtherBot,
+                  linkToUnreadyProject, linkWithoutPool, staffed, staffedWithPools, noMembers, emptyPool, inScope,
+                  nobodyInScope, poolOutOfScope, languageUnspoken, nobodyPreferred, outOfScope, outOfScopeWithQueue,
+                  seatsUnlimited, seats, noSeat, noTabs, tabsCurrent, staleTab, notificationsAllowed,
+                  notificationsBlocked, notificationsNotChecked, active, neverSignedIn, inactive, completedQuiet,
+                  blockedCustomerWrote, waitingAgain, delivered, deliveryFailed, deliveryUncertain]
+              values:
+                description: The values in `text`. Which ones are present depends on `code`.
+                type: object
+                properties:
+                  count: {type: integer}
+                  limit: {type: integer}
+                  seconds: {type: integer, description: The clock skew.}
+                  at: {$ref: '#/components/schemas/Time'}
+                  node: {type: string}
+                  project: {type: string, description: A project's name.}
+                  language: {type: string}
+                  username: {type: string}
+                  url: {type: string}
+                  expected: {type: array, items: {type: string}, description: "Expected usernames, URLs or update types."}
+                  cause: {type: string, description: "The kind of a polling, webhook or delivery failure."}
+                  reason: {type: string, description: The failure as Telegram or the node reported it.}
               agent: {$ref: '#/components/schemas/Named'}
               link: {$ref: '#/components/schemas/Named'}
               pool: {$ref: '#/components/schemas/Named'}

@@ -16,8 +16,11 @@ extension API {
         var session: String
         var at: String
         var text: String
+        /// The customer's name; absent once the author no longer sees the session.
+        var customer: String?
 
-        package init(_ note: PrivateNote) {
+        package init(_ note: PrivateNote, customer: Text?) {
+            self.customer = customer?.string
             index = "\(note.index)"
             session = "\(note.session)"
             at = note.at.text

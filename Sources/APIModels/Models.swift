@@ -130,6 +130,8 @@ package enum API {
         package var releases: [Release]?
         /// Only with `releases`: false where not all changes were tried that might help.
         package var triedAll: Bool?
+        /// Only with `blockers`: the state of the project and its queue.
+        package var waiting: Waiting?
     }
     /// One change that would release a waiting session.
     package struct Release: Encodable {
@@ -143,6 +145,11 @@ package enum API {
     package struct Reason: Encodable {
         package var code: String
         package var text: String
+        /// The values in `text`, where the reason has them.
+        var count: Int?
+        var limit: Int?
+        var since: String?
+        var until: String?
     }
     /// One agent in a decision.
     package struct Candidate: Encodable {
@@ -156,6 +163,8 @@ package enum API {
         var at: String
         var cause: String
         var mode: String
+        /// How the agent was found, or why none was.
+        var method: String
         /// The pool in force; absent: the project's own.
         var pool: Named?
         /// The tier that had a candidate, the most wanted being 0; absent: all were alike.

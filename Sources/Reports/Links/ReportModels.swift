@@ -113,7 +113,7 @@ extension API {
 
     /// One click with what it tells.
     package struct ClickView: Encodable {
-        struct UTM: Encodable {
+        package struct UTM: Encodable {
             var source: String
             var medium: String
             var campaign: String
@@ -130,7 +130,7 @@ extension API {
         var referrer: String
         var language: String
         var query: String
-        var utm: UTM
+        package var utm: UTM
         /// Hexadecimal; null when the visitor or the first feature level left none.
         @Null var fingerprint: String?
 

@@ -81,12 +81,15 @@ extension APIServer {
             try reader.rows(
                 .note, major: author.rawValue, minorIn: 0...Int64(before - 1), descending: true,
                 limit: limit)
-        } completion: { rows in
+        } completion: { [self] rows in
             let notes = rows.compactMap { row in
                 try? PrivateNote(author: author, index: row.minor, value: row.value)
             }
             let next = rows.count == limit ? rows.last.map { "\($0.minor)" } : nil
-            call.respond(items: notes, next: next, view: API.NoteView.init)
+            call.respond(items: notes, next: next) { [self] note in
+                let session = state.canSee(author, note.session) ? state.session(note.session) : nil
+                return API.NoteView(note, customer: session?.name)
+            }
         }
     }
 }

@@ -192,8 +192,9 @@ extension APIServer {
         }
         var view = state.view(session, for: call.caller.agent, at: logTime)
         view.decision = decision
-        if session.state == .unassigned {
-            view.blockers = state.blockers(id, at: logTime).map { state.view($0, chosen: nil) }
+        if session.state == .unassigned, let answer = state.question(id, at: logTime) {
+            view.blockers = answer.candidates.map { state.view($0, chosen: nil) }
+            view.waiting = state.waitingView(session, answer: answer, at: logTime)
             // Waiting does not help in a project that never opens.
             let hours = state.project(session.project)?.settings.hours
             let neverOpens = hours?.outside == .hold && hours?.week.isEmpty == true

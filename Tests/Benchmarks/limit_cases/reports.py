@@ -100,6 +100,16 @@ def export_customer(world: World, op: Operation) -> None:
     op.worst("200 of the largest messages", world.project, world.long_session["customer"]["id"])
 
 
+@case("customerSummary")
+def customer_summary(world: World, op: Operation) -> None:
+    op.worst("a customer", world.project, world.long_session["customer"]["id"])
+
+
+@case("customerContext")
+def customer_context(world: World, op: Operation) -> None:
+    op.worst("a session", world.long_session["id"])
+
+
 @case("checkup")
 def checkup(world: World, op: Operation) -> None:
     world.prepare("sessions", "links")
