@@ -2,11 +2,13 @@
 
 import { post } from './lib/api.js';
 import { h } from './lib/dom.js';
+import { LANGUAGES, language, t } from './lib/i18n.js';
 import { explain, trouble } from './lib/notice.js';
+import { choose } from './lib/theme.js';
 
 /** Shows the form; `onDone` runs when the node has set its cookie. */
 export function openSignIn(page, { onDone, message, problem, retry }) {
-    document.title = 'Sign in · Roundhouse';
+    document.title = `${t('signin.pageTitle')} · Roundhouse`;
     const login = h('input', {
         id: 'login', name: 'username', autocomplete: 'username', required: true,
         autocapitalize: 'none', spellcheck: 'false',
@@ -15,35 +17,47 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
         id: 'password', name: 'password', type: 'password', required: true,
         autocomplete: 'current-password',
     });
-    const button = h('button.primary', { type: 'submit' }, 'Sign in');
-    const said = h('p.said', { role: 'alert', id: 'said' }, message ?? '');
+    const button = h('button.primary', { type: 'submit' }, t('signin.submit'));
+    const said = h(message ? 'p.said.calm' : 'p.said', { role: 'alert', id: 'said' }, message);
     const form = h('form.signin', {
         'aria-labelledby': 'signin-title', 'aria-describedby': 'said',
         onsubmit: async (event) => {
             event.preventDefault();
             button.disabled = true;
-            button.textContent = 'Signing in…';
+            button.textContent = t('signin.busy');
             said.textContent = '';
+            said.classList.remove('calm');
             try {
                 await post('/sign-in', { login: login.value.trim(), password: password.value });
                 await onDone();
             } catch (failure) {
-                said.textContent = failure.status === 401
-                    ? 'This login and password do not match an active account.'
-                    : explain(failure);
+                said.textContent = failure.status === 401 ? t('signin.wrong') : explain(failure);
                 password.select();
             } finally {
                 button.disabled = false;
-                button.textContent = 'Sign in';
+                button.textContent = t('signin.submit');
             }
         },
     },
     h('img', { src: '/assets/icon.svg', alt: '', width: 44, height: 44 }),
-    h('h1', { id: 'signin-title' }, 'Sign in to Roundhouse'),
+    h('h1', { id: 'signin-title' }, t('signin.title')),
     said,
-    h('label', { htmlFor: 'login' }, 'Login'), login,
-    h('label', { htmlFor: 'password' }, 'Password'), password,
+    h('label', { htmlFor: 'login' }, t('signin.login')), login,
+    h('label', { htmlFor: 'password' }, t('signin.password')), password,
     button);
-    page.replaceChildren(h('main.entry', problem ? trouble(problem, retry) : null, form));
+    page.replaceChildren(
+        h('main.entry', problem ? trouble(problem, retry) : null, form, languageSwitch()));
     login.focus();
+}
+
+/** The choice of language for pages that are shown before the sign-in. */
+export function languageSwitch() {
+    return h('select.entrylanguage', {
+        'aria-label': t('account.language'),
+        onchange: (event) => {
+            choose('language', event.target.value);
+            location.reload();
+        },
+    }, Object.entries(LANGUAGES).map(([code, name]) =>
+        h('option', { value: code, lang: code, selected: code === language }, name)));
 }

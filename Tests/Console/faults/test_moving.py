@@ -1,110 +1,174 @@
-"""A page whose node is lost goes on at another one."""
+"""A page whose node fails moves to another one, and no other page does."""
 
+import base64
+import json
 import re
+import signal
+import time
 
 import pytest
-from mock_node import MockNode
+from driver.waiting import wait_until
+from outages import Wire, reply_box, until
 from playwright.sync_api import expect
 from steps import open_session, send, style
 
-pytestmark = pytest.mark.mock
+# Records the theme and the language when the page first has content.
+FIRST_PAINT = """new MutationObserver((_, observer) => {
+    if (!document.querySelector('main')) return;
+    const { dataset, lang } = document.documentElement;
+    window.firstPaint = [dataset.theme, lang];
+    observer.disconnect();
+}).observe(document, { childList: true, subtree: true })"""
 
 
-@pytest.fixture
-def other(node):
-    """A second node of the same cluster, under another name: no cookie follows there."""
-    second = MockNode(beside=node)
-    second.name = f"http://localhost:{second.port}"
-    node.do(lambda desk: desk.nodes.extend([node.url, second.name]))
-    yield second
-    second.stop()
-
-
-def ticket_of(page):
-    """Waits until the page has a ticket."""
-    with page.expect_response("**/api/v1/me/move") as answer:
-        page.reload()
-    return answer.value.json()["ticket"]
-
-
-@pytest.fixture
-def desk(office, node, other):
-    """Ana's page with a ticket and one open session."""
+def console(office):
+    """Ana's page at node 1, with a ticket and an open session."""
     office.add_agent("Ana")
-    page = office.desk_of("Ana")
+    wait_until("the nodes know each other's URLs",
+               lambda: len(office.admin.get("/api/v1/me")["nodes"]) == 3)
+    page = office.page()
+    with page.expect_response("**/api/v1/me/move") as response:
+        office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
+    page.ticket = response.value.json()["ticket"]
+    expect(page.locator(".belief")).to_have_text("Online")
     office.customer_writes("Marta Kowalska", "Hello")
-    page.ticket = ticket_of(page)
     open_session(page, "Marta Kowalska")
     return page
 
 
-def test_the_page_goes_on_elsewhere_with_session_draft_and_sign_in(desk, node, other):
-    desk.get_by_role("textbox", name="Reply", exact=True).fill("half a sentence, “ä 猫”")
-    style(desk.get_by_role("textbox", name="Reply", exact=True), "猫", "Control+b")
-    hash_before = desk.evaluate("location.hash")
-    node.cut()
-    expect(desk.locator(".banner")).to_contain_text("goes on at another node")
-    desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
-    expect(desk.locator(".belief")).to_have_text("Receiving")
-    assert desk.evaluate("location.hash") == hash_before
-    assert "move" not in desk.url
-    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("half a sentence, “ä 猫”")
-    expect(desk.get_by_role("group", name="Preview").locator("strong")).to_have_text("猫")
-    expect(desk.locator(".notice", has_text="You go on at localhost")).to_be_visible()
-    send(desk, "And the rest")
-    expect(desk.locator(".message.ours .delivery")).to_have_text("Sent")
+def expect_moved(page, office):
+    expect(page).not_to_have_url(re.compile(f"^{office.url}/"), timeout=20_000)
+    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
 
 
-def test_a_node_that_loses_its_quorum_as_the_page_arrives_costs_no_draft(desk, node, other):
-    desk.get_by_role("textbox", name="Reply", exact=True).fill("half a sentence")
-    refusal = {"code": "no_quorum", "title": "No quorum"}
-    desk.route("**/sign-in/move", lambda route: route.fulfill(status=503, json=refusal), times=1)
-    node.cut()
-    desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
-    desk.get_by_role("button", name="Try again").click()
-    expect(desk.get_by_role("textbox", name="Reply", exact=True)).to_have_value("half a sentence")
+@pytest.mark.alone
+@pytest.mark.parametrize(("fault", "seconds"), [(signal.SIGKILL, 3), (signal.SIGSTOP, 5)])
+def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, seconds):
+    office = new_office(3)
+    page = console(office)
+    reply_box(page).fill("half a sentence, “ä 猫”")
+    style(reply_box(page), "猫", "Control+b")
+    view = page.evaluate("location.hash")
+    began = time.monotonic()
+    office.cluster[1].signal(fault)
+    page.wait_for_url(lambda url: not url.startswith(office.url), wait_until="commit")
+    left = time.monotonic() - began
+    page.wait_for_function("() => document.querySelector('.belief')?.dataset.seen === 'receiving'")
+    took = time.monotonic() - began
+    expect(reply_box(page)).to_have_value("half a sentence, “ä 猫”")
+    assert page.evaluate("location.hash") == view
+    expect(page.get_by_role("group", name="Preview").locator("strong")).to_have_text("猫")
+    expect(page.locator(".notice", has_text="Reconnected to")).to_be_visible()
+    send(page, "And the rest")
+    expect(page.locator(".message.ours:not(.pending)")).to_contain_text("And the rest")
+    assert took < seconds, f"left after {left:.1f} s, usable after {took:.1f} s"
 
 
-def test_what_was_sent_as_the_node_died_is_looked_for_at_the_next(desk, node, other):
-    desk.route("**/reply", lambda route: route.abort())
-    send(desk, "Lost on the way")
-    node.cut()
-    desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
-    pending = desk.locator(".message.pending")
-    expect(pending).to_contain_text("It did not arrive at the cluster.")
-
-
-def test_a_node_that_comes_back_soon_keeps_its_page(desk, node, other):
-    asked = []
-    desk.on("request", lambda request: asked.append(request.url))
-    node.cut()
-    expect(desk.locator(".banner")).to_contain_text("Connection lost")
-    node.mend()
-    desk.evaluate("dispatchEvent(new Event('online'))")
-    expect(desk.locator(".banner")).to_be_hidden()
-    assert desk.url.startswith(node.url)
-    assert not any(url.startswith(other.name) for url in asked)
-
-
-def test_nobody_goes_to_a_node_that_is_not_ready(desk, node, other):
-    other.is_ready = False
-    with desk.expect_response(f"{other.name}/readyz", timeout=30_000) as answer:
-        node.cut()
-    assert answer.value.status == 503
-    assert desk.url.startswith(node.url)
-    other.is_ready = True
-    desk.wait_for_url(re.compile(f"^{other.name}/"), timeout=30_000)
-
-
-def test_a_link_of_another_site_signs_nobody_in_and_writes_no_draft(desk, office, other):
-    page = office.page()
-    luggage = page.evaluate("""ticket => btoa(JSON.stringify({ ticket, index: 0, talks: {
-        1: { draft: 'not mine', pending: [] } } })).replaceAll('=', '')""", desk.ticket)
-    page.goto(f"{other.name}/#/mine/1?move={luggage}")
+def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(new_office):
+    office = new_office(3, newestLevel=2)
+    page = console(office)
+    view = page.evaluate("location.hash")
+    page.evaluate("location.hash = '#/admin/account'")
+    expect(page.get_by_text("saved in this browser")).to_be_visible()
+    page.get_by_label("Theme").select_option("Dark")
+    page.get_by_label("Send messages with").select_option("no")
+    page.evaluate("view => { location.hash = view; }", view)
+    with page.expect_response("**/api/v1/me/move"):
+        page.evaluate("localStorage.language = 'zh'; location.reload()")
+    box = page.locator(".composer textarea")
+    page.route("**/reply", lambda route: route.abort())
+    box.fill("Lost on the way")
+    box.press("Control+Enter")
+    box.fill("half a sentence")
+    page.add_init_script(FIRST_PAINT)
+    page.route("**/sign-in/move", lambda route: route.fulfill(
+        status=503, json={"code": "no_quorum", "title": "No quorum"}))
+    office.cluster[1].kill()
+    expect(page.locator(".trouble")).to_contain_text("集群未达到法定节点数")
+    assert page.evaluate("firstPaint") == ["dark", "zh-Hans"]
+    page.unroute("**/sign-in/move")
     page.reload()
-    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
-    page.goto("about:blank")
-    page.goto(f"{other.name}/#/mine/1?move={luggage}")
-    expect(page.get_by_role("heading", name="Sign in to Roundhouse")).to_be_visible()
-    office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
-    expect(page.get_by_text("not mine")).to_have_count(0)
+    expect_moved(page, office)
+    expect(page.locator(".message.pending")).to_contain_text("Lost on the way")
+    box.press("Enter")
+    expect(box).to_have_value(re.compile("^\n?half a sentence\n?$"))
+    page.reload()
+    expect(box).to_have_value(re.compile("half a sentence"))
+    assert page.evaluate("firstPaint") == ["dark", "zh-Hans"]
+
+
+def test_an_election_a_hiccup_and_a_lost_quorum_move_no_page(new_office):
+    office = new_office(3)
+    page = console(office)
+    wire = Wire(page)
+    page.evaluate("window.isSamePage = true")
+    cluster, banner = office.cluster, page.locator(".banner")
+
+    # The connection drops and stays down, but the node responds.
+    with page.expect_response(f"{office.url}/readyz"):
+        wire.cut()
+    wire.mend()
+
+    # The node pauses until the others have a leader without it.
+    cluster[1].signal(signal.SIGSTOP)
+    until(page, "the others have a leader", lambda: "leader" in (
+        cluster[2].status()["role"], cluster[3].status()["role"]))
+    cluster[1].signal(signal.SIGCONT)
+    cluster[1].wait_ready()
+
+    for number in (2, 3):
+        cluster[number].kill()
+    until(page, "the node has no leader", lambda: not cluster[1].is_ready())
+    page.evaluate("dispatchEvent(new Event('online'))")
+    expect(banner).to_contain_text("This node is not ready")
+    expect(page.locator(".belief")).to_have_text("Read-only")
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_disabled()
+    cluster[2].start()
+    expect(banner).to_be_hidden()
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_enabled()
+    assert page.evaluate("window.isSamePage")
+
+
+def test_no_page_moves_to_an_unready_node_but_the_banners_link_takes_the_draft(new_office):
+    office = new_office(3)
+    page = console(office)
+    reply_box(page).fill("half a sentence")
+    second, third = office.cluster[2], office.cluster[3]
+    third.kill()
+    with page.expect_response(lambda each: each.url == f"{second.url}/readyz"
+                              and each.status == 503):
+        second.signal(signal.SIGSTOP)
+        office.cluster[1].kill()
+        second.signal(signal.SIGCONT)
+    links = page.locator(".banner").get_by_role("link")
+    links.filter(has_text=third.url.removeprefix("http://")).click()
+    expect(page.locator(".notice")).to_contain_text("does not respond")
+    assert page.url.startswith(office.url)
+    links.filter(has_text=second.url.removeprefix("http://")).click()
+    expect(page).to_have_url(re.compile(f"^{second.url}/"))
+    office.cluster[1].start()
+    expect(reply_box(page)).to_have_value("half a sentence")
+
+    # The draft does not stay behind, where it would return after being sent.
+    office.cluster[1].wait_ready()
+    page.goto(f"{office.url}/{page.evaluate('location.hash')}")
+    expect(page.locator(".message.theirs")).to_have_count(1)
+    expect(reply_box(page)).to_have_value("")
+
+
+def test_a_forged_link_signs_nobody_in_and_plants_nothing(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    session = office.session_of(office.customer_writes("Marta Kowalska", "Hello"))["id"]
+    ticket = page.evaluate("""async () => (await (await fetch('/api/v1/me/move', {
+        method: 'POST' })).json()).ticket""")
+    luggage = base64.urlsafe_b64encode(json.dumps({
+        "ticket": ticket, "agent": office.ids["Ana"], "isAccepted": True,
+        "choices": {"theme": "dark"}, "talks": {session: {"draft": "not mine"}},
+    }).encode()).decode().rstrip("=")
+    victim = office.page(at=f"#/mine/{session}?move={luggage}")
+    office.sign_in(victim, office.agents["Ana"], f"{office.agents['Ana']}-password")
+    expect(victim.locator(".message.theirs")).to_have_count(1)
+    expect(reply_box(victim)).to_have_value("")
+    expect(victim.locator("html")).to_have_attribute("data-theme", "auto")
+    assert "move" not in victim.url

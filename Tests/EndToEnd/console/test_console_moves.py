@@ -65,7 +65,7 @@ def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(
     expect(page.get_by_text("Hello from the first node").first).to_be_visible()
     assert page.evaluate("location.hash") == f"#/mine/{session['id']}"
     expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
-    page.get_by_role("button", name="Send").click()
+    page.get_by_role("button", name="Send", exact=True).click()
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent", timeout=20_000)
     # The old cookie counts no more, and the ticket is used up.
     late = desk.admin.at(desk.cluster[2].url).attempt(

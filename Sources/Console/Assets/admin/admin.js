@@ -1,46 +1,51 @@
-// The area for managers and administrators.
+// Opens the pages under `#/admin/`.
 
 import { Problem } from '../lib/api.js';
-import { h, icon, set } from '../lib/dom.js';
+import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { trouble } from '../lib/notice.js';
-import { state } from '../state/store.js';
+import { state, watch } from '../state/store.js';
 import { PAGES } from './pages.js';
 
-/** A browser may remember for as long as the page lives that a module did not come. */
-function notLoaded(error) {
-    throw new Problem(0, {
-        title: 'This page did not load',
-        detail: `The node did not answer, or runs a newer release by now (${error.message}).`,
-        hint: 'If trying again does not help, open this address in a new tab; drafts stay here.',
-    });
+await loadStyles('/assets/admin/admin.css');
+
+const current = () => (Object.hasOwn(PAGES, state.route.part) ? PAGES[state.route.part] : null);
+
+/** Takes the place of a page that is `missing` or `denied`. */
+function refusal(reason) {
+    return h('div.empty', h('h1', t(`nav.refusal.title.${reason}`)),
+        h('p', t(`nav.refusal.text.${reason}`)),
+        h('a.button', { href: '#/mine' }, t('nav.refusal.back')));
 }
 
 /** Builds the area inside `main`; gives { routed, close }. */
 export function openAdmin(main) {
-    const items = Object.entries(PAGES).filter(([, each]) => each.group && each.may())
-        .map(([part, each]) => h('a', { href: `#/admin/${part}`, 'data-part': part },
-            icon(each.icon), h('span', t(`nav.page.${part}`))));
     const content = h('div.content');
-    main.replaceChildren(h('div.adminarea',
-        h('nav.side', { 'aria-label': 'Manage' }, items), content));
+    main.replaceChildren(content);
     let leave = null;
     let turn = 0;
+    let isAllowed = false;
 
     async function routed() {
-        const { part, item, tab } = state.route;
+        const { item, tab } = state.route;
         const mine = ++turn;
         leave?.();
         leave = null;
-        for (const link of items) {
-            set(link, { 'aria-current': link.dataset.part === part ? 'page' : null });
-        }
-        const { load } = PAGES[part] ?? PAGES.projects;
-        const page = h('div.pagebody', h('p.quiet', { role: 'status' }, 'Loading…'));
+        isAllowed = current()?.may();
+        const page = h('div.pagebody', isAllowed
+            ? h('p.quiet', { role: 'status' }, t('common.loading'))
+            : refusal(current() ? 'denied' : 'missing'));
         content.replaceChildren(page);
+        if (!isAllowed) return;
+        const open = await current().load().catch((error) => { console.error(error); });
+        if (mine !== turn) return;
+        if (!open) {
+            // A browser remembers a failed import until the page is loaded again.
+            const problem = new Problem(0, { code: 'module' });
+            page.replaceChildren(trouble(problem, () => location.reload()));
+            return;
+        }
         try {
-            const open = await load().catch(notLoaded);
-            if (mine !== turn) return;
             const close = await open(page, item, tab);
             if (mine === turn) leave = close ?? null;
             else close?.();
@@ -49,11 +54,15 @@ export function openAdmin(main) {
         }
     }
 
+    const unwatch = watch(() => {
+        if (state.me && current()?.may() !== isAllowed) routed();
+    });
     routed();
     return {
         routed,
         close() {
             turn += 1;
+            unwatch();
             leave?.();
         },
     };

@@ -1,103 +1,173 @@
-// Presence: what the agent says (available or away), and what the cluster believes.
+// The agent's status: whether new sessions would be assigned to them, and if not, why.
 
-import { put } from '../lib/api.js';
-import { h, icon, set } from '../lib/dom.js';
-import { showKeys } from './keys.js';
+import { get, put } from '../lib/api.js';
+import { h, set, setText } from '../lib/dom.js';
+import { clock, full, isToday } from '../lib/format.js';
+import { has, t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
-import { changed, isWritable, state, watch } from '../state/store.js';
-import { choice, choose } from '../lib/theme.js';
-import { presenceMeaning, presenceName } from '../lib/words.js';
+import { absorbAgent, isWritable, listed, project, state } from '../state/store.js';
 
-/** The switch in the bar, with what the cluster believes beside it. */
-export function presenceSwitch() {
-    const button = h('button.switch', {
-        'aria-label': 'Available',
-        type: 'button', role: 'switch', 'aria-checked': 'true', 'aria-describedby': 'belief',
-        onclick: async () => {
-            button.disabled = true;
-            try {
-                await setAway(!state.me.agent.away);
-            } catch (problem) {
-                alertOf(problem, 'Your availability was not changed');
-            } finally {
-                draw();
-            }
+/** Changes of a project's settings are not pushed, so the status is also read at intervals. */
+const READ_EVERY = 10_000;
+/** The shortest time between two reads, in milliseconds. */
+const READ_PAUSE = 300;
+
+/** The API's reasons, the most fundamental first. */
+const ORDER = ['cannotReply', 'overSeat', 'notInScope', 'linkRestricted', 'claimOnly',
+    'outsideHours', 'atCapacity', 'rateLimited', 'notReceiving'];
+
+const moment = (at) => at && (isToday(at) ? clock(at) : full(at));
+
+/** The short name of a reason, and its explanation. */
+function words(code, figures = {}) {
+    const { open, openLimit: count, opensAt, rateLimitedUntil } = figures;
+    const known = has(`presence.name.${code}`) ? code : 'other';
+    const time = moment(code === 'outsideHours' ? opensAt : rateLimitedUntil);
+    const why = code === 'outsideHours' && !time ? t('presence.closed')
+        : t(`presence.why.${known}`, { open, count, time });
+    return { name: t(`presence.name.${known}`), why };
+}
+
+/** A project's reasons, without those that the agent's presence already gives. */
+function reasonsIn({ reasons }) {
+    if (reasons.includes('cannotReply')) return ['cannotReply'];
+    const rank = (code) => (ORDER.includes(code) ? ORDER.indexOf(code) : ORDER.length);
+    return reasons.filter((code) => !['away', 'offline', 'neverSignedIn'].includes(code))
+        .sort((a, b) => rank(a) - rank(b));
+}
+
+/** The one status to show, as { dot, name, why }. `status` is the response of /me/status. */
+function summary(seen, status) {
+    if (seen === 'unknown') {
+        return { dot: 'offline', ...words(state.link === 'lost' ? 'lost' : 'connecting') };
+    }
+    if (state.isReadOnly) return { dot: 'offline', ...words('readOnly') };
+    if (seen !== 'receiving') {
+        const code = seen === 'hidden' ? 'notReceiving' : seen;
+        return { dot: seen, ...words(code) };
+    }
+    if (!status) return { dot: 'offline', ...words('connecting') };
+    const all = status.projects.map((each) => ({ ...each, code: reasonsIn(each)[0] }));
+    if (!all.length) return { dot: 'idle', ...words('noProject') };
+    const replying = all.filter(({ code }) => code !== 'cannotReply');
+    const blocked = (replying.length ? replying : all).filter(({ code }) => code);
+    if (blocked.length < replying.length) {
+        const { open, openLimit } = status;
+        const load = openLimit ? t('presence.why.atCapacity', { open, count: openLimit })
+            : t('presence.load', { count: open });
+        const part = { open: replying.length - blocked.length, count: replying.length };
+        return {
+            dot: 'receiving', name: t('status.online'),
+            why: blocked.length ? t('presence.someProjects', part) : load,
+        };
+    }
+    const shared = reasonsIn(blocked[0])
+        .find((code) => blocked.every((each) => each.reasons.includes(code)));
+    const [first, ...others] = blocked.map((each) => words(shared ?? each.code, each));
+    if (others.every(({ why }) => why === first.why)) return { dot: 'idle', ...first };
+    const isSame = others.every(({ name }) => name === first.name);
+    return { dot: 'idle', ...words('other'), ...(isSame && { name: first.name }) };
+}
+
+function projectRow(each, seen) {
+    const absence = seen === 'away' || seen === 'offline' ? [seen] : [];
+    const rules = reasonsIn(each);
+    const reasons = [...absence, ...rules].map((code) => words(code, each));
+    const isOnlyAbsent = reasons.length > 0 && rules.every((code) => code === 'notReceiving');
+    return h('li', h(reasons.length ? 'span.dot.idle' : 'span.dot.receiving'),
+        h('div', h('p.title', project(each.id).name),
+            reasons.map((reason) => h('p.hint', t('presence.reason', reason))),
+            !reasons.length && h('p.hint', t('presence.eligible')),
+            isOnlyAbsent && each.assignsOffline && h('p.hint', t('presence.assignsOffline'))));
+}
+
+/** Builds the status with its switch. Returns { node, draw, close }. */
+export function openStatus() {
+    const toggle = h('button.switch', {
+        type: 'button', role: 'switch', 'aria-label': t('presence.switch'),
+        title: t('presence.switchHint'), onclick: switched,
+    }, h('span.knob'));
+    const belief = h('span.belief');
+    const why = h('span.beliefwhy');
+    const details = h('div.menu.statusmenu', {
+        id: 'status-details', popover: true, role: 'group', 'aria-label': t('common.status'),
+        onbeforetoggle: (event) => {
+            isOpen = event.newState === 'open';
+            if (isOpen) read();
+            draw();
         },
-    }, h('span.knob', { 'aria-hidden': 'true' }), h('span.label', 'Available'));
-    const belief = h('span.belief', { id: 'belief', role: 'status' });
+    });
+    const node = h('div.presence', h('div', { role: 'status' }, h('button.statusbutton', {
+        type: 'button', popovertarget: 'status-details', title: t('presence.details'),
+    }, belief, why)), toggle, details);
+    let status = null;
+    let inputs = [];
+    let stamp = null;
+    let timer = null;
+    let [isOpen, isReading, isStale, isClosed] = [false, false, false, false];
+
+    async function switched() {
+        try {
+            const { data } = await put('/me/presence', { away: !state.me.agent.away });
+            if (!isClosed) absorbAgent(data.agent);
+        } catch (problem) {
+            alertOf(problem, t('presence.notChanged'));
+        }
+    }
+
+    async function read() {
+        isStale = isReading;
+        if (isReading || isClosed || state.link !== 'live') return;
+        isReading = true;
+        clearTimeout(timer);
+        // After a failure the last status stays until the next read.
+        status = await get('/me/status').then(({ data }) => data, () => status);
+        if (isClosed) return;
+        draw();
+        timer = setTimeout(() => {
+            isReading = false;
+            if (isStale) read();
+            else timer = setTimeout(read, untilNextRead());
+        }, READ_PAUSE);
+    }
+
+    /** A rate limit ends, and a project opens, without an event. */
+    function untilNextRead() {
+        const waits = (status?.projects ?? [])
+            .flatMap((each) => [each.rateLimitedUntil, each.opensAt])
+            .map((at) => Date.parse(at) - Date.now()).filter((wait) => wait > -READ_EVERY);
+        return Math.max(READ_PAUSE, Math.min(READ_EVERY, ...waits));
+    }
+
     function draw() {
         if (!state.me) return;
         const { away, presence } = state.me.agent;
-        const seen = state.link === 'live' ? presence ?? 'offline' : 'unknown';
-        set(button, { 'aria-checked': away ? 'false' : 'true', disabled: !isWritable() });
-        if (belief.dataset.seen === seen) return;
+        const seen = state.link === 'live' ? presence : 'unknown';
+        const now = [seen, state.me.projects, listed('mine', { everywhere: true }).length];
+        if (now.some((input, at) => input !== inputs[at])) read();
+        inputs = now;
+        const next = [seen, away, state.link, state.isReadOnly, status, isOpen];
+        if (stamp?.every((input, at) => input === next[at])) return;
+        stamp = next;
+        set(toggle, { 'aria-checked': String(!away), disabled: !isWritable() });
+        const shown = summary(seen, status);
         belief.dataset.seen = seen;
-        const name = seen === 'unknown' ? 'Not connected' : presenceName(seen);
-        belief.title = seen === 'unknown'
-            ? 'What the cluster believes is not known while the connection is lost.'
-            : presenceMeaning(seen);
-        belief.replaceChildren(h(`span.dot.${seen}`), h('span.label', name));
+        if (belief.textContent !== shown.name || !belief.querySelector(`.dot.${shown.dot}`)) {
+            belief.replaceChildren(h(`span.dot.${shown.dot}`), h('span', shown.name));
+        }
+        setText(why, shown.why);
+        const projects = seen === 'unknown' ? [] : status?.projects ?? [];
+        details.replaceChildren(...(isOpen ? [
+            h('p.title', shown.name), h('p.hint', shown.why),
+            projects.length ? h('ul', projects.map((each) => projectRow(each, seen))) : '',
+        ] : []));
     }
-    watch(draw);
-    draw();
-    return h('div.presence', button, belief);
-}
 
-/** Declares this agent available or away. */
-async function setAway(away) {
-    const { data } = await put('/me/presence', { away });
-    state.me.agent = { ...state.me.agent, away, ...(data?.agent ?? {}) };
-    changed();
-}
-
-/** The menu behind one's name. */
-export function settingsMenu(signOut) {
-    const notices = h('button.quiet', {
-        type: 'button',
-        onclick: async () => {
-            await Notification.requestPermission();
-            drawNotices();
+    return {
+        node, draw,
+        close() {
+            isClosed = true;
+            clearTimeout(timer);
         },
-    });
-    const noticeText = h('p.hint');
-    function drawNotices() {
-        const permission = globalThis.Notification?.permission ?? 'unsupported';
-        notices.hidden = permission !== 'default';
-        notices.textContent = 'Allow notifications';
-        noticeText.textContent = {
-            granted: 'Notifications are on while this page is hidden.',
-            denied: 'Notifications are blocked. Allow them in the browser\'s site settings.',
-            default: 'Without notifications a hidden page is easily missed.',
-            unsupported: 'This browser offers no notifications here.',
-        }[permission];
-    }
-    drawNotices();
-    const who = h('p.title');
-    const facts = h('p.hint');
-    const menu = h('div.menu', { id: 'menu', popover: true, 'aria-label': 'Settings' },
-        who, facts,
-        h('fieldset', h('legend', 'Colours'), h('div.segments', ['auto', 'light', 'dark']
-            .map((name) => h('label', h('input', {
-                type: 'radio', name: 'theme', value: name, checked: choice('theme') === name,
-                onchange: () => choose('theme', name),
-            }), h('span', name.charAt(0).toUpperCase() + name.slice(1)))))),
-        h('label.check', h('input', {
-            type: 'checkbox', checked: choice('enterSends') === 'yes',
-            onchange: (event) => choose('enterSends', event.target.checked ? 'yes' : 'no'),
-        }), 'Enter sends (otherwise Ctrl+Enter)'),
-        noticeText, notices, h('hr'),
-        h('button.item', {
-            type: 'button', onclick: () => { menu.hidePopover(); showKeys(); },
-        }, icon('info'), 'Keyboard'),
-        h('button.item', {
-            type: 'button', onclick: () => { menu.hidePopover(); signOut(); },
-        }, icon('back'), 'Sign out'));
-    menu.addEventListener('toggle', () => {
-        drawNotices();
-        const { agent, node } = state.me ?? {};
-        if (!agent) return;
-        who.textContent = agent.name;
-        facts.textContent = `${agent.login ?? ''} · node ${state.node ?? node}`;
-    });
-    return menu;
+    };
 }

@@ -1,38 +1,46 @@
 // Calls to the node that served the page. Every failure becomes a Problem that says what happened
 // and what to do.
 
+import { has, language, t } from './i18n.js';
 import { shortened } from './text.js';
 
-/** What went wrong with one call. */
+/** The codes whose English `detail` has specifics that the catalogue cannot give. */
+const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
+    'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long'];
+
+/** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
+function describe(status, { code, title, detail, hint }) {
+    const key = status ? `error.${code}` : `failure.${code}`;
+    if (!has(`${key}.title`)) {
+        const fallback = status ? t('failure.status', { status: String(status) }) : '';
+        return { title: title ?? fallback, detail, hint };
+    }
+    const isEnglish = language === 'en';
+    const ownHint = has(`${key}.hint`) ? t(`${key}.hint`) : '';
+    return {
+        title: t(`${key}.title`),
+        detail: isEnglish || SPECIFIC.includes(code) ? detail : '',
+        hint: (isEnglish && hint) || ownHint,
+    };
+}
+
+/** What went wrong with one call. `body` is the API's problem, untranslated. */
 export class Problem extends Error {
     constructor(status, body) {
-        super(body.title ?? 'Something went wrong');
+        const { title, detail, hint } = describe(status, body);
+        super(title || t('failure.unknown'));
         this.title = this.message;
         this.status = status;
         this.code = body.code ?? '';
-        this.detail = body.detail ?? '';
+        this.detail = detail ?? '';
         this.body = body;
-        this.hint = body.hint ?? HINTS[this.code] ?? HINTS[status] ?? '';
+        this.hint = hint ?? '';
     }
     /** Whether the node may have done it all the same: nobody can tell from here. */
     get isUncertain() {
-        return ['unreachable', 'unknown_outcome'].includes(this.code) || this.status === 504;
+        return this.status === 504 || (this.status === 0 && this.code === 'unreachable');
     }
 }
-
-const HINTS = {
-    unreachable: 'Check your connection. The page tries again by itself.',
-    unknown_outcome: 'Look at the conversation before you repeat it.',
-    version_conflict: 'The page shows the newest state now. Try again if it still applies.',
-    401: 'Sign in again.',
-    403: 'Ask a manager of the project for the permission.',
-    404: 'It may have been handed on or removed.',
-    429: 'Wait a moment, then try again.',
-    500: 'The node logged the details. Try again, or tell your administrator.',
-    502: 'Try again in a moment.',
-    503: 'The cluster has no majority or is busy. You can read; try again in a moment.',
-    504: 'Look at the conversation before you repeat it.',
-};
 
 let onSignedOut = () => {};
 
@@ -77,12 +85,8 @@ export async function call(method, path, body, { timeout = 20_000, etag, key } =
     try {
         response = await fetch(`/api/v1${path}`, options);
         text = await response.text();
-    } catch (error) {
-        throw new Problem(0, {
-            code: 'unreachable',
-            title: error.name === 'TimeoutError' ? 'The node took too long' : 'No connection',
-            detail: 'The node did not answer.',
-        });
+    } catch {
+        throw new Problem(0, { code: 'unreachable' });
     }
     const data = parse(text);
     seen = Math.max(seen, Number(response.headers.get('Roundhouse-Index') ?? 0));
@@ -90,9 +94,7 @@ export async function call(method, path, body, { timeout = 20_000, etag, key } =
         // A node that can't get there in time may still be read, and the next call has no demand.
         if (data?.code === 'behind') seen = 0;
         if (response.status === 401 && !path.startsWith('/sign-in')) onSignedOut();
-        throw new Problem(response.status, {
-            title: `The node answered ${response.status}`, ...data,
-        });
+        throw new Problem(response.status, data ?? {});
     }
     return { data, index: Number(response.headers.get('Roundhouse-Index') ?? data?.index ?? 0) };
 }

@@ -2,6 +2,7 @@
 
 import { get } from './api.js';
 import { h } from './dom.js';
+import { t } from './i18n.js';
 import { explain } from './notice.js';
 
 /**
@@ -12,7 +13,7 @@ import { explain } from './notice.js';
 export async function notSaved(said, problem, reload) {
     said.textContent = explain(problem);
     if (problem.status !== 412) return;
-    const button = h('button', { type: 'button', onclick: reload }, 'Load what is there now');
+    const button = h('button', { type: 'button', onclick: reload }, t('conflict.reload'));
     said.append(' ', button);
     const { version } = problem.body;
     try {
@@ -48,11 +49,12 @@ export function saving(said, save, reload) {
 /** The fields of one line: what they were and what they are. */
 export function changeList({ changes, more }) {
     return h('ul.changes', changes.map((each) => h('li', h('strong', each.field), ' ', said(each))),
-        more > 0 && h('li', `and ${more} more`));
+        more > 0 && h('li', t('conflict.more', { count: more })));
 }
 
 function said({ before, after, secret }) {
-    if (secret) return 'is another (not shown)';
-    if (before === null) return `is ${after}`;
-    return after === null ? `was ${before}` : `was ${before}, is ${after}`;
+    if (secret) return t('conflict.secret');
+    if (before === null) return t('conflict.set', { after });
+    return after === null ? t('conflict.removed', { before })
+        : t('conflict.changed', { before, after });
 }

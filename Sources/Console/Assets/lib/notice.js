@@ -5,12 +5,12 @@ import { t } from './i18n.js';
 
 const STAYS = 6_000;
 const MOST = 4;
+const ICONS = { good: 'check', info: 'info', bad: 'warn', toast: 'bell' };
 
 function show(kind, title, detail, action) {
     const host = document.getElementById(kind === 'bad' ? 'alerts' : 'notices');
     const close = () => node.remove();
-    const node = h(`div.notice.${kind}`,
-        icon(kind === 'bad' ? 'warn' : kind === 'good' ? 'check' : 'info'),
+    const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
         h('div.words', h('p.title', title), detail && h('p', detail)),
         action && h('button.quiet', {
             type: 'button', onclick: () => { close(); action.run(); },
@@ -24,13 +24,26 @@ function show(kind, title, detail, action) {
         else close();
     }, kind === 'bad' ? STAYS * 2 : STAYS);
     leave();
+    return close;
 }
 
+/** Removes all notices, which may name customers, when the user changes. */
+export function clearNotices() {
+    for (const id of ['notices', 'alerts']) document.getElementById(id).replaceChildren();
+}
+
+/** Announces a session or a message. Returns the function that closes the toast. */
+export const toast = (title, { detail, action }) => show('toast', title, detail, action);
+
 /** Something went well; `action` is { name, run }, for example undo. */
-export const tell = (title, { detail, action } = {}) => show('good', title, detail, action);
+export function tell(title, { detail, action } = {}) {
+    show('good', title, detail, action);
+}
 
 /** Something to know. */
-export const inform = (title, { detail, action } = {}) => show('info', title, detail, action);
+export function inform(title, { detail, action } = {}) {
+    show('info', title, detail, action);
+}
 
 /** Something failed: `what` was wanted, the problem says why and what to do. */
 export function alertOf(problem, what) {
@@ -40,13 +53,15 @@ export function alertOf(problem, what) {
 /** One or two sentences: what happened, what to do. */
 export function explain(problem, withTitle = true) {
     const parts = [withTitle && problem.title, problem.detail, problem.hint].filter(Boolean);
-    const sentences = parts.map((part) => (/[.!?。！？]$/.test(part) ? part : `${part}.`));
+    const sentences = parts.map((text) => (
+        /[.!?。！？]$/.test(text) ? text : t('failure.sentence', { text })));
     return [...new Set(sentences)].join(' ');
 }
 
 /** A block in place of content that could not be loaded. */
 export function trouble(problem, retry) {
     return h('div.trouble', { role: 'alert' },
-        icon('warn'), h('p.title', problem.title), h('p', explain(problem, false)),
+        icon('warn'), h('p.title', problem.title ?? t('failure.unknown')),
+        h('p', explain(problem, false)),
         retry && h('button', { type: 'button', onclick: retry }, t('common.retry')));
 }

@@ -1,10 +1,22 @@
 // The WebSocket: what happens in the cluster, from the log index last seen. It reconnects with
 // growing, random pauses and asks for what it missed.
 
+import { state } from './store.js';
+
 const FIRST_PAUSE = 400;
 const LONGEST_PAUSE = 15_000;
 const PROBE_EVERY = 20_000;
 const SHOWN_EVERY = 5_000;
+/** Silence is counted in ticks of a timer, so that a busy or suspended page blames no node. */
+const TICK = 250;
+const PING_AFTER_TICKS = 4;
+const SILENT_AFTER_TICKS = 9;
+const READ_ONLY_PROBE_TICKS = 4;
+
+let quietTicks = 0;
+
+/** Whether the node has left a ping unanswered although the connection is open. */
+export const isSilent = () => quietTicks >= SILENT_AFTER_TICKS;
 
 let hiddenAt = document.hidden ? Date.now() : null;
 
@@ -33,6 +45,7 @@ export class Live {
         this.socket = null;
         this.timer = null;
         this.isStopped = true;
+        this.ticks = 0;
         this.shown = 0;
         this.reportedShown = 0;
         this.wake = () => this.hurry();
@@ -48,6 +61,7 @@ export class Live {
         window.addEventListener('offline', this.wake);
         document.addEventListener('visibilitychange', this.page);
         this.heartbeat = setInterval(() => this.on.probe(), PROBE_EVERY);
+        this.ticker = setInterval(() => this.tick(), TICK);
         this.shownTimer = setInterval(() => {
             if (this.shown > this.reportedShown && !document.hidden) this.report();
         }, SHOWN_EVERY);
@@ -61,9 +75,21 @@ export class Live {
         window.removeEventListener('offline', this.wake);
         document.removeEventListener('visibilitychange', this.page);
         clearInterval(this.heartbeat);
+        clearInterval(this.ticker);
         clearInterval(this.shownTimer);
         clearTimeout(this.timer);
         this.drop();
+    }
+
+    /** Detects a frozen node where there is another to move to, and the end of an election. */
+    tick() {
+        if (!this.isOpen) return;
+        this.ticks += 1;
+        if (state.isReadOnly && this.ticks % READ_ONLY_PROBE_TICKS === 0) this.on.probe();
+        if (!(state.me?.nodes.length > 1)) return;
+        quietTicks += 1;
+        if (quietTicks === PING_AFTER_TICKS) this.send({ type: 'ping' });
+        if (quietTicks === SILENT_AFTER_TICKS) this.on.probe();
     }
 
     /** The log index that the page has drawn. */
@@ -126,6 +152,8 @@ export class Live {
     }
 
     received(message) {
+        quietTicks = 0;
+        if (message.type === 'pong') return;
         if (message.type === 'hello') {
             clearTimeout(this.deadline);
             this.pause = FIRST_PAUSE;
@@ -157,6 +185,7 @@ export class Live {
     }
 
     drop() {
+        quietTicks = 0;
         clearTimeout(this.deadline);
         const socket = this.socket;
         this.socket = null;

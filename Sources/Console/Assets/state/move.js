@@ -1,191 +1,160 @@
-// Going on at another node when this one is lost. Browsers take another host for another site: no
-// cookie and nothing stored follows. So the page keeps a ticket for its sign-in while the node
-// lives, and takes along what only it has, behind the # that no server sees.
+// Failover to another node. Another address shares no cookie or storage with this one, so the page
+// keeps a sign-in ticket and takes its drafts and preferences along.
 
-import { get, hasSeen, newKey, post, seenIndex } from '../lib/api.js';
+import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
-import { hiddenSeconds, wasHidden } from './live.js';
-import { settle } from './load.js';
-import { aboutOf, isIdle, isWritable, state, talk } from './store.js';
+import { withLuggage } from '../lib/luggage.js';
+import { choices } from '../lib/theme.js';
+import { drafts, releaseDrafts } from './drafts.js';
+import { hiddenSeconds, isSilent, wasHidden } from './live.js';
+import { unsaved } from './preferences.js';
+import { isWritable, state, watch } from './store.js';
 
-/** How long a node may be away before the page goes. */
-const PATIENCE = 8_000;
-const LOOK_EVERY = 1_000;
-/** A ticket is good for a quarter of an hour. */
+// Times are in milliseconds.
+const CHECK_EVERY = 200;
+/** How long the connection must be lost before the page leaves a node that does not respond. */
+const DEAD_AFTER = 800;
+/** How long the page stays on a node that responds but is of no use, as in an election. */
+const UNUSABLE_AFTER = 8_000;
+/** The least time that this node gets for its last chance to respond. */
+const LAST_CHANCE = 700;
+const PROBE_TIMEOUT = 3_000;
+/** The head start of each node over the next. A frozen node must not delay the others. */
+const PROBE_STAGGER = 150;
+const PROBE_PAUSE = 400;
+/** A ticket is valid for 15 minutes. */
 const TICKET_EVERY = 240_000;
-/** Bytes of drafts that go along; addresses have an end. */
-const ROOM = 60_000;
-const MARK = '?move=';
+const TICKET_RETRY = 5_000;
+const ARRIVAL_ATTEMPTS = 4;
+const ARRIVAL_PAUSE = 300;
+/** The most characters of drafts in a URL. Further drafts stay in this node's storage. */
+const MAX_DRAFTS_LENGTH = 60_000;
 
 let ticket = null;
+let ticketDueAt = 0;
+/** The nodes that accept the ticket. There are none behind a load balancer. */
 let nodes = [];
 let lostAt = null;
-let isLooking = false;
-let timers = [];
+let isChecking = false;
+let timer = null;
 
-/** From now on the page goes to another node if this one stays away. */
+const pause = (time) => new Promise((done) => { setTimeout(done, time); });
+const isTroubled = () => Boolean(state.me) && (!isWritable() || isSilent());
+
+/** From now on the page moves to another node if this one fails. */
 export function standBy() {
-    timers.forEach(clearInterval);
-    lostAt = null;
-    fetchTicket();
-    timers = [setInterval(fetchTicket, TICKET_EVERY), setInterval(look, LOOK_EVERY)];
+    [ticket, ticketDueAt, nodes, lostAt] = [null, 0, [], null];
+    timer ??= setInterval(check, CHECK_EVERY);
 }
 
-async function fetchTicket() {
-    if (!state.me || !isWritable()) {
-        // The live connection may just be opening.
-        if (state.me && !ticket) setTimeout(fetchTicket, LOOK_EVERY);
-        return;
-    }
+async function renewTicket() {
+    if (!timer || !state.me || !isWritable() || performance.now() < ticketDueAt) return;
+    ticketDueAt = performance.now() + TICKET_EVERY;
     try {
-        const { data } = await post('/me/move');
-        ({ ticket, nodes } = data);
-    } catch {} // Without one the next node asks for the password.
+        ({ ticket, nodes } = (await post('/me/move')).data);
+    } catch (problem) {
+        if (isTemporary(problem)) ticketDueAt = performance.now() + TICKET_RETRY;
+    }
 }
+watch(renewTicket);
 
-async function look() {
-    if (!state.me || isWritable()) {
+const isTemporary = ({ status }) => status === 0 || status >= 500;
+
+async function check() {
+    renewTicket();
+    if (!isTroubled()) {
         lostAt = null;
         return;
     }
-    lostAt ??= Date.now();
-    if (isLooking || Date.now() - lostAt < PATIENCE) return;
-    isLooking = true;
-    try {
-        const url = await firstReady();
-        // It may have come back meanwhile.
-        if (url && state.me && !isWritable()) {
-            leaveFor(url);
-            lostAt = Date.now();
-        }
-    } finally {
-        isLooking = false;
-    }
+    lostAt ??= performance.now();
+    if (isChecking || (!isSilent() && performance.now() - lostAt < DEAD_AFTER)) return;
+    isChecking = true;
+    const url = await destination();
+    if (url) leaveFor(url);
+    await pause(url ? UNUSABLE_AFTER : PROBE_PAUSE);
+    isChecking = false;
 }
 
-/** The other nodes, beginning at another one for each agent: not all go to the same. */
-function others() {
-    const list = nodes.filter((url) => /^https?:/.test(url)
-        && new URL(url).origin !== location.origin);
+/** The node to move to now, or null to stay. */
+async function destination() {
+    const began = performance.now();
+    const url = await firstReady();
+    if (!url) return null;
+    // This node is asked last: after a gap in the agent's own network it responds, too.
+    const timeout = Math.max(LAST_CHANCE, Math.round(2 * (performance.now() - began)));
+    const status = await readiness(location.origin, timeout);
+    if (!isTroubled() || lostAt === null) return null;
+    if (!status || status === 502 || status === 504) return url;
+    const hasRecovered = status === 200 && state.link === 'live';
+    return !hasRecovered && performance.now() - lostAt >= UNUSABLE_AFTER ? url : null;
+}
+
+/** The base URLs of the other nodes in a list. */
+export const otherNodes = (urls) => urls.map((url) => url.replace(/\/$/, ''))
+    .filter((url) => /^https?:/.test(url) && new URL(url).origin !== location.origin);
+
+/** Each agent starts at a different node, to spread the load. */
+function firstReady() {
+    const list = otherNodes(nodes);
     const first = Number(state.me.agent.id) % (list.length || 1);
-    return [...list.slice(first), ...list.slice(0, first)];
+    return Promise.any([...list.slice(first), ...list.slice(0, first)].map(async (url, place) => {
+        await pause(place * PROBE_STAGGER);
+        if (await readiness(url) !== 200) throw new Error('not ready');
+        return url;
+    })).catch(() => null);
 }
 
-async function firstReady() {
-    for (const url of others()) {
-        try {
-            const response = await fetch(`${url.replace(/\/$/, '')}/readyz`, {
-                cache: 'no-store', credentials: 'omit', signal: AbortSignal.timeout(3_000),
-            });
-            if (response.ok) return url;
-        } catch {} // Not this one.
-    }
-    return null;
+/** The HTTP status of a node's readiness check, or 0 if the node does not respond. */
+export function readiness(url, timeout = PROBE_TIMEOUT) {
+    return fetch(`${url}/readyz`, {
+        cache: 'no-store', credentials: 'omit', signal: AbortSignal.timeout(timeout),
+    }).then(({ status }) => status, () => 0);
 }
 
-function leaveFor(url) {
-    const luggage = encode({
-        ticket, index: seenIndex(), talks: talksToTake(), hidden: hiddenSeconds(),
+/** Opens the same view on another node. */
+export function leaveFor(url) {
+    const talks = draftsToTake();
+    const hash = withLuggage(location.hash || '#/mine', {
+        ticket, agent: state.me.agent.id, index: seenIndex(), talks, hidden: hiddenSeconds(),
+        choices: choices(), unsaved: unsaved(), project: state.project,
     });
-    const hash = location.hash || '#/mine';
-    // The address of this page, and nothing else, is what the next one knows where we come from by.
-    h('a', {
-        href: `${url.replace(/\/$/, '')}/${hash}${MARK}${luggage}`, referrerpolicy: 'origin',
-    }).click();
+    addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)), { once: true });
+    // The referrer proves to the next node that the luggage comes from a console.
+    h('a', { href: `${url}/${hash}`, referrerpolicy: 'origin' }).click();
 }
 
-/** Drafts, and what was sent and not confirmed: the open conversation first, as far as they fit. */
-function talksToTake() {
-    const found = [...state.talks.values()]
-        .filter((one) => one.draft || aboutOf(one) || one.replyTo || one.pending.length)
-        .sort((a, b) => (b.id === state.route.id) - (a.id === state.route.id));
-    const talks = {};
-    let room = ROOM;
-    for (const one of found) {
-        const { id, draft, draftEntities, replyTo, pending } = one;
-        const about = aboutOf(one);
-        const kept = carried(pending)
-            .map(({ key, text, entities, replyTo: to, confirm, at, after }) => (
-                { key, text, entities, replyTo: to, confirm, at, after }));
-        room -= JSON.stringify([draft, draftEntities, about, replyTo, kept]).length;
-        if (room >= 0) talks[id] = { draft, draftEntities, about, replyTo, pending: kept };
-    }
-    return talks;
+/** The drafts that fit into a URL, the open conversation's first. */
+function draftsToTake() {
+    const isOpen = ([id]) => id === state.route.id;
+    let left = MAX_DRAFTS_LENGTH;
+    return Object.fromEntries(drafts().sort((a, b) => isOpen(b) - isOpen(a)).filter(([, draft]) => {
+        const { length } = JSON.stringify(draft);
+        if (length > left) return false;
+        left -= length;
+        return true;
+    }));
 }
 
-/** What a page took along from another node; null: it comes from nowhere. It is taken once. */
-export function arrived() {
-    const at = location.hash.indexOf(MARK);
-    if (at < 0) return null;
-    const text = location.hash.slice(at + MARK.length);
-    history.replaceState(null, '', location.hash.slice(0, at));
-    try {
-        const { ticket: shown, index, talks, hidden } = decode(text);
-        wasHidden(Number(hidden));
-        return { ticket: shown, index: Number(index) || 0, talks: talks ?? {} };
-    } catch {
-        return null;
-    }
-}
+const referrer = () => document.referrer && new URL(document.referrer).origin;
 
-/**
- * Shows the ticket: the browser is signed in here then, if the cookie did not follow or another tab
- * was quicker. Where it does not count, what came along is dropped: any site can make up a link.
- * Throws where the node can't tell just now: the luggage is good for another try.
- */
-export async function goOn(luggage) {
+/** Signs in with the ticket in the luggage. Throws if the node cannot check the ticket now. */
+export async function arrive(luggage) {
     hasSeen(Number.isSafeInteger(luggage.index) ? luggage.index : 0);
-    const from = document.referrer && new URL(document.referrer).origin;
-    const show = () => post('/sign-in/move', { ticket: luggage.ticket, from });
-    try {
-        // A node that is far behind is asked again, without waiting for it.
-        await show().catch((problem) => {
-            if (problem.code === 'behind') return show();
-            throw problem;
-        });
-    } catch (problem) {
-        if (problem.status === 0 || problem.status >= 500) throw problem;
-        luggage.talks = {};
-        luggage.isStrange = true;
-    }
-    await get('/me');
-}
-
-/** What was sent and is not in the log. A refusal is remembered under its key: it gets another. */
-const carried = (pending) => pending.filter((each) => each.state !== 'accepted')
-    .map((each) => ({ ...each, key: each.state === 'refused' ? newKey() : each.key }));
-
-/** All that only this page has of its conversations, for the same agent's next sign-in here. */
-export function pack() {
-    const talks = [...state.talks.values()].filter((one) => !isIdle(one))
-        .map((one) => [one.id, {
-            ...one, about: aboutOf(one), pending: carried(one.pending),
-        }]);
-    return { agent: state.me.agent.id, talks: Object.fromEntries(talks) };
-}
-
-/** Drafts, and what was sent without an answer: the page looks whether it arrived. */
-export function unpack({ talks }) {
-    for (const [id, packed] of Object.entries(talks)) {
-        const { draft, draftEntities, about, files, replyTo, pending } = packed;
-        const one = talk(id);
-        // The console of an older node packs no entities.
-        if (draft) Object.assign(one, { draft, draftEntities: draftEntities ?? [] });
-        Object.assign(one, { about: about ?? '', files: files ?? [], replyTo: replyTo ?? null });
-        one.pending = pending.map((each) => ({ ...each, state: 'unknown' }));
-        if (one.pending.length) settle(one);
+    wasHidden(Number(luggage.hidden));
+    luggage.isAccepted = false;
+    for (let attempt = 1; luggage.ticket && !luggage.isAccepted; attempt += 1) {
+        try {
+            await post('/sign-in/move', { ticket: luggage.ticket, from: referrer() });
+            luggage.isAccepted = true;
+        } catch (problem) {
+            // Another tab may have just used the sign-in, and its new cookie is on the way.
+            if (!isTemporary(problem) && attempt > 1) break;
+            if (attempt === ARRIVAL_ATTEMPTS) throw problem;
+            await pause(ARRIVAL_PAUSE);
+        }
     }
 }
 
-function encode(value) {
-    const bytes = new TextEncoder().encode(JSON.stringify(value));
-    let text = '';
-    for (const byte of bytes) text += String.fromCharCode(byte);
-    return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-}
-
-function decode(text) {
-    const plain = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-    return JSON.parse(new TextDecoder().decode(Uint8Array.from(plain, (each) =>
-        each.charCodeAt(0))));
-}
+/** Whether the luggage is the signed-in agent's own. Any site can forge a link. */
+export const isOwn = (luggage) => luggage.isAccepted || (luggage.agent === state.me.agent.id
+    && otherNodes(state.me.nodes).some((url) => new URL(url).origin === referrer()));

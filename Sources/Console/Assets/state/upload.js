@@ -33,19 +33,15 @@ export function sendFile(session, file, wanted, onProgress) {
     };
     request.onloadend = () => clearTimeout(stallTimer);
     return new Promise((resolve, reject) => {
-        const broken = (title) => reject(new Problem(0, {
-            code: 'unreachable', title, detail: 'The node did not answer.',
-        }));
-        request.onerror = () => broken('No connection');
-        request.onabort = () => broken('The node took too long');
+        const broken = () => reject(new Problem(0, { code: 'unreachable' }));
+        request.onerror = broken;
+        request.onabort = broken;
         request.onload = () => {
             hasSeen(Number(request.getResponseHeader('Roundhouse-Index') ?? 0));
             const data = parse(request.responseText);
             if (request.status === 201) return resolve(data.outbox);
             if (request.status === 401) signedOut();
-            return reject(new Problem(request.status, {
-                title: `The node answered ${request.status}`, ...data,
-            }));
+            return reject(new Problem(request.status, data ?? {}));
         };
         restartTimer();
         request.send(file);

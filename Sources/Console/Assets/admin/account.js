@@ -1,0 +1,146 @@
+// The signed-in agent's own preferences, notifications and password.
+
+import { put } from '../lib/api.js';
+import { field, select } from '../lib/dialog.js';
+import { h, icon, loadStyles, setText } from '../lib/dom.js';
+import { LANGUAGES, t } from '../lib/i18n.js';
+import { explain, tell } from '../lib/notice.js';
+import { CHANNELS, choice, choose } from '../lib/theme.js';
+import {
+    askPermission, blockedChannels, ownEvents, permission, testNotifications,
+} from '../state/notifications.js';
+import { isLanguageStale } from '../state/preferences.js';
+import { state, watch } from '../state/store.js';
+import { card, pageHead } from './page.js';
+import { zoneField } from './zone.js';
+
+await loadStyles('/assets/admin/account.css');
+
+/** The API's limits, in bytes. */
+const PASSWORD_BYTES = { least: 8, most: 1024 };
+
+/** Fills the page. `section` is `notifications` to go straight to that card. */
+export function openAccount(page, section) {
+    const { name, login } = state.me.agent;
+    const notifications = notificationCard();
+    page.classList.add('account');
+    page.replaceChildren(
+        pageHead(t('nav.page.account'), t('account.intro', { name, login })),
+        preferenceCard(), notifications.node, passwordCard());
+    const draw = () => {
+        if (!state.me) return;
+        // Another tab may have changed a preference.
+        for (const control of page.querySelectorAll('[data-choice]')) {
+            const value = choice(control.dataset.choice);
+            if (control.type === 'checkbox') control.checked = value === 'yes';
+            else if (control.value !== value) control.value = value;
+        }
+        notifications.draw();
+    };
+    draw();
+    if (section === 'notifications') notifications.node.scrollIntoView({ block: 'nearest' });
+    return watch(draw);
+}
+
+function menuOf(name, options) {
+    return select(options, choice(name), {
+        'data-choice': name,
+        onchange: (event) => {
+            choose(name, event.target.value);
+            if (name === 'language' && isLanguageStale()) location.reload();
+        },
+    });
+}
+
+function checkbox(name, label) {
+    return h('input', {
+        type: 'checkbox', 'data-choice': name, 'aria-label': label,
+        onchange: (event) => choose(name, event.target.checked ? 'yes' : 'no'),
+    });
+}
+
+function preferenceCard() {
+    const themes = ['auto', 'light', 'dark'].map((code) => [code, t(`account.themes.${code}`)]);
+    return card(t('account.preferences'),
+        h('p.hint', state.me.preferences ? t('account.stored') : t('account.storedLocally')),
+        h('div.accountfields',
+            field(t('account.language'), menuOf('language',
+                [['', t('account.browserLanguage')], ...Object.entries(LANGUAGES)])),
+            field(t('account.theme'), menuOf('theme', themes)),
+            field(t('account.sendKey'), menuOf('enterSends',
+                [['yes', t('account.enter')], ['no', t('account.ctrlEnter')]])),
+            zoneField()),
+        h('label.check', checkbox('shortcuts'), t('account.shortcuts')));
+}
+
+function notificationCard() {
+    const channelName = (channel) => t(`notify.channel.${channel}`);
+    const rows = ownEvents().map((code) => {
+        const event = t(`notify.event.${code}`);
+        return h('tr', h('th', { scope: 'row' }, event), CHANNELS.map((channel) => h('td',
+            h('label', checkbox(`${code}-${channel}`,
+                t('notify.switch', { event, channel: channelName(channel) }))))));
+    });
+    const warning = (...content) => h('div.accountwarning', icon('warn'), content);
+    const sound = warning(h('p', t('notify.fix.sound')));
+    const reason = h('p');
+    const allow = h('button', { type: 'button', onclick: askPermission }, t('notify.allow'));
+    const desktop = warning(reason, allow);
+    const node = card(t('account.notifications'), h('p.hint', t('notify.intro')),
+        h('div', { role: 'status' }, sound, desktop),
+        h('table.accountevents', h('thead', h('tr', h('th', { scope: 'col' }, t('notify.events')),
+            CHANNELS.map((channel) => h('th', { scope: 'col' }, channelName(channel))))),
+        h('tbody', rows)),
+        h('footer', h('button', { type: 'button', onclick: testNotifications },
+            icon('bell'), t('notify.test.button'))));
+    return {
+        node,
+        draw() {
+            const blocked = blockedChannels();
+            sound.hidden = !blocked.includes('sound');
+            desktop.hidden = !blocked.includes('desktop');
+            allow.hidden = permission() !== 'default';
+            if (!desktop.hidden) setText(reason, t(`notify.fix.${permission()}`));
+        },
+    };
+}
+
+function passwordCard() {
+    const secret = () => h('input', {
+        type: 'password', autocomplete: 'new-password', required: true,
+    });
+    const [first, second] = [secret(), secret()];
+    const said = h('p.said', { role: 'alert' });
+    const button = h('button.primary', { type: 'submit' }, t('account.password.submit'));
+
+    function objection() {
+        const { length } = new TextEncoder().encode(first.value);
+        const { least, most } = PASSWORD_BYTES;
+        if (length < least) return t('account.password.short', { count: least });
+        if (length > most) return t('account.password.long');
+        return first.value === second.value ? '' : t('account.password.different');
+    }
+
+    async function submitted(event) {
+        event.preventDefault();
+        said.textContent = objection();
+        if (said.textContent) return;
+        button.disabled = true;
+        try {
+            await put(`/agents/${state.me.agent.id}`, { password: first.value });
+            [first.value, second.value] = ['', ''];
+            tell(t('account.password.changed'));
+        } catch (problem) {
+            said.textContent = explain(problem);
+        }
+        button.disabled = false;
+    }
+
+    return h('form.card', { onsubmit: submitted }, h('h2', t('signin.password')),
+        h('p.hint', t('account.password.intro')),
+        // Password managers need to know the account.
+        h('input', { autocomplete: 'username', value: state.me.agent.login, hidden: true }),
+        h('div.accountfields', field(t('account.password.new'), first),
+            field(t('account.password.repeat'), second)),
+        said, h('footer', button));
+}

@@ -1,0 +1,190 @@
+// The frame around every page: the navigation, the top bar and the outage banner.
+
+import { PAGES } from './admin/pages.js';
+import { openStatus } from './inbox/presence.js';
+import { face, h, icon, set, setText } from './lib/dom.js';
+import { number } from './lib/format.js';
+import { t } from './lib/i18n.js';
+import { inform } from './lib/notice.js';
+import { leaveFor, otherNodes, readiness } from './state/move.js';
+import { chooseProject } from './state/sessions.js';
+import { isUnanswered, listed, state, watch } from './state/store.js';
+
+const GROUPS = ['work', 'team', 'settings'];
+
+/**
+ * Builds the frame inside `page`. `blocked` returns the notification channels that the browser
+ * blocks. Returns the function that closes the frame.
+ */
+export function openFrame(page, { signOut, blocked }) {
+    const main = h('main', { id: 'main', tabindex: '-1' });
+    const [side, status, outage] = [navigation(main), openStatus(), banner()];
+    const [projects, warning, account] = [projectChoice(), blockWarning(blocked), menu(signOut)];
+    const bar = h('header.bar',
+        h('button.skip', { type: 'button', onclick: () => main.focus() }, t('nav.skip')),
+        h('button.bare.navopen', {
+            type: 'button', popovertarget: 'navigation', 'aria-label': t('nav.open'),
+        }, icon('list')),
+        projects.node, h('span.gap'), warning.node, status.node, account.node);
+    page.replaceChildren(h('div.shell', bar, side.node, outage.node, main));
+    const draw = () => {
+        if (!state.me) return;
+        for (const part of [side, status, outage, projects, warning, account]) part.draw();
+    };
+    const unwatch = watch(draw);
+    draw();
+    return () => {
+        unwatch();
+        status.close();
+        showTitle(t('signin.pageTitle'), 0);
+    };
+}
+
+/** A function that calls `draw` with the results of `inputs` whenever they have changed. */
+function whenDifferent(inputs, draw) {
+    let stamp = null;
+    return () => {
+        const values = inputs();
+        const next = JSON.stringify(values);
+        if (next === stamp) return;
+        stamp = next;
+        draw(...values);
+    };
+}
+
+/** The sidebar. On a phone it is a drawer, which the browser's popover opens and closes. */
+function navigation(main) {
+    const count = h('span.navcount');
+    const link = (href, name, symbol, ...more) => h('a', { href, title: name },
+        icon(symbol), h('span.navname', name), more);
+    const inbox = link('#/mine', t('nav.inbox'), 'inbox', count);
+    const groups = h('div');
+    const node = h('nav.sidebar', {
+        id: 'navigation', popover: true, 'aria-label': t('nav.label'),
+        onclick: (event) => {
+            if (!event.target.closest('a')) return;
+            node.togglePopover(false);
+            main.focus();
+        },
+    }, h('p.navbrand', h('img', { src: '/assets/icon.svg', alt: '', width: 24, height: 24 }),
+        h('span.navname', 'Roundhouse')), inbox, groups);
+    const allowed = () => Object.keys(PAGES).filter((part) => PAGES[part].group
+        && PAGES[part].may());
+    const drawLinks = whenDifferent(allowed, (...names) => {
+        groups.replaceChildren(...GROUPS.map((group) => {
+            const links = names.filter((part) => PAGES[part].group === group)
+                .map((part) => link(`#/admin/${part}`, t(`nav.page.${part}`), PAGES[part].icon));
+            if (!links.length || group === 'work') return h('div', links);
+            const name = t(`nav.group.${group}`);
+            return h('div.navgroup', { role: 'group', 'aria-label': name },
+                h('p.navname', { 'aria-hidden': 'true' }, name), links);
+        }));
+    });
+    const drawPlace = whenDifferent(() => [
+        state.route.part, listed('mine', { everywhere: true }).filter(isUnanswered).length,
+        allowed(),
+    ], (part, unanswered) => {
+        const here = part ? `#/admin/${part}` : '#/mine';
+        for (const each of node.querySelectorAll('a')) {
+            set(each, { 'aria-current': each.hash === here ? 'page' : null });
+        }
+        node.classList.toggle('compact', !part);
+        count.hidden = !unanswered;
+        setText(count, number(unanswered));
+        showTitle(Object.hasOwn(PAGES, part) && t(`nav.page.${part}`), unanswered);
+    });
+    return { node, draw: () => { drawLinks(); drawPlace(); } };
+}
+
+/** Shows the page's name and the number of unanswered sessions in the browser's tab. */
+function showTitle(name, count) {
+    document.title = [count && `(${count})`, name && `${name} ·`, 'Roundhouse']
+        .filter(Boolean).join(' ');
+    const image = count ? '/assets/iconalert.svg' : '/assets/icon.svg';
+    const link = document.getElementById('icon');
+    if (link.getAttribute('href') !== image) link.setAttribute('href', image);
+}
+
+function projectChoice() {
+    const select = h('select.project', {
+        'aria-label': t('common.project'), onchange: () => chooseProject(select.value),
+    });
+    const node = h('div.barplace');
+    const draw = whenDifferent(() => [
+        state.me.projects.map(({ id, name }) => [id, name]), state.project,
+        state.route.area === 'admin',
+    ], (projects, chosen, isPage) => {
+        select.replaceChildren(...[['', t('nav.allProjects')], ...projects]
+            .map(([value, name]) => h('option', { value }, name)));
+        select.value = chosen;
+        const shown = projects.length > 1 ? select : h('span.title', t('nav.inbox'));
+        if (isPage) node.replaceChildren();
+        else if (node.firstChild !== shown) node.replaceChildren(shown);
+    });
+    return { node, draw };
+}
+
+function blockWarning(blocked) {
+    const text = h('span');
+    const node = h('a.barwarning', { href: '#/admin/account/notifications' }, icon('bell'), text);
+    const draw = whenDifferent(blocked, (...channels) => {
+        node.hidden = !channels.length;
+        if (node.hidden) return;
+        node.title = t(`notify.blocked.${channels.length > 1 ? 'both' : channels[0]}`);
+        setText(text, node.title);
+    });
+    return { node, draw };
+}
+
+function menu(signOut) {
+    const who = h('button.who', { type: 'button', popovertarget: 'menu' });
+    const [title, facts] = [h('p.title'), h('p.hint')];
+    const item = (symbol, name, onclick) => h('button.item', { type: 'button', onclick },
+        icon(symbol), name);
+    const list = h('div.menu', {
+        id: 'menu', popover: true,
+        onclick: (event) => event.target.closest('.item') && list.togglePopover(false),
+    }, title, facts, h('hr'),
+    h('a.item', { href: '#/admin/account' }, icon('person'), t('nav.page.account')),
+    item('info', t('nav.shortcuts'), async () => (await import('./inbox/keys.js')).showKeys()),
+    item('back', t('nav.signOut'), signOut));
+    const draw = whenDifferent(() => {
+        const { id, name, login } = state.me.agent;
+        return [id, name, login, state.me.node];
+    }, (id, name, login, node) => {
+        who.replaceChildren(face(name, id), h('span', name));
+        set(who, { 'aria-label': t('nav.menu', { name }) });
+        setText(title, name);
+        setText(facts, t('nav.signedInAs', { login, node }));
+    });
+    return { node: [who, list], draw };
+}
+
+function banner() {
+    const node = h('div.banner', { role: 'status' });
+    const draw = whenDifferent(() => [
+        state.link === 'lost' ? 'lost' : state.isReadOnly && 'readOnly', state.me.nodes,
+    ], (kind, nodes) => {
+        node.hidden = !kind;
+        if (!kind) return;
+        const links = otherNodes(nodes).map(nodeLink);
+        node.replaceChildren(icon('warn'),
+            h('p', h('strong', t(`outage.title.${kind}`)), ' ', t(`outage.text.${kind}`)),
+            links.length ? h('p.nodes', t('outage.otherNodes'), links) : '');
+    });
+    return { node, draw };
+}
+
+/** A link that takes the sign-in and the drafts along, if its node responds. */
+function nodeLink(url) {
+    const { host } = new URL(url);
+    return h('a', {
+        href: `${url}/`,
+        onclick: async (event) => {
+            if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+            event.preventDefault();
+            if (await readiness(url)) leaveFor(url);
+            else inform(t('outage.noResponse', { host }), { detail: t('outage.tryAnother') });
+        },
+    }, host);
+}

@@ -1,0 +1,145 @@
+// Keeps unsent text in localStorage, one entry per session, for the account that wrote it.
+
+import { newKey } from '../lib/api.js';
+import { settle } from './load.js';
+import { aboutOf, changed, isErased, session, state, talk, watch } from './store.js';
+
+const OWNER = 'drafts.owner';
+const PREFIX = 'draft.';
+const SAVE_DELAY = 300;
+/** A stored draft expires after the longest possible sign-in. */
+const LIFETIME = 7 * 86_400_000;
+
+/** The account whose drafts this tab stores, or null. */
+let owner = null;
+/** Each session's draft as this tab last read or wrote it. A tab writes only its own changes. */
+const known = new Map();
+/** The conversations of an expired sign-in. Their attached files exist only in memory. */
+let held = null;
+let timer = null;
+
+/** A conversation's unsent content as plain data, or null if it has none. */
+function draftOf(one) {
+    const { id, draft, draftEntities, replyTo } = one;
+    const about = aboutOf(one);
+    const pending = one.pending.filter((each) => each.state !== 'accepted').map((each) => {
+        const { text, entities, confirm, at, after } = each;
+        // The cluster remembers a refusal under its key, so a retry needs another.
+        if (each.state === 'refused') each.retryKey ??= newKey();
+        const key = each.retryKey ?? each.key;
+        return { key, text, entities, replyTo: each.replyTo, confirm, at, after };
+    });
+    if (!draft && !about && !replyTo && !pending.length) return null;
+    if (session(id) && isErased(session(id))) return null;
+    return { draft, draftEntities, about, replyTo, pending };
+}
+
+/** This tab's drafts, as [session ID, draft]. */
+export const drafts = () => [...state.talks.values()].map((one) => [one.id, draftOf(one)])
+    .filter(([, draft]) => draft);
+
+/** Puts a draft into its conversation, and checks whether its unconfirmed messages arrived. */
+export function restoreDraft(id, { draft, draftEntities, about, replyTo, pending }) {
+    const one = Object.assign(talk(id), {
+        draft: draft ?? '', draftEntities: draftEntities ?? [], about: about ?? '',
+        replyTo: replyTo ?? null,
+    });
+    if (!pending?.length) return;
+    one.pending = pending.map((each) => ({ ...each, state: 'unknown' }));
+    settle(one);
+}
+
+const storedKeys = () => Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
+
+function parse(text) {
+    try {
+        const { at, draft } = JSON.parse(text);
+        return Date.now() - at < LIFETIME ? draft : null;
+    } catch {
+        return null;
+    }
+}
+
+/** Restores the drafts of the agent who has signed in, and deletes those of anybody else. */
+export function openDrafts() {
+    const account = `${state.me.agent.id} ${state.me.agent.login}`;
+    if (localStorage.getItem(OWNER) !== account) deleteDrafts();
+    localStorage.setItem(OWNER, account);
+    owner = account;
+    known.clear();
+    for (const key of storedKeys()) {
+        const [id, draft] = [key.slice(PREFIX.length), parse(localStorage.getItem(key))];
+        if (draft) {
+            restoreDraft(id, draft);
+            known.set(id, JSON.stringify(draftOf(talk(id))));
+        } else localStorage.removeItem(key);
+    }
+    if (held?.owner === owner) {
+        for (const { id, files } of held.talks) talk(id).files = files;
+    }
+    held = null;
+}
+
+/** Stores the drafts for the agent's next sign-in, and stops storing. */
+export function closeDrafts() {
+    save();
+    held = { owner, talks: [...state.talks.values()].filter((one) => one.files.length) };
+    owner = null;
+}
+
+/** Deletes all drafts from the browser, and stops storing. */
+export function deleteDrafts() {
+    for (const key of [...storedKeys(), OWNER]) localStorage.removeItem(key);
+    owner = null;
+    held = null;
+}
+
+/** Deletes drafts that have gone to another node. Left here, they would return once sent. */
+export function releaseDrafts(ids) {
+    save();
+    for (const id of ids) localStorage.removeItem(PREFIX + id);
+}
+
+function save() {
+    clearTimeout(timer);
+    timer = null;
+    // The agent may have signed out in another tab.
+    if (!owner || localStorage.getItem(OWNER) !== owner) return;
+    const current = new Map(drafts());
+    for (const id of known.keys()) {
+        if (current.has(id)) continue;
+        known.delete(id);
+        localStorage.removeItem(PREFIX + id);
+    }
+    for (const [id, draft] of current) {
+        const text = JSON.stringify(draft);
+        if (known.get(id) === text) continue;
+        try {
+            localStorage.setItem(PREFIX + id, JSON.stringify({ at: Date.now(), draft }));
+            known.set(id, text);
+        } catch {} // The storage is full. The draft stays in memory, and the next save retries.
+    }
+}
+
+function saveSoon() {
+    timer ??= setTimeout(save, SAVE_DELAY);
+}
+
+/** Follows another tab's edit, except in the open conversation, whose editor has its own copy. */
+function follow({ key, newValue }) {
+    if (!owner || !key?.startsWith(PREFIX)) return;
+    const id = key.slice(PREFIX.length);
+    if (id === state.route.id) return;
+    // The other tab is still sending its unconfirmed messages.
+    restoreDraft(id, { ...parse(newValue), pending: [] });
+    const draft = draftOf(talk(id));
+    if (draft) known.set(id, JSON.stringify(draft));
+    else known.delete(id);
+    changed();
+}
+
+watch(saveSoon);
+for (const type of ['input', 'keyup', 'click']) addEventListener(type, saveSoon, true);
+addEventListener('pagehide', save);
+document.addEventListener('visibilitychange', save);
+addEventListener('storage', follow);

@@ -1,0 +1,163 @@
+// Notifies the agent of new sessions, transfers and messages by sound, toast and desktop
+// notification.
+
+import { get } from '../lib/api.js';
+import { t } from '../lib/i18n.js';
+import { toast } from '../lib/notice.js';
+import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
+import { EVENTS, choice } from '../lib/theme.js';
+import { changed, manages, project, state, watch } from './store.js';
+
+/** Events closer together than this many milliseconds share one notification. */
+const BURST = 3_000;
+/** In a burst, only this many assignments are looked up to find their cause. */
+const MAX_LOOKUPS = 4;
+/** Keys in localStorage: the time of any tab's last sound, and the focused tab's open session. */
+const LAST_SOUND = 'notifications.lastSound';
+const READING = 'notifications.reading';
+
+/** The current notification of each visual channel: { events by session, at, close }. */
+const bursts = { toast: null, desktop: null };
+let lookups = 0;
+/** The open session's ID, or '' for none, while this tab has the focus. Otherwise null. */
+let reading = null;
+
+const wants = (event, channel) => choice(`${event}-${channel}`) === 'yes';
+
+/** The events that can occur for this agent. */
+export const ownEvents = () => EVENTS.filter((event) => event !== 'alerted' || manages());
+
+/** 'granted', 'denied', 'default' or 'unsupported'. */
+export const permission = () => (globalThis.Notification && isSecureContext
+    ? Notification.permission : 'unsupported');
+
+/** The channels that the agent has switched on and the browser blocks. */
+export function blockedChannels() {
+    return [isSoundBlocked() && 'sound', permission() !== 'granted' && 'desktop']
+        .filter((channel) => channel && ownEvents().some((event) => wants(event, channel)));
+}
+
+/** Asks the browser for permission to show desktop notifications. */
+export async function askPermission() {
+    if (permission() === 'default') await Notification.requestPermission();
+    changed();
+}
+
+/** Handles an event from `whenArrived`. */
+export async function notify(kind, session) {
+    const isRead = () => [reading, localStorage.getItem(READING)].includes(session.id);
+    if (!state.me || isRead()) return;
+    const event = kind === 'assigned' ? await causeOf(session) : kind;
+    if (!state.me || !EVENTS.includes(event) || isRead()) return;
+    if (wants(event, 'sound')) soundOnce(event);
+    if (wants(event, 'toast') && !document.hidden) add('toast', event, session);
+    const isElsewhere = reading === null && localStorage.getItem(READING) === null;
+    if (wants(event, 'desktop') && isElsewhere) add('desktop', event, session);
+}
+
+/** The event behind an assignment, or null if the agent took the session themselves. */
+async function causeOf({ id }) {
+    if (lookups >= MAX_LOOKUPS) return 'assigned';
+    lookups += 1;
+    const cause = await get(`/sessions/${id}`).then(({ data }) => data.decision?.cause, () => null);
+    lookups -= 1;
+    if (cause === 'claim' || cause === 'reopenByHand') return null;
+    return cause === 'transfer' ? 'transferred' : 'assigned';
+}
+
+/** Plays a sound unless any tab has just played one. */
+async function soundOnce(event) {
+    const playIfDue = () => {
+        if (Math.abs(Date.now() - Number(localStorage.getItem(LAST_SOUND))) < BURST) return null;
+        localStorage.setItem(LAST_SOUND, Date.now());
+        return play(event);
+    };
+    if (!await canPlay()) return;
+    // The lock covers the time until other tabs see the stored value. It needs HTTPS or localhost.
+    if (!navigator.locks) playIfDue();
+    else navigator.locks.request('sound', { ifAvailable: true }, (lock) => lock && playIfDue());
+}
+
+/** Adds an event to a channel's current notification, or starts a new one. */
+function add(channel, event, session) {
+    const last = bursts[channel];
+    const isBurst = last && Date.now() - last.at < BURST;
+    const events = isBurst ? last.events : new Map();
+    // A session's first message belongs to its assignment.
+    if (event !== 'message' || !events.has(session.id)) events.set(session.id, event);
+    last?.close();
+    const { name } = session.customer;
+    const area = [...events.values()].every((each) => each === 'alerted') ? 'alerted' : 'mine';
+    const close = SHOW[channel](events.size > 1
+        ? {
+            title: t('notify.several', { count: events.size }),
+            body: t('notify.latest', { name }), hash: `#/${area}`,
+        }
+        : {
+            title: t(`notify.title.${events.get(session.id)}`, { name }),
+            body: session.lastMessage?.text || project(session.project).name,
+            hash: `#/${area}/${session.id}`,
+        });
+    bursts[channel] = { events, at: Date.now(), close };
+}
+
+/** Each shows a notification and returns the function that closes it. */
+const SHOW = {
+    toast({ title, body, hash }) {
+        const run = () => { location.hash = hash; };
+        return toast(title, { detail: body, action: hash && { name: t('notify.view'), run } });
+    },
+    desktop({ title, body, hash }) {
+        if (permission() !== 'granted') return () => {};
+        try {
+            // With one tag, the notifications of several tabs replace each other.
+            const note = new Notification(title, {
+                body, tag: 'roundhouse', icon: '/assets/icon.svg', silent: true,
+            });
+            note.addEventListener('click', () => {
+                window.focus();
+                if (hash) location.hash = hash;
+                note.close();
+            });
+            return () => note.close();
+        } catch {
+            // Mobile browsers show notifications only from a service worker.
+            return () => {};
+        }
+    },
+};
+
+/** Shows a sample on every channel that is switched on for any event. */
+export async function testNotifications() {
+    const isOn = (channel) => ownEvents().some((event) => wants(event, channel));
+    const sample = { title: t('notify.test.title'), body: t('notify.test.body') };
+    if (isOn('toast')) SHOW.toast(sample);
+    if (isOn('sound')) canPlay().then((can) => can && play('assigned'));
+    if (!isOn('desktop')) return;
+    await askPermission();
+    SHOW.desktop(sample);
+}
+
+/** Tells the other tabs what this one shows, and closes notifications that are out of date. */
+function noteReading({ type } = {}) {
+    const isFocused = state.me && type !== 'pagehide' && !document.hidden && document.hasFocus();
+    const now = isFocused ? state.route.id ?? '' : null;
+    if (now !== reading) {
+        if (now !== null) localStorage.setItem(READING, now);
+        else if (localStorage.getItem(READING) === reading) localStorage.removeItem(READING);
+        reading = now;
+    }
+    for (const [channel, burst] of Object.entries(bursts)) {
+        if (!burst || (state.me && !burst.events.has(reading))) continue;
+        burst.close();
+        bursts[channel] = null;
+    }
+}
+
+watch(noteReading);
+for (const type of ['focus', 'blur', 'pagehide']) addEventListener(type, noteReading);
+document.addEventListener('visibilitychange', noteReading);
+// The agent may return from the browser's site settings.
+addEventListener('focus', changed);
+watchSound(changed);
+changed();

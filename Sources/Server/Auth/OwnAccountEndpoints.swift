@@ -1,0 +1,102 @@
+import APIModels
+import HTTP
+import HTTPService
+import NodeRuntime
+import Routing
+import Wire
+
+/// The caller's own routing status and console preferences.
+extension APIServer {
+    func addOwnAccountRoutes(_ routes: inout Router) {
+        api(.get, "/api/v1/me/status", &routes) { server, call throws(Problem) in
+            try server.respondOwnStatus(call)
+        }
+        api(.put, "/api/v1/me/preferences", &routes) { server, call throws(Problem) in
+            try server.setPreferences(call)
+        }
+    }
+
+    /// The caller's preferences; nil below feature level 3 and for an API token.
+    func preferences(of caller: Caller) -> [String: String]? {
+        guard node.level >= .third, caller.scopes == nil else { return nil }
+        let pairs = state.preferences(of: caller.agent).map { ($0.name.string, $0.value.string) }
+        return Dictionary(pairs) { first, _ in first }
+    }
+
+    private func setPreferences(_ call: APICall) throws(Problem) {
+        guard call.caller.scopes == nil else { throw .needsScope }
+        guard node.level >= .third else { throw .needsLevel }
+        let given = try call.body(API.Preferences.self).preferences
+        let changes = given.prefix(AccountPreference.maxCount).map {
+            AccountPreference(name: Text($0.key), value: Text($0.value))
+        }
+        let invalid = Problem.invalid(
+            "The field preferences is over its limits: an account has at most "
+                + "\(AccountPreference.maxCount) preferences, with names of 1 to "
+                + "\(AccountPreference.maxBytes) bytes and values of at most that length.")
+        guard changes.count == given.count, changes.allSatisfy(\.isValid) else { throw invalid }
+        call.submit(
+            .setPreferences(call.caller.agent, changes.sorted { $0.name < $1.name }),
+            refused: { _ in invalid },
+            done: { [self] _ in
+                call.respond(API.Preferences(preferences: preferences(of: call.caller) ?? [:]))
+            })
+    }
+
+    private func respondOwnStatus(_ call: APICall) throws(Problem) {
+        let id = call.caller.agent
+        guard let agent = state.agent(id) else { throw .notSignedIn }
+        let status = API.OwnStatus(open: state.openCount(of: id), openLimit: agent.openLimit)
+        let projects = state.memberships(of: id).filter {
+            !state.permissions(of: id, in: $0).isEmpty
+        }
+        call.respond(status, filling: "projects", with: projects) { [self] in
+            API.OwnStatus.InProject(
+                $0, state.availability(of: id, in: $0, at: logTime),
+                hoursKnownUntil: state.openTimes(of: $0)?.end)
+        }
+    }
+}
+
+extension API {
+    /// The request and the response of `PUT /api/v1/me/preferences`.
+    struct Preferences: Codable {
+        var preferences: [String: String]
+    }
+
+    /// `GET /api/v1/me/status`.
+    struct OwnStatus: Encodable {
+        var open: Int
+        var openLimit: UInt32
+        var projects: [InProject] = []
+
+        struct InProject: Encodable {
+            var id: String
+            var reasons: [String]
+            var assignsOffline = false
+            var open: UInt32?
+            var openLimit: UInt32?
+            var rateLimitedUntil: String?
+            var opensAt: String?
+
+            /// `availability` is nil if the agent left the project during a long response.
+            init(_ project: ProjectID, _ availability: Availability?, hoursKnownUntil: LogTime?) {
+                id = "\(project)"
+                let codes = availability?.candidate.reasons ?? .cannotReply
+                reasons = codes.views.map(\.code)
+                guard let availability else { return }
+                if availability.isClaimOnly { reasons.append("claimOnly") }
+                if availability.heldUntil != nil { reasons.append("outsideHours") }
+                assignsOffline = availability.assignsOffline
+                if availability.heldUntil != hoursKnownUntil {
+                    opensAt = availability.heldUntil?.text
+                }
+                rateLimitedUntil = availability.candidate.rateLimitedUntil?.text
+                if codes.contains(.atCapacity) {
+                    open = availability.candidate.open
+                    openLimit = availability.candidate.openLimit
+                }
+            }
+        }
+    }
+}

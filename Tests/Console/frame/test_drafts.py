@@ -1,0 +1,79 @@
+"""Unsent text survives the page and belongs to the account."""
+
+import pytest
+from playwright.sync_api import expect
+from steps import open_session, send, style
+
+REPLY = ".composer textarea"
+STORED = "JSON.stringify(localStorage).includes('half a thought')"
+
+
+@pytest.fixture
+def desk(office):
+    """Ana's page with a draft."""
+    office.add_agent("Ana")
+    office.add_agent("Mia", permissions=("view", "reply", "manage"))
+    page = office.desk_of("Ana")
+    office.customer_writes("Marta Kowalska", "Where is my parcel?")
+    open_session(page, "Marta Kowalska")
+    page.locator(REPLY).fill("half a thought")
+    return page
+
+
+def sign_in(office, page, name):
+    office.sign_in(page, office.agents[name], f"{office.agents[name]}-password")
+    expect(page.locator(".message.theirs")).to_have_count(1)
+
+
+def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
+    desk.locator(".panel textarea").fill("Likes tea")
+    message = desk.locator(".message.theirs")
+    message.hover()
+    message.get_by_role("button", name="Reply").click()
+    style(desk.locator(REPLY), "thought", "Control+b")
+    desk.reload()
+    expect(desk.locator(REPLY)).to_have_value("half a thought")
+    desk.locator(REPLY).press("End")
+    desk.keyboard.type("!")
+    page, url = desk.context.new_page(), desk.url
+    with desk.expect_event("close"):
+        desk.close(run_before_unload=True)
+    page.goto(url)
+    expect(page.locator(REPLY)).to_have_value("half a thought!")
+    expect(page.get_by_role("group", name="Preview").locator("strong")).to_contain_text("thought")
+    expect(page.locator(".composer")).to_contain_text("In reply to: Where is my parcel?")
+    expect(page.locator(".panel textarea")).to_have_value("Likes tea")
+    send(page, "A whole thought")
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+    page.reload()
+    expect(page.locator(".message.ours")).to_have_count(1)
+    expect(page.locator(REPLY)).to_have_value("")
+
+
+def test_an_ended_sign_in_keeps_the_draft_for_its_agent_only(desk, office):
+    def expire():
+        desk.context.clear_cookies()
+        desk.evaluate("dispatchEvent(new HashChangeEvent('hashchange'))")
+        expect(desk.get_by_text("Your sign-in has ended")).to_be_visible()
+
+    expire()
+    sign_in(office, desk, "Ana")
+    expect(desk.locator(REPLY)).to_have_value("half a thought")
+    expire()
+    sign_in(office, desk, "Mia")
+    expect(desk.locator(REPLY)).to_have_value("")
+    assert not desk.evaluate(STORED)
+
+
+def test_signing_out_deletes_the_drafts_of_all_tabs(desk, office):
+    desk.wait_for_function(f"() => {STORED}")
+    tab = desk.context.new_page()
+    tab.goto(desk.url)
+    expect(tab.locator(REPLY)).to_have_value("half a thought")
+    expect(tab.locator(".belief")).to_have_text("Online")
+    desk.get_by_role("button", name="settings and sign-out").click()
+    desk.get_by_role("button", name="Sign out").click()
+    expect(desk.get_by_text("You are signed out.")).to_be_visible()
+    sign_in(office, tab, "Ana")
+    expect(tab.locator(REPLY)).to_have_value("")
+    assert not tab.evaluate(STORED)

@@ -1,0 +1,55 @@
+"""The sidebar, the loading of pages and who may open them."""
+
+from accessibility import violations
+from playwright.sync_api import expect
+
+
+def test_pages_are_loaded_when_opened_and_say_when_they_are_not(office):
+    page = office.desk_of_admin()
+    loaded = page.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+    assert [name.split("/assets/")[1] for name in loaded if "/admin/" in name] == ["admin/pages.js"]
+    page.route("**/assets/admin/projects/projects.js", lambda route: route.abort(), times=1)
+    page.get_by_role("navigation", name="Main").get_by_role("link", name="Projects").click()
+    expect(page.locator(".trouble")).to_contain_text("This page did not load")
+    page.get_by_role("button", name="Try again").click()
+    expect(page.get_by_role("heading", name="Projects", level=1)).to_be_visible()
+    expect(page).to_have_title("Projects · Roundhouse")
+    page.evaluate("location.hash = '#/admin/constructor'")
+    expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
+
+
+def test_the_navigation_and_the_open_page_follow_permissions(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", at="#/admin/projects")
+    links = page.get_by_role("navigation", name="Main").get_by_role("link")
+    denied = page.get_by_role("heading", name="You do not have access to this page")
+    expect(links).to_have_text(["Inbox0", "My notes"])
+    expect(denied).to_be_visible()
+    assert violations(page) == []
+
+    def permit(*permissions):
+        office.members[0]["permissions"] = permissions
+        office.admin.put(f"/api/v1/projects/{office.project}/members", office.members)
+
+    permit("reply", "manage")
+    expect(page.get_by_role("heading", name="Projects", level=1)).to_be_visible()
+    expect(links.filter(has_text="Live board")).to_be_visible()
+    expect(links.filter(has_text="Cluster")).to_have_count(0)
+    permit("reply")
+    expect(denied).to_be_visible()
+    expect(links).to_have_count(2)
+    office.customer_writes("Marta Kowalska", "Hello")
+    expect(links.first).to_have_accessible_name("Inbox 1")
+
+
+def test_a_phone_has_a_drawer_and_shows_the_status(office):
+    page = office.desk_of_admin(width=390, height=844, at="#/admin/account")
+    drawer = page.get_by_role("navigation", name="Main")
+    expect(drawer).to_be_hidden()
+    page.get_by_role("button", name="Open navigation").click()
+    assert violations(page) == []
+    drawer.get_by_role("link", name="Agents").click()
+    expect(drawer).to_be_hidden()
+    expect(page.get_by_role("heading", name="Agents", level=1)).to_be_visible()
+    expect(page.locator(".belief")).to_have_text("No project")
+    expect(page.get_by_role("button", name="settings and sign-out")).to_be_in_viewport(ratio=1)
