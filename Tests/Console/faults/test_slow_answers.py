@@ -46,13 +46,14 @@ def test_canned_replies_are_offered_for_the_session_that_asked(desk, office):
 def test_of_two_searches_the_second_is_shown(desk, office):
     office.customer_writes("Third One", "Goodbye")
     until(desk, "the message is indexed",
-          lambda: office.admin.get("/api/v1/search", q="Goodbye")["items"])
+          lambda: office.admin.get("/api/v1/search", text="Goodbye")["items"])
     let_go = hold(desk, re.compile(r"/search\?"))
     for words in ("Hello", "Goodbye"):
         with desk.expect_request(re.compile(rf"/search\?.*{words}")):
             desk.get_by_label("Search customers and messages").fill(words)
     let_go()
-    expect(desk.locator(".list mark")).to_have_text(["Goodbye"])
+    expect(desk.locator(".search-results")).to_contain_text("Third One")
+    expect(desk.locator(".search-results")).not_to_contain_text("First One")
 
 
 def test_a_late_claim_does_not_lead_away_from_another_session(desk, office):
