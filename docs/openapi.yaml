@@ -153,6 +153,7 @@ paths:
           permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when
           more than 20,000 changes are waiting for this connection.
         - `signedOut`: The sign-in has ended. The node then closes the connection.
+        - `pong`: The response to a `ping`.
 
         The client can send these types:
 
@@ -162,6 +163,7 @@ paths:
           the value grows. A visible tab that has not displayed an assignment for 60 seconds is stale and no longer
           makes its agent eligible for new sessions.
         - `away` (`away`): Sets the caller's away status.
+        - `ping`: Asks for a `pong`. Browsers cannot send the WebSocket protocol's own ping.
       parameters:
         - name: after
           in: query
@@ -229,6 +231,57 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/me/preferences:
+    put:
+      operationId: setPreferences
+      tags: [sessions]
+      summary: Change the current agent's console preferences
+      description: >-
+        Sets the given preferences and keeps the others. An empty value removes a preference. Requires feature level 3.
+        Not available to API tokens, and not recorded in the audit log.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Preferences'}}}
+      responses:
+        '200':
+          description: All preferences of the account.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Preferences'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/status:
+    get:
+      operationId: ownStatus
+      tags: [sessions]
+      summary: Retrieve the current agent's routing status
+      description: Returns whether each of the caller's projects would assign a new session to the caller now.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The caller's load, and the status in each project that the caller is a member of.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OwnStatus'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
@@ -3459,6 +3512,47 @@ components:
         hasLocalFiles:
           type: boolean
           description: Whether the node reads files from a Bot API server in local mode, without the 20 MB limit.
+        preferences:
+          type: object
+          additionalProperties: {type: string}
+          description: The account's console preferences. Absent below feature level 3 and for an API token.
+
+    Preferences:
+      type: object
+      required: [preferences]
+      properties:
+        preferences:
+          type: object
+          maxProperties: 64
+          additionalProperties: {type: string, maxLength: 64}
+          description: Values by name. An account has at most 64. A name or a value has at most 64 bytes.
+
+    OwnStatus:
+      type: object
+      required: [open, openLimit, projects]
+      properties:
+        open: {type: integer, description: The caller's open sessions in all projects.}
+        openLimit: {type: integer, description: The account's limit of open sessions. 0 is unlimited.}
+        projects:
+          type: array
+          items:
+            type: object
+            required: [id, reasons, assignsOffline]
+            properties:
+              id: {$ref: '#/components/schemas/ID'}
+              reasons:
+                type: array
+                items: {type: string}
+                description: >-
+                  Why a new session without a pool would not be assigned to the caller: codes of `Reason`, `claimOnly`
+                  or `outsideHours`. Empty if the caller is eligible.
+              assignsOffline:
+                type: boolean
+                description: Whether the project assigns sessions to absent agents when no agent is online.
+              open: {type: integer, description: With `atCapacity`. The open sessions that count towards the limit.}
+              openLimit: {type: integer, description: With `atCapacity`. The limit of the account or the project.}
+              rateLimitedUntil: {type: string, format: date-time, description: With `rateLimited`.}
+              opensAt: {type: string, format: date-time, description: With `outsideHours`. Absent if no opening is known.}
 
     OwnProject:
       type: object

@@ -32,6 +32,7 @@ package enum LiveMessage {
     }
 
     package static let refresh = JSON.encode(Message(type: "refresh"))
+    package static let pong = JSON.encode(Message(type: "pong"))
     package static let signedOut = JSON.encode(Message(type: "signedOut"))
 
     package static func hello(index: LogIndex, node: NodeID) -> [UInt8] {

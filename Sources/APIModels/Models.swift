@@ -44,6 +44,8 @@ package enum API {
         var index: String
         /// Whether this node reads files from a local Bot API server, without the 20 MB limit.
         package var hasLocalFiles = false
+        /// Console preferences; absent below feature level 3 and for an API token.
+        package var preferences: [String: String]?
         struct Own: Encodable {
             var id: String
             var login: String

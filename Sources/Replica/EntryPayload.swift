@@ -109,7 +109,8 @@ extension Command {
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles: true
         case .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createLink, .updateLink, .renewLeases,
-            .closeConnections, .setAway, .reply, .claim, .transfer, .giveBack, .complete, .reopen,
+            .closeConnections, .setAway, .setPreferences, .reply, .claim, .transfer, .giveBack,
+            .complete, .reopen,
             .startSending, .finishSending, .resend, .forceOffline,
             .createPool, .updatePool, .removePool, .takeOver, .bar, .resolveHours, .createToken,
             .revokeToken, .addNote, .addRemark, .setTags, .setDeskBook, .makeLink,

@@ -26,6 +26,7 @@ extension APIServer {
             try server.signOut(call)
         }
         addMoveRoutes(&routes)
+        addOwnAccountRoutes(&routes)
         routes.add(.get, "/api/v1/live") { [unowned self] exchange, _ in openLive(exchange) }
         addSessionRoutes(&routes)
         addFileRoutes(&routes)

@@ -21,6 +21,7 @@ QUICK_LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
 
 
 def pytest_configure(config):
+    config.addinivalue_line("markers", "alone: measures time, so nothing runs beside it")
     if not (config.option.collectonly or config.option.help):
         builds.update("roundhouse", "telegram-standin")
     config.pluginmanager.import_plugin("browsers")

@@ -112,6 +112,7 @@ package final class LiveHub {
 
     private func took(_ text: [UInt8], from console: LiveConsole) {
         guard let json = try? JSONValue.parse(text) else { return }
+        if json["type"]?.string == "ping" { return console.socket.send(LiveMessage.pong) }
         // A message may submit a command, and the node's queue of commands is shared.
         guard let ticket = console.requests.take(for: .account(console.caller.agent)) else {
             return console.socket.close(code: 1013, reason: "too many messages in progress")

@@ -97,7 +97,8 @@ extension Command {
         case .raiseLevel: Audited(by: nil, act: .raisedLevel, subject: .cluster)
         case .through(_, let command), .ifUnchanged(_, let command): command.audited
         case .advance, .signIn, .signOut, .update, .clicks, .renewLeases, .closeConnections,
-            .setAway, .reply, .claim, .transfer, .giveBack, .takeOver, .bar, .resolveHours,
+            .setAway, .setPreferences, .reply, .claim, .transfer, .giveBack, .takeOver, .bar,
+            .resolveHours,
             .complete, .reopen, .beginEpoch, .startSending, .finishSending, .resend, .addNote,
             .addRemark, .setTags, .tellURL, .moderatedReply, .refuseReply, .pingHook,
             .passOverDelivery, .finishDeliveries, .moveSignIn, .eraseSession, .finishErasure,

@@ -3,6 +3,7 @@ extension Command {
     public var actor: AgentID? {
         switch self {
         case .signIn(let by, _, _, _, _), .signOut(let by, _), .setAway(let by, _),
+            .setPreferences(let by, _),
             .reply(_, let by, _), .claim(_, let by, _), .transfer(_, let by, _, _, _, _),
             .giveBack(_, let by, _), .takeOver(_, let by, _), .bar(_, _, let by, _, _),
             .complete(_, let by, _), .reopen(_, let by, _), .resend(_, let by),

@@ -68,6 +68,7 @@ enum CommandTag: UInt8, CaseIterable {
     case reviseQueued = 122
     case ifUnchanged = 130
     case moveSignIn = 131
+    case setPreferences = 160
     case signInFromNetwork = 132
     case createAgentWithKey = 133
     case replyWithFile = 140
@@ -127,6 +128,7 @@ extension Command {
             writer.put(.barSeen, user, id, by, isBarred, version)
         case .closeConnections(let node, let incarnation, let numbers):
             writer.put(.closeConnections, node, incarnation, numbers)
+        case .setPreferences(let id, let changes): writer.put(.setPreferences, id, changes)
         case .setAway(let id, let isAway): writer.put(.setAway, id, isAway)
         case .reply(let id, let by, let text): writer.put(.reply, id, by, text)
         case .claim(let id, let by, let version): writer.put(.claim, id, by, version)
@@ -243,6 +245,7 @@ extension Command: Coded {
         case .clicks: self = .clicks(try r.take())
         case .closeConnections:
             self = .closeConnections(node: try r.take(), incarnation: try r.take(), try r.take())
+        case .setPreferences: self = .setPreferences(try r.take(), try r.take())
         case .setAway: self = .setAway(try r.take(), try r.take())
         case .reply: self = .reply(try r.take(), by: try r.take(), text: try r.take())
         case .claim: self = .claim(try r.take(), by: try r.take(), version: try r.take())

@@ -171,6 +171,8 @@ public enum Command: Hashable, Sendable {
     /// A browser goes on at another address: its sign-in has another cookie from here on, and the
     /// old one counts no more. Both are SHA-256.
     case moveSignIn(from: [UInt8], to: [UInt8])
+    /// Changes some of an account's console preferences.
+    case setPreferences(AgentID, [AccountPreference])
 }
 
 /// Fields of an agent to change; nil leaves a field as it is.

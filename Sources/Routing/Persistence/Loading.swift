@@ -47,6 +47,8 @@ extension RoutingState {
             records.moderation[ProjectID(major)] = try Moderation(alone: value)
         case .audit: try trail.load(major, value)
         case .tags: records.tags[SessionID(major)] = try [Text](alone: value)
+        case .preferences:
+            records.preferences[AgentID(major)] = try [AccountPreference](alone: value)
         case .waits: records.waits[ProjectID(major)] = try RecentWaits(alone: value)
         case .webhookPoint:
             frontDoor.points[ProjectID(major)] = try WebhookPoint(alone: value)
@@ -176,7 +178,8 @@ extension RoutingState {
             case .scalar, .project, .agent, .signIn, .session, .history, .link, .click, .outbox,
                 .presence, .request, .keyedRequest, .seenClicks, .apiToken, .note, .deskBook, .tags,
                 .waits, .webhookPoint, .nodeURL, .onlineSpan, .audit, .moderation, .hook,
-                .hookDelivery, .settingVersion, .erasure, .erasureMark, .erasureTold, .revision:
+                .hookDelivery, .settingVersion, .erasure, .erasureMark, .erasureTold, .revision,
+                .preferences:
                 preconditionFailure("a row that needs no placing")
             }
         }

@@ -96,13 +96,15 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case revision = 107
     /// When settings were changed last: (project, pool, link or agent; sort).
     case settingVersion = 112
+    /// Console preferences: (agent).
+    case preferences = 120
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
         switch self {
         case .scalar, .project, .agent, .session, .link, .outbox, .load, .pool, .goneWatch,
             .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
-            .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold:
+            .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences:
             false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
@@ -119,7 +121,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
             .moderation, .audit, .hook, .hookDelivery, .settingVersion, .erasure, .erasureMark,
-            .erasureTold:
+            .erasureTold, .preferences:
             true
         }
     }

@@ -121,6 +121,8 @@ struct DeskRecords: Equatable, Sendable {
     var books: [ProjectID: DeskBook] = [:]
     /// What is not to be said, where somebody has said so.
     var moderation: [ProjectID: Moderation] = [:]
+    /// Console preferences of the accounts that have some.
+    var preferences: [AgentID: [AccountPreference]] = [:]
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

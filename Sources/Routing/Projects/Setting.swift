@@ -66,7 +66,8 @@ extension Command {
         case .through(_, let command), .ifUnchanged(_, let command): command.setting
         // What makes a thing has nothing before it; the rest configures nothing.
         case .advance, .bootstrap, .createAgent, .signIn, .signOut, .createProject, .createPool,
-            .createLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .reply,
+            .createLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
+            .setPreferences, .reply,
             .claim, .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen,
             .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel, .resetTime,
             .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
@@ -89,7 +90,8 @@ extension Command {
         // Nothing that a customer is to read.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
-            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .claim,
+            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
+            .setPreferences, .claim,
             .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen, .beginEpoch,
             .startSending, .finishSending, .resend, .raiseLevel, .resetTime, .forceOffline,
             .createToken, .revokeToken, .addNote, .addRemark, .setTags, .setDeskBook,

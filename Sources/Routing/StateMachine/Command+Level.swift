@@ -15,6 +15,7 @@ extension Command {
         case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
+        case .setPreferences: .third
         case .signIn(_, _, _, _, let network): network == nil ? .first : .third
         case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first

@@ -151,6 +151,7 @@ public struct RoutingState: Sendable {
             renew(leases, node: node, incarnation: incarnation)
         case .closeConnections(_, let incarnation, let numbers):
             close(numbers, incarnation: incarnation)
+        case .setPreferences(let id, let changes): setPreferences(id, changes)
         case .setAway(let id, let isAway): setAway(id, isAway)
         case .reply(let id, let by, let text): reply(id, by: by, text)
         case .claim(let id, let by, let version): claim(id, by: by, version)

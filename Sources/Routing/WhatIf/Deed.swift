@@ -99,7 +99,8 @@ extension Command {
         // Nothing that is done with one session.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
-            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway, .bar,
+            .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
+            .setPreferences, .bar,
             .resolveHours, .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel,
             .resetTime, .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
             .setDeskBook, .setModeration, .moderatedReply, .formattedReply, .answer, .revise,

@@ -7,7 +7,8 @@ public struct JournalBase: Sendable {
     public static let tables: [RowTable] = RowTable.allCases.filter { table in
         switch table {
         case .history, .click, .note, .tags, .apiToken, .webhookPoint, .nodeURL, .onlineSpan,
-            .audit, .moderation, .hook, .hookDelivery, .erasureMark, .erasureTold, .revision:
+            .audit, .moderation, .preferences, .hook, .hookDelivery, .erasureMark, .erasureTold,
+            .revision:
             false
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
@@ -30,7 +31,8 @@ public struct JournalBase: Sendable {
     ) throws(WireError) -> [UInt8]? {
         switch table {
         case .history, .click, .note, .tags, .apiToken, .webhookPoint, .nodeURL, .onlineSpan,
-            .audit, .moderation, .hook, .hookDelivery, .erasureMark, .erasureTold, .revision:
+            .audit, .moderation, .preferences, .hook, .hookDelivery, .erasureMark, .erasureTold,
+            .revision:
             return nil
         case .scalar, .cursor, .seenUpdates, .presence, .request, .customer, .load, .seenClicks,
             .keyedRequest, .replyWatch, .goneWatch, .openTimes, .waits, .settingVersion, .erasure:

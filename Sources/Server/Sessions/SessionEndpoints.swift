@@ -92,6 +92,7 @@ extension APIServer {
                 at: logTime)
         else { return call.respond(Problem.notSignedIn) }
         me.hasLocalFiles = configuration.telegram.filesDirectory != nil
+        me.preferences = preferences(of: call.caller)
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)
         call.respond(me, filling: "projects", with: projects) { [self] in

@@ -69,7 +69,14 @@ def live(world: World, op: Operation) -> None:
     op.measure("over: a longer message", lambda: connect(HEAD_BYTES + 64), [1009])
 
 
-@case("me", "setAway")
+@case("setPreferences")
+def set_preferences(world: World, op: Operation) -> None:
+    full = {f"{number:064}": "v" * 64 for number in range(64)}
+    op.worst("64 preferences of 64 bytes", body={"preferences": full}, caller=world.browser())
+    op.over("65 preferences", body={"preferences": {**full, "more": "v"}}, caller=world.browser())
+
+
+@case("me", "setAway", "ownStatus")
 def me(world: World, op: Operation) -> None:
     world.prepare("projects")
     op.worst("20 projects of 1,000 members", body={"away": False})

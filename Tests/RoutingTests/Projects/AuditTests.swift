@@ -213,7 +213,8 @@ import Wire
     @Test func `Every kind of command is in the table, or is no configuration`() {
         let others: Set<CommandTag> = [
             .advance, .signIn, .signOut, .update, .clicks, .clicksWithFingerprints, .renewLeases,
-            .closeConnections, .setAway, .reply, .claim, .transfer, .giveBack, .takeOver, .bar,
+            .closeConnections, .setAway, .setPreferences, .reply, .claim, .transfer, .giveBack,
+            .takeOver, .bar,
             .resolveHours, .complete, .reopen, .beginEpoch, .startSending, .finishSending, .resend,
             .addNote, .addRemark, .setTags, .tellURL, .moderatedReply, .refuseReply,
             .pingHook, .passOverDelivery, .finishDeliveries, .moveSignIn, .eraseSession,

@@ -88,6 +88,10 @@ struct RandomWorld {
         case 17: randomAgentChange()
         case 18: signIn(dice.pick(agents))
         case 19 where dice.once(in: 4): signOut(dice.pick(agents))
+        case 19 where isNewest && dice.once(in: 4):
+            .setPreferences(
+                dice.pick(agents),
+                [AccountPreference(name: "theme", value: dice.once(in: 2) ? "dark" : "")])
         case 20: .setAway(dice.pick(agents), dice.once(in: 4))
         case 21...25: .renewLeases(node: 1, incarnation: 11, randomLeases())
         case 26:

@@ -98,11 +98,14 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + intake
+            ] + intake + [preferences]
     }
 
     private static let createAgentWithKey = Command.createAgent(
         by: nil, login: "k", name: "", passwordHash: "", isAdmin: false, loginKey: 5)
+
+    private static let preferences = Command.setPreferences(
+        AgentID(2), [AccountPreference(name: "a", value: "b")])
 
     private static let intake: [Command] = [
         .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),

@@ -1,5 +1,7 @@
 // Translation. Every text comes from the catalogue of one language, `locales/<code>.json`.
 
+import { choice } from './theme.js';
+
 /** The languages, each under its own name. */
 export const LANGUAGES = { en: 'English', zh: '简体中文' };
 
@@ -11,7 +13,7 @@ export function browserLanguage() {
     return codes.find((code) => Object.hasOwn(LANGUAGES, code)) ?? 'en';
 }
 
-const stored = localStorage.getItem('language');
+const stored = choice('language');
 
 /** The language of this page. A change takes effect when the page is loaded again. */
 export const language = Object.hasOwn(LANGUAGES, stored ?? '') ? stored : browserLanguage();
