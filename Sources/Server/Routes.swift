@@ -30,6 +30,7 @@ extension APIServer {
         api(.post, "/api/v1/bots/check", &routes) { server, call throws(Problem) in
             try server.checkBot(call)
         }
+        addOwnAccountRoutes(&routes)
         routes.add(.get, "/api/v1/live") { [unowned self] exchange, _ in openLive(exchange) }
         addSessionRoutes(&routes)
         addFileRoutes(&routes)
