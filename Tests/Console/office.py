@@ -13,7 +13,7 @@ FAULTS = ("Content Security Policy", "missing translation")
 class Office:
     """`admin` is the administrator's API client, `project` the first project's ID."""
 
-    def __init__(self, cluster, standin, chromium, run):
+    def __init__(self, cluster, standin, chromium, run, project=None):
         self.cluster, self.standin, self.chromium, self.run = cluster, standin, chromium, run
         self.url = cluster[1].url
         self.login, self.password = "admin", cluster.admin_password
@@ -26,7 +26,7 @@ class Office:
         # Logins and IDs by the agent's name, and the bots' usernames by project.
         self.agents, self.ids, self.bots = {}, {}, {}
         self.chats = set()
-        self.project = self.add_project(f"Desk {run}")
+        self.project = project or self.add_project(f"Desk {run}")
 
     def add_project(self, name: str, **settings) -> str:
         number = next(self.numbers)

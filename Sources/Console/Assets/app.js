@@ -98,7 +98,8 @@ function leave(message) {
 
 async function signOut() {
     if (!await mayLeave()) return;
-    await (await import('./state/deferred.js')).flushDeferred();
+    // If the module never loaded, nothing was deferred.
+    await (await import('./state/deferred.js').catch(() => null))?.flushDeferred();
     // The node's event can end the sign-in before its response arrives.
     isSigningOut = true;
     try {

@@ -8,7 +8,7 @@ import { t } from './lib/i18n.js';
 import { inform } from './lib/notice.js';
 import { leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
-import { isUnanswered, listed, state, watch } from './state/store.js';
+import { state, unansweredCount, watch } from './state/store.js';
 
 const GROUPS = ['work', 'team', 'settings'];
 
@@ -81,8 +81,7 @@ function navigation(main) {
         }));
     });
     const drawPlace = whenDifferent(() => [
-        state.route.part, listed('mine', { everywhere: true }).filter(isUnanswered).length,
-        allowed(),
+        state.route.part, unansweredCount({ everywhere: true }), allowed(),
     ], (part, unanswered) => {
         const here = part ? `#/admin/${part}` : '#/mine';
         for (const each of node.querySelectorAll('a')) {

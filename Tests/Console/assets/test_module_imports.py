@@ -79,3 +79,15 @@ def test_imports_point_to_lower_layers(imports):
 def test_every_module_but_the_entry_point_is_imported(imports):
     imported = {target for targets in imports.values() for target in targets}
     assert set(imports) - imported == {ASSETS / "app.js"}
+
+
+def test_the_page_preloads_exactly_the_modules_of_the_first_load():
+    needed, unread = set(), [ASSETS / "app.js"]
+    while unread:
+        module = unread.pop()
+        found = {(module.parent / s).resolve() for s in STATIC_IMPORT.findall(module.read_text())}
+        unread += found - needed
+        needed |= found
+    page = (ASSETS / "index.html").read_text()
+    preloaded = re.findall(r'rel="modulepreload" href="/assets/([^"]+)"', page)
+    assert {ASSETS / name for name in preloaded} == needed

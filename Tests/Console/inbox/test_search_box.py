@@ -1,6 +1,7 @@
 """The search box above the session list."""
 
 from accessibility import violations
+from driver.api import request
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import tell_desk
@@ -49,3 +50,27 @@ def test_a_search_finds_customers_and_messages_and_leads_to_their_session(office
     box.press("Escape")
     expect(box).to_have_value("")
     expect(page.locator(".session").first).to_be_visible()
+
+
+def test_a_manager_narrows_a_search_by_date_agent_and_link(office):
+    office.add_agent("Ana", ("view", "reply", "manage"))
+    office.admin.post("/api/v1/links", {"name": "Poster", "code": "p", "project": office.project})
+    page = office.desk_of("Ana", at="#/all")
+    token = request(office.url, "GET", "/p").headers["Location"].partition("start=")[2]
+    marta = office.customer_writes("Marta Kowalska", f"/start {token}")
+    office.customer_writes("Marta Kowalska", "Order by the poster", user=marta)
+    office.customer_writes("Tom Okafor", "Order by nothing")
+    wait_until("the index", lambda: office.admin.get("/api/v1/search", text="nothing")["items"])
+    page.get_by_role("searchbox").fill("order")
+    results, filters = page.locator(".result"), page.get_by_role("group", name="Filters")
+    expect(results).to_have_count(2)
+    page.get_by_role("button", name="Filters").click()
+    for label, value in (("From", "2090-01-01"), ("To", "2020-01-01")):
+        filters.get_by_label(label, exact=True).fill(value)
+        expect(page.get_by_text("No results")).to_be_visible()
+        filters.get_by_label(label, exact=True).fill("")
+        expect(results).to_have_count(2)
+    filters.get_by_label("Agent", exact=True).select_option("Ana")
+    filters.get_by_label("Magic link", exact=True).select_option("Poster")
+    expect(results).to_have_count(1)
+    expect(results).to_contain_text("Marta Kowalska")
