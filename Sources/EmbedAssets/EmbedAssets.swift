@@ -24,6 +24,7 @@ struct EmbedAssets: BuildToolPlugin {
                 printf '(#"%s"#, ####"""\n' "$name"
                 cat "$folder/$name"
                 compressed=$(gzip -9n <"$folder/$name" | base64 -w0)
+                [ -n "$compressed" ]
                 printf '\n"""####, "%s"),\n' "$compressed"
             done
             echo '] }'

@@ -39,7 +39,9 @@ def test_typing_never_changes_a_session(desk):
     open_session(desk, "First One")
     expect(reply_box(desk)).to_be_focused()
     assert [url for url in changes if not url.endswith("/typing")] == []
-    # The session is completed while the agent types.
+    # Completing the last session leaves it open, without a composer.
+    desk.keyboard.press("Alt+e")
+    expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
     address = desk.url
     desk.keyboard.press("Alt+e")
     expect(desk.locator(".head")).to_contain_text("Completed")
@@ -68,6 +70,9 @@ def test_a_session_is_handled_without_a_mouse(desk):
     desk.keyboard.press("Escape")
     desk.keyboard.press("Alt+e")
     expect(desk.locator(".session")).to_have_count(1)
+    expect(desk.get_by_role("heading", name="First One", level=1)).to_be_visible()
+    desk.go_back()
+    expect(desk.locator(".head")).to_contain_text("Completed")
     desk.keyboard.press("Alt+o")
     expect(desk.locator(".session")).to_have_count(2)
     desk.keyboard.press("Alt+2")

@@ -3,6 +3,8 @@
 With SCREENSHOTS=<folder>, it also saves a picture of each page.
 """
 
+import contextlib
+import json
 import os
 import pathlib
 import re
@@ -10,7 +12,10 @@ import re
 import pytest
 from accessibility import violations
 from driver import history
-from driver.seeding import TOKEN
+from driver.api import Api, request
+from driver.seeding import SECRET, TOKEN, wait_receiving
+from driver.waiting import wait_until
+from driver.websocket import LiveFeed
 from office import Office
 from playwright.sync_api import expect
 
@@ -19,38 +24,68 @@ PARTS = re.findall(r"^    (\w+): \{$", (ADMIN / "pages.js").read_text(), re.MULT
 PROJECT_TABS = ["general", "routing", "team", "pools", "hours", "automation", "messages",
                 "moderation", "telegram", "webhooks", "privacy", "checkup"]
 CHATS = [
-    ("Daniel Osei", ["Which child seat fits the Trail 3?"]),
-    ("Elif Demir", ["The gear lever is stuck again.", "Can I bring the bike in today?"]),
-    ("Yuki Tanaka", ["Is order 20388 ready for pickup?"]),
+    ("Daniel Osei", ["Which child seat fits the Trail 3?"], "/shop"),
+    ("Elif Demir", ["The gear lever is stuck again.", "Can I bring the bike in today?"], None),
+    ("Yuki Tanaka", ["Is order 20388 ready for pickup?"], "/card"),
     ("Marta Kowalska", ["Hi! My rear brake has squealed since Tuesday's service.",
-                        "It is the blue city bike, order 20417."])]
+                        "It is the blue city bike, order 20417."],
+     "/spring?utm_source=newsletter&utm_campaign=spring-sale")]
 REPLIES = ["Sorry about that! It sounds like glazed pads. We fix those free of charge.",
            "Would 16:30 today suit you?"]
+ALLOW_NOTIFICATIONS = "Object.defineProperty(Notification, 'permission', { value: 'granted' })"
 # The page itself and its scrolling area must fit the window. Tables scroll in their own boxes.
 OVERFLOW = """() => [document.documentElement, ...document.querySelectorAll('.content')]
     .some((node) => node.scrollWidth > node.clientWidth + 1)"""
 
 
-def start_shift(office, seeded, page):
-    """Signs in as an administrator, and returns an own session and a waiting one."""
-    you = seeded.agents[0]
+def chat(office, name, texts, link=None):
+    """A new customer writes through the fake Bot API. Returns the customer's ID."""
+    user, (first, last) = next(office.numbers), name.split()
+    request(office.standin.url, "PUT", f"/standin/customers/{user}", body=json.dumps({
+        "first_name": first, "last_name": last, "username": name.lower().replace(" ", "_"),
+        "language_code": "en"}).encode())
+    if link:
+        target = request(office.url, "GET", link, {"User-Agent": "Mozilla/5.0 Firefox/133.0"})
+        texts = [f"/start {target.headers['Location'].partition('start=')[2]}", *texts]
+    for text in texts:
+        office.standin.customer_writes(history.BOT, user, text)
+    return user
+
+
+def session_saying(office, text):
+    """Waits until a session's last message is this text, and returns the session's ID."""
+    return wait_until(text, lambda: next((
+        each["id"] for each in office.admin.get("/api/v1/sessions", list="all")["items"]
+        if each["lastMessage"]["text"] == text), None))
+
+
+def start_shift(office, seeded, page, feeds):
+    """Fills three agents to capacity. Returns a session of the first, and a waiting one."""
+    you, *colleagues = seeded.agents[:3]
     office.admin.put(f"/api/v1/agents/{you['id']}", {"isAdmin": True, "openLimit": len(CHATS)})
-    office.standin.post("/standin/bots", {"token": TOKEN, "username": history.BOT})
-    office.bots[seeded.project] = history.BOT
+    office.standin.post(f"/bot{TOKEN}/setWebhook", {
+        "url": office.url + seeded.webhook_path, "secret_token": SECRET})
     office.sign_in(page, you["login"], you["password"])
     expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
-    for name, texts in CHATS:
-        user = None
-        for text in texts:
-            user = office.customer_writes(name, text, user)
-    own = office.session_of(user)["id"]
+    for name, texts, link in CHATS:
+        user = chat(office, name, texts, link)
+        own = session_saying(office, texts[-1])
     for text in REPLIES:
-        path = f"/api/v1/sessions/{own}/reply"
         assert page.request.post(
-            office.url + path, data={"text": text}, headers={"Origin": office.url}).ok
-    office.customer_writes(name, "16:30 is perfect. Can I wait while you work on it?", user)
-    waiting = office.session_of(office.customer_writes("Noor Haddad", "Do you ship to Amman?"))
-    return own, waiting["id"]
+            f"{office.url}/api/v1/sessions/{own}/reply", data={"text": text},
+            headers={"Origin": office.url}).ok
+    office.standin.customer_writes(history.BOT, user, "16:30 is perfect. Can I wait there?")
+    for agent, name in zip(colleagues, ["Ines Duarte", "Tom Okafor"], strict=True):
+        office.admin.put(f"/api/v1/agents/{agent['id']}", {"openLimit": 1})
+        api = Api(office.url, seen=office.admin.seen)
+        api.sign_in(agent["login"], agent["password"])
+        feeds.enter_context(contextlib.closing(LiveFeed(api)))
+        wait_receiving(seeded, [office.url], [agent["login"]])
+        text = f"Hello, this is {name}."
+        chat(office, name, [text])
+        session_saying(office, text)
+    chat(office, "Noor Haddad", ["Do you ship to Amman?"], "/social")
+    return own, session_saying(office, "Do you ship to Amman?")
 
 
 def addresses(seeded, own, waiting):
@@ -67,13 +102,18 @@ def addresses(seeded, own, waiting):
 @pytest.mark.parametrize(("width", "locale"), [(1440, "en-GB"), (390, "zh-CN")])
 def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium, width, locale):
     cluster = new_cluster(3 if width > 1000 else 1)
+    standin.post("/standin/bots", {"token": TOKEN, "username": history.BOT})
     seeded = history.start_with_history(cluster)
     office = Office(cluster, standin, chromium, 0, project=seeded.project)
     page = office.page(width=width, locale=locale)
+    if width > 1000:
+        # Headless Chromium always denies notifications, and the narrow run covers that warning.
+        page.add_init_script(ALLOW_NOTIFICATIONS)
+        page.reload()
     requests = set()
-    page.on("request", lambda request: requests.add(request))
+    page.on("request", lambda sent: requests.add(sent))
     for event in ("requestfinished", "requestfailed"):
-        page.on(event, lambda request: requests.discard(request))
+        page.on(event, lambda sent: requests.discard(sent))
     faults = []
 
     def check(name):
@@ -90,9 +130,13 @@ def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium,
 
     expect(page.locator("#login")).to_be_visible()
     check("sign-in")
-    for address in addresses(seeded, *start_shift(office, seeded, page)):
-        page.goto(f"{office.url}/#/{address}")
-        expect(page.locator("main h1").first).to_be_attached()
-        check(address)
+    with contextlib.ExitStack() as feeds:
+        for address in addresses(seeded, *start_shift(office, seeded, page, feeds)):
+            page.goto(f"{office.url}/#/{address}")
+            expect(page.locator("main h1").first).to_be_attached()
+            check(address)
+    page.goto(f"{office.url}/#/admin/projects/{seeded.project}/hours")
+    page.locator("main").get_by_role("checkbox").check()
+    check("hours-grid")
     office.close()
     assert faults == [], "\n".join(faults)

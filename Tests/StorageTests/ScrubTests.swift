@@ -61,6 +61,8 @@ struct ScrubTests {
         for key in ledger.model.rows.keys where key.table == table.rawValue {
             ledger.model.rows[key] = nil
         }
+        // Backups and snapshots are verified without being opened as a store.
+        try StateInstall.verify(ledger.scratch.state)
         let store = try ledger.open()
         let mark = AppliedMark(
             index: LogIndex(store.applied.index.rawValue + 1), term: Term(3), digest: 1, meta: [])

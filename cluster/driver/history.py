@@ -14,6 +14,12 @@ LINK_CODES = ("spring", "shop", "card", "social")
 PASSWORDS = {
     "you": "roundhouse demo", "ana": "simulated ana", "wei": "simulated wei",
     "omar": "simulated omar", "lena": "simulated lena"}
+DESK = {
+    "tags": ["order", "refund", "repair"],
+    "cannedReplies": [
+        {"name": "Greeting", "text": "Hello {customer}, this is {agent}. How can I help?"},
+        {"name": "Order number", "text": "Could you send me your order number?"},
+        {"name": "Goodbye", "text": "Glad to help! Write again any time."}]}
 TIMEOUT_SECONDS = 120
 
 
@@ -47,6 +53,7 @@ def start_with_history(cluster: Cluster) -> Seeded:
     admin.sign_in("admin", cluster.admin_password)
     [project] = admin.get("/api/v1/projects")["items"]
     admin.put(f"/api/v1/projects/{project['id']}", {"token": TOKEN, "webhookSecret": SECRET})
+    admin.put(f"/api/v1/projects/{project['id']}/desk", DESK)
     accounts = {each["login"]: each for each in admin.get("/api/v1/agents")["items"]}
     agents = [
         {"id": accounts[login]["id"], "login": login, "name": accounts[login]["name"],

@@ -1,6 +1,7 @@
 // The entry point: who is signed in, and which view is shown.
 
 import { Problem, post, whenSignedOut } from './lib/api.js';
+import { flushDeferred, resumeActions } from './state/deferred.js';
 import { openDesk } from './inbox/desk.js';
 import { closeDrafts, deleteDrafts, openDrafts, restoreDraft } from './state/drafts.js';
 import { openFrame } from './frame.js';
@@ -66,14 +67,15 @@ async function enter(luggage) {
     route();
     // The agent was writing, so the next key belongs to the reply.
     if (state.talks.get(state.route.id)?.draft) view.write?.();
-    const loading = import('./state/notifications.js');
-    whenArrived(async (kind, session) => (await loading).notify(kind, session));
-    // An outage at this moment is the banner's to report.
-    notifications = await loading.catch(() => null);
+    const loading = import('./state/notifications.js')
+        .catch(() => alertOf(new Problem(0, { code: 'module' })));
+    whenArrived(async (kind, session) => (await loading)?.notify(kind, session));
+    notifications = await loading;
     changed();
 }
 
-function unpack({ talks, project = state.project }) {
+function unpack({ talks, project = state.project, actions = [] }) {
+    resumeActions(actions);
     for (const [id, draft] of Object.entries(talks ?? {})) restoreDraft(id, draft);
     if (project !== state.project) chooseProject(project);
     tell(t('outage.reconnected', { host: location.host }));
@@ -98,8 +100,7 @@ function leave(message) {
 
 async function signOut() {
     if (!await mayLeave()) return;
-    // If the module never loaded, nothing was deferred.
-    await (await import('./state/deferred.js').catch(() => null))?.flushDeferred();
+    await flushDeferred();
     // The node's event can end the sign-in before its response arrives.
     isSigningOut = true;
     try {

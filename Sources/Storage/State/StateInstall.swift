@@ -54,9 +54,17 @@ public enum StateInstall {
     /// place of rows that were bad: the giver's may be, too. Slow.
     public static func verify(_ path: String) throws(StorageError) {
         let database = try Database(path: path, role: .plain(.state))
-        var scrub = StateScrub(database)
-        defer { scrub.close() }
+        defer { database.close() }
         var sums = try StateFile.sums(in: database, at: StateFile.mark(in: database).index)
+        var names: Set<[UInt8]> = []
+        let select = try database.prepare("SELECT name FROM sqlite_schema")
+        while try select.step() { names.insert(select.bytes(0)) }
+        // A file of an earlier release has neither the newer tables nor sums for them.
+        var scrub = StateScrub(
+            database,
+            tables: RowTable.allCases.filter {
+                sums[$0] != nil || names.contains(Array(StateTable(table: $0).name.utf8))
+            })
         while try scrub.step(bytes: 1 << 20, sums: &sums) != .isOver {}
     }
 

@@ -18,7 +18,7 @@ struct StateScrub: Sendable {
     private static let rowBytes = 64
 
     private let database: Database
-    private var tables = RowTable.allCases[...]
+    private var tables: ArraySlice<RowTable>
     private var after: (major: Int64, minor: Int64)?
     private var seen = RowSums.Table()
     /// From the first row of the present table, and from the row after a key.
@@ -27,7 +27,10 @@ struct StateScrub: Sendable {
     private(set) var rows: Int64 = 0
 
     /// A walk over a connection of its own.
-    init(_ database: Database) { self.database = database }
+    init(_ database: Database, tables: [RowTable] = RowTable.allCases) {
+        self.database = database
+        self.tables = tables[...]
+    }
 
     /// Takes a change that was written since the last step.
     mutating func change(

@@ -28,13 +28,16 @@ def test_the_policy_allows_nothing_but_own_files(office):
     assert "unsafe" not in policy and "http" not in policy and "*" not in policy
 
 
-def test_files_are_compressed_for_clients_that_accept_it(office):
+def test_files_are_compressed_for_clients_that_accept_it(new_office, monkeypatch):
+    monkeypatch.delenv("ROUNDHOUSE_CONSOLE_DIR", raising=False)
+    office = new_office()
+
     def get(encoding, **headers):
         return request(
             office.url, "GET", "/assets/app.js", {"Accept-Encoding": encoding, **headers})
 
     plain, packed = get("gzip;q=0, br"), get("br, gzip")
-    assert plain.body == (FOLDER / "app.js").read_bytes() == gzip.decompress(packed.body)
+    assert b"import " in plain.body and plain.body == gzip.decompress(packed.body)
     assert packed.headers["Content-Encoding"] == "gzip"
     assert get("gzip", **{"If-None-Match": packed.headers["ETag"]}).status == 304
     assert get("identity", **{"If-None-Match": packed.headers["ETag"]}).status == 200

@@ -172,3 +172,13 @@ def test_a_forged_link_signs_nobody_in_and_plants_nothing(office):
     expect(reply_box(victim)).to_have_value("")
     expect(victim.locator("html")).to_have_attribute("data-theme", "auto")
     assert "move" not in victim.url
+
+
+def test_an_unassignment_that_could_still_be_undone_moves_along(new_office):
+    office = new_office(3)
+    page = console(office)
+    page.get_by_role("button", name="Unassign").click()
+    office.cluster[1].kill()
+    expect_moved(page, office)
+    admin = office.admin.at(office.cluster[2].url)
+    wait_until("the session waits", lambda: admin.sessions("waiting"))

@@ -14,7 +14,7 @@ def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office)
     configure(office, firstReplySeconds=1, firstReplyMoves=0)
     ana, mia = office.desk_of("Ana"), office.desk_of("Mia")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello?"))["id"]
-    notice = mia.locator(".notice", has_text="No first reply: Marta Kowalska")
+    notice = mia.locator(".toast", has_text="No first reply: Marta Kowalska")
     expect(notice).to_contain_text("Ana")
     expect(mia.locator(".tabs .alerted .count")).to_have_text("1")
     notice.get_by_role("button", name="Open").click()

@@ -21,7 +21,7 @@ def test_a_private_note_is_read_by_its_author_alone(office):
     mia = office.desk_of("Mia")
     mia.get_by_role("link", name="All").click()
     open_session(mia, "Marta Kowalska")
-    expect(mia.locator(".log")).to_contain_text("Ana wrote a private note")
+    expect(mia.locator(".log")).to_contain_text("Private note by Ana")
     expect(mia.locator(".log")).not_to_contain_text("Drinks tea")
     page.reload()
     expect(page.locator(".remark.private")).to_contain_text("Drinks tea, hates phones")

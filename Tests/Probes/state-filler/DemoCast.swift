@@ -33,7 +33,7 @@ enum DemoCast {
 
     static let team = [
         Colleague(
-            login: "you", name: "You", weekdays: [9..<12.5, 13.5..<17], replySeconds: 55,
+            login: "you", name: "Alex Kim", weekdays: [9..<12.5, 13.5..<17], replySeconds: 55,
             permissions: .all),
         Colleague(
             login: "ana", name: "Ana Costa", weekdays: [7..<12, 12.75..<15.5], replySeconds: 35),

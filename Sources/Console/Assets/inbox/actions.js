@@ -64,9 +64,6 @@ export async function act(session, verb) {
     }
 }
 
-/** Opens the dialog that transfers or assigns a session. */
-export const transferDialog = (session) => act(session, 'transfer');
-
 /** Sends an action for the session's version as shown; returns the new state, if visible. */
 async function carryOut({ id, version }, verb, fields) {
     const { data, index } = await post(`/sessions/${id}/${verb}`, { version, ...fields });

@@ -45,8 +45,11 @@ export function openDesk(main) {
         placeholder.replaceWith(rest.talk.node, rest.panel.node);
         rest.talk.routed();
         drawRest();
-        // A failure matters only when these modules are used.
-        Promise.allSettled([import('./search.js'), import('./shortcuts.js')]);
+        // Fetched now, so that they are there during an outage. A failure matters only on use.
+        Promise.allSettled([
+            import('./search.js'), import('./shortcuts.js'), import('./details/details.js'),
+            import('./conversation/transfer.js'), import('./conversation/editdialog.js'),
+        ]);
     }
 
     /** A browser does not retry a failed import until the page is reloaded. */

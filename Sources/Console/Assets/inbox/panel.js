@@ -25,7 +25,7 @@ export function openPanel() {
             drawDetails = (await import('./details/details.js')).openDetails(body, draw);
         } catch {
             const problem = { title: t('panel.notLoaded'), detail: t('panel.notLoadedHint') };
-            body.replaceChildren(trouble(problem, load));
+            body.replaceChildren(trouble(problem, () => location.reload()));
         }
         draw();
     }

@@ -32,9 +32,6 @@ export function reasonTexts(reasons) {
 const PRESENCES = { receiving: 'online', hidden: 'hidden', away: 'away' };
 const statusOf = (presence) => PRESENCES[presence] ?? 'offline';
 
-/** What a presence means for the signed-in agent. */
-export const presenceMeaning = (presence) => t(`words.presence.${statusOf(presence)}`);
-
 /** "Online" for receiving. */
 export const presenceName = (presence) => t(`status.${statusOf(presence)}`);
 

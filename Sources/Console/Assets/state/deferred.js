@@ -1,6 +1,8 @@
 // Session actions that the API cannot reverse. They are sent after a delay, so that Undo works.
 
-import { changed, state } from './store.js';
+import { post } from '../lib/api.js';
+import { alertOf } from '../lib/notice.js';
+import { changed, isWritable, state, watch } from './store.js';
 
 /** How long an action can be undone, in milliseconds. The toast with Undo stays as long. */
 const DELAY = 6_000;
@@ -42,6 +44,24 @@ function run(id) {
 export async function flushDeferred() {
     for (const id of [...waiting.keys()]) run(id);
     await Promise.all(running);
+}
+
+/** The waiting actions, for a page that moves to another node. */
+export const unsentActions = () => [...waiting].filter(([, action]) => !action.isObsolete())
+    .map(([id, { verb, version }]) => ({ id, verb, version }));
+
+/** Sends the result of `unsentActions` as soon as this node accepts changes. */
+export function resumeActions(actions) {
+    const known = actions.filter(({ verb }) => ['give-back', 'complete'].includes(verb));
+    const unwatch = watch(() => {
+        if (!isWritable()) return;
+        unwatch();
+        for (const { id, verb, version } of known) {
+            // A conflict means that the previous node applied it, or that the session moved on.
+            post(`/sessions/${encodeURIComponent(id)}/${verb}`, { version })
+                .catch((problem) => [404, 409].includes(problem.status) || alertOf(problem));
+        }
+    });
 }
 
 /** Sends all waiting actions in requests that outlive the page. */

@@ -29,9 +29,11 @@ function draftOf(one) {
         const key = each.retryKey ?? each.key;
         return { key, text, entities, replyTo: each.replyTo, confirm, at, after };
     });
-    if (!draft && !about && !replyTo && !pending.length) return null;
+    // The caption of a running upload has left the composer, but is not sent yet.
+    const unsent = draft || one.caption || '';
+    if (!unsent && !about && !replyTo && !pending.length) return null;
     if (session(id) && isErased(session(id))) return null;
-    return { draft, draftEntities, about, replyTo, pending };
+    return { draft: unsent, draftEntities, about, replyTo, pending };
 }
 
 /** This tab's drafts, as [session ID, draft]. */
@@ -63,7 +65,11 @@ function parse(text) {
 /** Restores the drafts of the agent who has signed in, and deletes those of anybody else. */
 export function openDrafts() {
     const account = `${state.me.agent.id} ${state.me.agent.login}`;
-    if (localStorage.getItem(OWNER) !== account) deleteDrafts();
+    if (localStorage.getItem(OWNER) !== account) {
+        deleteDrafts();
+        // An upload that failed after the last sign-in ended may have put its caption back.
+        state.talks.clear();
+    }
     localStorage.setItem(OWNER, account);
     owner = account;
     known.clear();

@@ -162,7 +162,6 @@ function trim(keep) {
 function received(message) {
     switch (message.type) {
     case 'hello':
-        state.node = message.node;
         if (wasLost) catchUp();
         wasLost = false;
         break;
@@ -228,6 +227,7 @@ const refresh = inTurn(async () => {
 
 /** After an interruption: the node tells which sessions changed, their histories are read. */
 function catchUp() {
+    if (LISTS.some((name) => state.lists[name].problem)) refresh();
     for (const one of state.talks.values()) {
         if (one.pending.length) settle(one);
         else if (one.id === state.route.id) loadTalk(one.id);

@@ -5,6 +5,7 @@ import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
 import { withLuggage } from '../lib/luggage.js';
 import { choices } from '../lib/theme.js';
+import { unsentActions } from './deferred.js';
 import { drafts, releaseDrafts } from './drafts.js';
 import { hiddenSeconds, isSilent, wasHidden } from './live.js';
 import { unsaved } from './preferences.js';
@@ -116,9 +117,11 @@ export function leaveFor(url) {
     const talks = draftsToTake();
     const hash = withLuggage(location.hash || '#/mine', {
         ticket, agent: state.me.agent.id, index: seenIndex(), talks, hidden: hiddenSeconds(),
-        choices: choices(), unsaved: unsaved(), project: state.project,
+        choices: choices(), unsaved: unsaved(), project: state.project, actions: unsentActions(),
     });
-    addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)), { once: true });
+    // The agent may cancel the navigation, and a later reload must then keep the drafts.
+    addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)),
+        { once: true, signal: AbortSignal.timeout(UNUSABLE_AFTER) });
     // The referrer proves to the next node that the luggage comes from a console.
     h('a', { href: `${url}/${hash}`, referrerpolicy: 'origin' }).click();
 }

@@ -196,7 +196,7 @@ export const session = (id) => state.sessions.get(id)?.session;
 /** The project of a session, with this agent's permissions in it. */
 export function project(id) {
     return state.me.projects.find((each) => each.id === id)
-        ?? { id, name: `Project ${id}`, permissions: [], members: [] };
+        ?? { id, name: t('link.projectNumber', { id }), permissions: [], members: [] };
 }
 
 /** Whether this agent has one of the permissions in a project. */

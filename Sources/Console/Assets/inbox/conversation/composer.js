@@ -78,13 +78,16 @@ export function openComposer({ onSent }) {
             return;
         }
         const to = id;
+        const one = talk(to);
         sending.add(to);
+        one.caption = words.text;
         redraft(to, EMPTY);
         let { problem, isCaptionSent } = await attachments.send(to, words);
         if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
             ({ problem, isCaptionSent } = await attachments.send(to, words, true));
         }
         sending.delete(to);
+        one.caption = '';
         changed();
         drawHint();
         onSent();

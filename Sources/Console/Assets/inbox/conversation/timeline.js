@@ -264,9 +264,8 @@ function event(item, id, row = {}) {
         item.override && h('span.override', t('event.override')),
         item.delivery && item.delivery !== 'sent' && delivery(item.delivery));
     const isNote = item.kind === 'noted';
-    const words = item.remark ?? (isNote || item.kind === 'remarked' ? item.text : null);
-    const remark = words && h(isNote ? 'p.remark.private' : 'p.remark', { dir: 'auto' },
-        words);
+    const note = item.remark ?? (isNote || item.kind === 'remarked' ? item.text : null);
+    const remark = note && h(isNote ? 'p.remark.private' : 'p.remark', { dir: 'auto' }, note);
     const mark = icon(MARKS[item.kind] ?? 'info');
     if (!item.decision?.candidates || item.unsupported) {
         const place = { 'data-session': id, 'data-ordinals': item.ordinal };

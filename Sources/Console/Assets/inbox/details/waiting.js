@@ -76,7 +76,7 @@ export function waitingCard(host, redraw) {
         const before = inputs;
         inputs = {
             id: each.id, version: each.version, project: project(each.project).index,
-            blockers: talk(each.id).blockers,
+            blockers: talk(each.id).blockers && JSON.stringify(talk(each.id).blockers),
         };
         const isStale = !before || before.version !== inputs.version
             || before.project !== inputs.project
