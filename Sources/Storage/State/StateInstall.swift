@@ -1,5 +1,6 @@
 import CSQLite
 import Raft
+import Routing
 
 /// Puts a snapshot in the place of a node's rows. Both stores' threads have ended then, and
 /// state.db is closed.
