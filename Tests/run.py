@@ -33,6 +33,7 @@ IDLE = ["chrt", "--idle", "0"]
 # .ci/run sets this variable: every skipped test then counts as failed.
 MAY_SKIP = not os.environ.get("ROUNDHOUSE_NO_SKIPS")
 END_TO_END, OTHER_FOLDERS = ["Tests/EndToEnd"], ["Tests/Conformance", "Tests/Chaos"]
+CONSOLE = ["Tests/Console"]
 SHOWN_FAILURE_LINES = 60
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100, 30
@@ -159,9 +160,9 @@ def rounds_after_build():
         chaos_report)
     end_to_end = pytest_stage(
         "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
-    console = pytest_stage("console", ["-n", "3"], ["Tests/Console"])
+    console = pytest_stage("console", ["-m", "not alone", "-n", "3"], CONSOLE)
     conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
-    alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END)
+    alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END + CONSOLE)
     simulation = Stage(
         "simulation",
         [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",

@@ -19,7 +19,8 @@ struct EmbedAssets: BuildToolPlugin {
         shift 2
         {
             echo '@inline(never)'
-            echo 'func embeddedFiles() -> [(name: String, text: StaticString, gzip: StaticString)] { ['
+            echo 'func embeddedFiles()'
+            echo '-> [(name: String, text: StaticString, gzip: StaticString)] { ['
             for name in "$@"; do
                 printf '(#"%s"#, ####"""\n' "$name"
                 cat "$folder/$name"
