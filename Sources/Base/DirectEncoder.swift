@@ -29,6 +29,14 @@ final class DirectEncoder: Encoder {
         open = outer
     }
 
+    /// A dictionary's keys can be any text, unlike the names of fields.
+    private func write(key name: String) {
+        let isPlain = name.utf8.allSatisfy {
+            $0 >= 0x20 && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "\\")
+        }
+        if isPlain { writer.key(plain: name.utf8) } else { writer.key(text: Text(name)) }
+    }
+
     func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {
         if open == nil {
             open = .object
@@ -52,19 +60,19 @@ final class DirectEncoder: Encoder {
         var codingPath: [any CodingKey] { [] }
 
         func encodeNil(forKey key: Key) {
-            encoder.writer.key(plain: key.stringValue.utf8)
+            encoder.write(key: key.stringValue)
             encoder.writer.null()
         }
         func encode(_ value: Bool, forKey key: Key) {
-            encoder.writer.key(plain: key.stringValue.utf8)
+            encoder.write(key: key.stringValue)
             encoder.writer.bool(value)
         }
         func encode(_ value: String, forKey key: Key) {
-            encoder.writer.key(plain: key.stringValue.utf8)
+            encoder.write(key: key.stringValue)
             encoder.writer.text(value)
         }
         func encode(_ value: some Encodable, forKey key: Key) throws {
-            encoder.writer.key(plain: key.stringValue.utf8)
+            encoder.write(key: key.stringValue)
             try encoder.write(value)
         }
         func nestedContainer<Nested: CodingKey>(

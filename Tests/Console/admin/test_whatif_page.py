@@ -32,7 +32,7 @@ def test_the_defaults_always_give_an_answer_and_changes_are_compared(office):
 
     page.get_by_label("Routing mode", exact=True).select_option("Online first")
     page.get_by_label("Seats").fill("2")
-    page.get_by_label("Assign to absent agents").select_option("After a delay")
+    page.get_by_label("Assign to offline agents").select_option("After a delay")
     page.get_by_role("spinbutton", name="Delay").fill("1.5")
     page.get_by_label("Unit", exact=True).select_option("hours")
     page.get_by_label("Open sessions for Wei").fill("5")

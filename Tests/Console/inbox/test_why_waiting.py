@@ -105,7 +105,7 @@ def test_each_setting_that_holds_a_session_is_fixed_and_undone_with_one_click(of
     check("Raise Ana's limit of open sessions to 2.")
     office.admin.put(account, {"openLimit": 0})
     office.api_of("Ana").put("/api/v1/me/presence", {"away": True})
-    check("Assign to absent agents when nobody is online.")
+    check("Assign to offline agents when nobody is online.")
 
     office.api_of("Ana").put("/api/v1/me/presence", {"away": False})
     pool = office.admin.post(f"{project}/pools", {"name": "VIP", "only": {"agents": [wei]}})["id"]

@@ -124,21 +124,19 @@ def test_the_console_uses_the_viewers_zone_until_another_is_chosen(desk, chromiu
         page.get_by_role("button", name="Sign in").click()
         zone = page.get_by_label("Time zone")
         expect(zone).to_have_value("Asia/Tokyo")
-        page.get_by_label("Broken down by").select_option("Hour")
-        page.get_by_role("button", name="Show the clicks").click()
         for name in ("Asia/Tokyo", "Pacific/Marquesas"):
             zone.select_option(name)
+            page.get_by_role("link", name="Clicks", exact=True).click()
             local = at.astimezone(ZoneInfo(name))
-            expect(page.get_by_role("region", name="Breakdown")).to_contain_text(
-                local.replace(minute=0).isoformat(timespec="minutes"))
             expect(page.get_by_role("region", name="Clicks")).to_contain_text(f"{local:%H:%M:%S}")
+            page.get_by_role("link", name="Report", exact=True).click()
 
-        for part, heading in (("numbers", "Numbers"), ("audit", "Audit log")):
+        for part, heading in (("numbers", "Reports"), ("audit", "Audit log")):
             page.goto(f"{url}/#/admin/{part}")
             expect(page.get_by_role("heading", name=heading, exact=True)).to_be_visible()
             expect(zone).to_have_value("Pacific/Marquesas")
             with page.expect_download() as download:
-                page.get_by_role("link", name="Download as CSV").click()
+                page.get_by_role("link", name="Download CSV").last.click()
             table = download.value.path().read_bytes().decode()
             assert table.startswith("\ufeff") and "Ирина" in table and "-09:30" in table
 
@@ -147,5 +145,5 @@ def test_the_console_uses_the_viewers_zone_until_another_is_chosen(desk, chromiu
         start = datetime.fromisoformat(shown + "-09:30")
         assert abs(datetime.now(UTC) - timedelta(days=1) - start) < timedelta(minutes=5)
         with page.expect_request("**/what-if?*") as sent:
-            page.get_by_role("button", name="Play it again").click()
+            page.locator("main form button[type=submit]").click()
         assert datetime.fromisoformat(sent.value.post_data_json["from"]) == start

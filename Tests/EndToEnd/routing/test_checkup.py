@@ -77,7 +77,8 @@ def test_the_ten_checks_are_good_at_every_node(new_desk):
         assert bad == [] and found["verdict"] == "ok"
     found = {each["id"]: each["evidence"] for each in found["checks"]}
     assert found["botToken"] == [
-        {"verdict": "ok", "text": f"The bot token belongs to @{desk.bot}."}]
+        {"verdict": "ok", "text": f"The bot token belongs to @{desk.bot}.", "code": "bot",
+         "values": {"username": desk.bot}}]
     assert f"{desk.cluster[1].url}{desk.path}" in found["webhook"][0]["text"]
 
 

@@ -71,4 +71,10 @@ import Testing
         #expect(
             text == #"{"name":"a","tags":[],"nothing":null,"something":{"latitude":1.5}}"#)
     }
+
+    @Test func `A dictionary's keys are escaped`() throws {
+        let value = ["a\":\"b": "1", "line\nbreak\\": "2", "plain": "3"]
+        let read = try JSONDecoder().decode([String: String].self, from: Data(JSON.encode(value)))
+        #expect(read == value)
+    }
 }
