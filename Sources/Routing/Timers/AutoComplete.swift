@@ -34,14 +34,21 @@ extension RoutingState {
         guard let place = rooms[slot].resting.first else { return }
         var session = sessions[place.session]!
         if !session.isOutOfReach, isAnswerMissing(in: session) {
-            wake(session, in: slot)
-            session.restsFrom = now.time
-            rest(session, in: slot)
-            return store(session)
+            return postponeAutoComplete(of: session, from: now.time)
         }
         if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
         close(&session, in: slot)
         record(.autoCompleted, in: &session)
+        store(session)
+    }
+
+    /// Restarts a session's auto-complete timer.
+    mutating func postponeAutoComplete(of session: Session, from time: LogTime) {
+        var session = session
+        let slot = roomSlots[session.project]!
+        wake(session, in: slot)
+        session.restsFrom = time
+        rest(session, in: slot)
         store(session)
     }
 

@@ -20,6 +20,8 @@ struct Recording: Sendable {
     private(set) var notes: [Int64: Note] = [:]
     /// By chat, in order.
     private(set) var deeds: [Chat: [Deed]] = [:]
+    /// By log index, the chats whose auto-completion was postponed by an undelivered reply.
+    private(set) var postponed: [Int64: [Chat]] = [:]
     /// For each entry, when the next deadline was due just before it.
     private(set) var deadlines: [LogTime?] = []
     /// The session of each command on one that the base does not have, of any project.
@@ -48,6 +50,9 @@ struct Recording: Sendable {
         for case .sessionChanged(let id) in applied.events {
             guard let session = state.sessions[id] else { continue }
             tally.note(session, at: Moment(index: entry.index, time: entry.time))
+            if session.restsFrom == entry.time {
+                postponed[entry.index, default: []].append(session.chat)
+            }
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
         if let chat = entry.command.messageChat, outcome.isDone {

@@ -65,6 +65,7 @@ struct Rehearsal: Sendable {
         applied.removeAll()
         serve(before: entry.place, recorded: recording.deadlines[entries])
         entries += 1
+        for chat in recording.postponed[entry.index] ?? [] { postpone(chat, at: entry.time) }
         switch recording.notes[entry.index] {
         case .deed(let chat):
             guard let due = dueOf[chat], due.place == entry.place else {
@@ -158,6 +159,16 @@ struct Rehearsal: Sendable {
         let command = entry.command.done(with: session, by: by)
         if !apply(command, at: entry.place).isDone { noteNotRepeated(in: chat) }
         look(at: chat)
+    }
+
+    /// A replay has no outbox, so it cannot see for itself that a reply was not delivered.
+    private mutating func postpone(_ chat: Chat, at time: LogTime) {
+        guard let session = state.latest[chat].flatMap({ state.sessions[$0] }),
+            let since = session.restingPlace?.since,
+            let span = state.project(chat.project)?.settings.timers.completeMilliseconds,
+            since.adding(milliseconds: span) <= time
+        else { return }
+        state.postponeAutoComplete(of: session, from: time)
     }
 
     private mutating func lose(_ chat: Chat, _ why: Unreachable) {
