@@ -31,7 +31,7 @@ SLOW_NETWORK = {
     "offline": False, "latency": 150, "downloadThroughput": 200_000, "uploadThroughput": 94_000}
 FIRST_SESSIONS, SESSIONS = 20, 3_000
 LOADS, MESSAGES = 5, 30
-TIMEOUT_MS = 120_000
+TIMEOUT_MS = 60_000
 # Records the moment at which the first session row enters the page.
 WATCH_ROWS = """new MutationObserver((_, observer) => {
     if (!document.querySelector('.session')) return;
@@ -98,7 +98,7 @@ class Desk:
         page.context.close()
         return milliseconds, len(sizes), sum(sizes) / 1000
 
-    def message_cost(self, page: Page) -> tuple[float, float]:
+    def message_cost(self, page: Page, frames: list[str]) -> tuple[float, float]:
         """Milliseconds of script, and of all main-thread work, per incoming message."""
         tools = page.context.new_cdp_session(page)
         tools.send("Performance.enable", {"timeDomain": "threadTicks"})
@@ -111,10 +111,12 @@ class Desk:
         for number in range(MESSAGES):
             before, text = spent(), f"Message number {number}."
             # The longest-waiting customers are at the top of the list, so the change is visible.
-            self.write(SESSIONS + 1 + number, number % 3, text)
+            self.write(SESSIONS + 1 + number, number, text)
             page.wait_for_timeout(400)
             costs.append([after - start for after, start in zip(spent(), before, strict=True)])
-            page.get_by_text(text).first.wait_for()
+            if not any(text in frame for frame in frames):
+                raise RuntimeError(f"the console did not receive {text!r} in time")
+            frames.clear()
         script, task = (statistics.median(each) for each in zip(*costs, strict=True))
         return script, task
 
@@ -129,6 +131,9 @@ def measure(programs: pathlib.Path, browser: Browser) -> Figures:
             cluster.start()
             desk = Desk(cluster, browser)
             page = desk.new_page()
+            frames: list[str] = []
+            page.on("websocket", lambda socket: socket.on(
+                "framereceived", lambda frame: frames.append(str(frame))))
             page.goto(desk.url)
             page.locator(".belief[data-seen=receiving]").wait_for()
             for number in range(FIRST_SESSIONS):
@@ -139,7 +144,7 @@ def measure(programs: pathlib.Path, browser: Browser) -> Figures:
             page.wait_for_function(
                 "(count) => document.title.replace(',', '').includes(count)", arg=str(SESSIONS))
             page.wait_for_timeout(3_000)
-            script, task = desk.message_cost(page)
+            script, task = desk.message_cost(page, frames)
             page.context.close()
         finally:
             cluster.kill()
