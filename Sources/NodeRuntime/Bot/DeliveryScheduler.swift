@@ -195,7 +195,7 @@ final class DeliveryScheduler {
         return true
     }
 
-    /// A bot's next message by priority; sets its timer if there is none. The messages passed over
+    /// A bot's next message by priority; sets its timer if there is none. The skipped messages
     /// are files that wait and those of chats that were served within the last second.
     private func next(of project: ProjectID, now: Int64) -> OutboxMessage? {
         guard hasConnection(project) else { return nil }

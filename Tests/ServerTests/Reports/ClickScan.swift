@@ -63,7 +63,7 @@ struct ClickScan: Sendable {
         self.zone = zone
     }
 
-    /// Takes a click; those of other links and times are passed over.
+    /// Counts a click, unless it is of another link or time.
     mutating func take(_ click: Click) {
         guard links.contains(click.link), span.contains(click.at.milliseconds) else { return }
         let place = property.map { self.place(of: value(of: click, $0)) }

@@ -179,7 +179,7 @@ function delayField() {
     return { node, show, seconds: () => Math.round(amount.value * unit.value) };
 }
 
-/** Who takes part, in which order, and with which account limits. */
+/** The agents in the simulation, with their order and account limits. */
 function memberFields(project) {
     let isEdited = false;
     const list = h('ol.whatif-members',
