@@ -6,64 +6,16 @@ import Server
 
 /// The command line. Exit codes are those of sysexits.h; docs/reference/cli.md lists them.
 enum Program {
-    static let usage = """
-        roundhouse \(Roundhouse.version): routes Telegram conversations to support agents
-
-        roundhouse serve [--config FILE]      run a node; without --config, run a single-node
-                                              cluster in ./roundhouse-data with the console at
-                                              127.0.0.1:8080
-        roundhouse status [--config FILE]... [--operations ADDRESS]... [--json]
-                                              show each node's role, term, log indexes and lag
-        roundhouse members list|add N ADDRESS [--wait]|remove N
-                   --config FILE [--operations ADDRESS]
-                                              show or change the cluster membership; add takes
-                                              the new node's ID and peer address
-        roundhouse transfer [--to N] --config FILE [--operations ADDRESS]
-                                              transfer leadership to another node
-        roundhouse level [raise [--to N]] --config FILE [--operations ADDRESS]
-                                              show the feature level, or raise it after every
-                                              node has been upgraded
-        roundhouse clock sync --config FILE [--operations ADDRESS]
-                                              set log time from the nodes' clocks
-        roundhouse reset-password LOGIN --config FILE [--new-password-file FILE]
-                   [--operations ADDRESS]     reset a password when no administrator can sign in
-        roundhouse join --config FILE ADDRESS...
-                                              run a new node that joins through these peers
-        roundhouse recover --config FILE [--force-new-cluster]
-                                              last resort after quorum is permanently lost: make
-                                              this node the only member; a dry run unless forced
-        roundhouse project|agent|link|hook|session|customer|decision|
-                   checkup|whatif|export|import|password ...
-                   [--url URL] [--token-file FILE | --login NAME] [--json]
-                                              administer through any node's API; all but export
-                                              print their usage when run without arguments
-        roundhouse backup --config FILE --to BACKUP
-                                              back up a running or stopped node
-        roundhouse restore BACKUP --config FILE [--force-new-cluster] [--adopt-key]
-                                              create a data directory from a backup; a dry run
-                                              unless forced
-        roundhouse config check FILE          check a configuration and the files it refers to
-        roundhouse key new                    print a new cluster key
-        roundhouse key adopt --config FILE [--force]
-                                              use a new cluster key with existing data after the
-                                              original was lost
-        roundhouse version | help
-
-        """
-
-    /// The commands that the usage text lists.
-    private static var commands: [String] {
-        let lines = usage.split(separator: "\n").dropFirst().filter { $0.hasPrefix("roundhouse ") }
-        let names = lines.map { String($0.split(separator: " ")[1].prefix { $0 != "|" }) }
-        return Set(names + ["help"]).union(AdminCommand.usages.keys).sorted()
-    }
-
     /// Runs one command; gives the exit code.
     static func run(_ words: [String]) -> Int32 {
         do {
             guard let command = words.first else {
-                complain(usage)
+                complain(HelpText.text(for: []))
                 return EX_USAGE
+            }
+            if let help = HelpText.requested(by: words) {
+                print(help, terminator: "")
+                return 0
             }
             let rest = words.dropFirst()
             switch command {
@@ -83,10 +35,12 @@ enum Program {
             case "key": return try key(rest)
             case "version", "--version":
                 print("roundhouse \(Roundhouse.version)")
-            case "help", "--help", "-h":
-                print(usage, terminator: "")
+            case "help": print(HelpText.text(for: Array(rest)), terminator: "")
+            case "man": print(ManPage.text, terminator: "")
+            case "completion": try completion(rest)
             default:
-                let suggestion = Spelling.suggestion(for: command, among: commands)
+                let suggestion = Spelling.suggestion(
+                    for: command, among: CommandSpec.subcommands(of: []))
                 throw Arguments.Problem(description: "unknown command \(command)\(suggestion)")
             }
             return 0
@@ -167,6 +121,22 @@ enum Program {
         }
         print(ClusterKey.make(), terminator: "")
         return 0
+    }
+
+    private static func completion(_ words: ArraySlice<String>) throws {
+        let arguments = try Arguments(words, options: [], flags: [])
+        if arguments.words.first == "words" {
+            for word in Completion.candidates(for: Array(arguments.words.dropFirst())) {
+                print(word)
+            }
+        } else if arguments.words.count == 1,
+            let script = Completion.script(for: arguments.words[0])
+        {
+            print(script, terminator: "")
+        } else {
+            throw arguments.misuse(
+                "completion bash | zsh | fish", subcommands: ["bash", "zsh", "fish"])
+        }
     }
 
     private static func complain(_ text: String) {

@@ -1,0 +1,167 @@
+/// The commands that call a node's REST API.
+extension CommandSpec {
+    private static let connection = [
+        Option("--url URL", "Any node's URL (ROUNDHOUSE_URL; default http://127.0.0.1:8080)"),
+        Option("--token-file FILE", "A file with an API token (ROUNDHOUSE_TOKEN)"),
+        Option("--login NAME", "Sign in with this account instead (ROUNDHOUSE_LOGIN)"),
+        Option("--password-file FILE", "A file with its password (ROUNDHOUSE_PASSWORD)"),
+        Option("--ca-file FILE", "Additional trusted CAs (ROUNDHOUSE_CA_FILE)"), json,
+    ]
+    private static let limit = Option("--limit N", "Print at most N items")
+    private static let inProject = Option("--project PROJECT", "Only this project")
+    private static let zone = Option("--zone ZONE", "The IANA time zone of printed times")
+    private static let period = [
+        Option("--from TIME", "The start of the period"),
+        Option("--to TIME", "The end of the period; by default now"), zone,
+    ]
+    private static let secrets = [
+        Option("--bot-token-file FILE", "A file with the bot token; - is standard input"),
+        Option("--secret-file FILE", "A file with the secret for Telegram's webhook"),
+    ]
+
+    static let api = [projects, agents, links, hooks, sessions, customers, tools].joined()
+        .map { $0.adding(connection) }
+
+    private static let projects: [CommandSpec] = [
+        .init("project list", "List the projects", [limit], example: "project list"),
+        .init("project show PROJECT", "Show a project", example: "project show shop_bot"),
+        .init(
+            "project create NAME BOT [FIELD...]", "Create a project for a bot",
+            details: "BOT is the bot's username. Without a webhook secret, the project uses long "
+                + "polling.", secrets,
+            example: "project create Shop shop_bot --bot-token-file token.txt"),
+        .init(
+            "project set PROJECT FIELD...", "Change a project's settings", secrets,
+            example: "project set shop_bot mode=onlineFirst seats:=3"),
+        .init(
+            "project members PROJECT [MEMBER...]", "Show or replace the ordered member list",
+            [Option("--hand-over AGENT", "The agent who gets the sessions of removed members")],
+            example: "project members shop_bot ana ben:reply"),
+        .init(
+            "project pools PROJECT", "Show a project's pools of agents",
+            example: "project pools shop_bot"),
+        .init(
+            "project desk PROJECT", "Show the tags, canned replies and automatic messages",
+            example: "project desk shop_bot"),
+        .init(
+            "project webhook PROJECT [URL]", "Show or register the Telegram webhook",
+            example: "project webhook shop_bot https://support.example.com"),
+        .init(
+            "project polling PROJECT", "Switch to long polling",
+            [Option("--confirm", "Also remove a webhook that another program registered")],
+            example: "project polling shop_bot"),
+    ]
+
+    private static let agents: [CommandSpec] = [
+        .init("agent list", "List the accounts", [limit], example: "agent list"),
+        .init("agent show AGENT", "Show an account", example: "agent show ana"),
+        .init(
+            "agent create LOGIN NAME", "Create an account and print its password",
+            [Option("--admin", "Make the account an administrator"), newPassword],
+            example: "agent create ana 'Ana Lima'"),
+        .init(
+            "agent set AGENT FIELD...", "Change an account", example: "agent set ana openLimit:=8"),
+        .init("agent offline AGENT", "Sign an agent out everywhere", example: "agent offline ana"),
+        .init(
+            "password reset LOGIN", "Reset an account's password", [newPassword],
+            example: "password reset ana"),
+    ]
+
+    private static let links: [CommandSpec] = [
+        .init("link list", "List the magic links", [limit], example: "link list"),
+        .init("link show LINK", "Show a link", example: "link show spring"),
+        .init(
+            "link create PROJECT NAME [FIELD...]", "Create a link and print its URL",
+            [Option("--code CODE", "The code in the URL; by default a random one")],
+            example: "link create shop_bot 'Spring sale' --code spring"),
+        .init("link set LINK FIELD...", "Change a link", example: "link set spring enabled:=false"),
+        .init(
+            "link report PROJECT", "Compare a project's links", period,
+            example: "link report shop_bot --from 7d"),
+    ]
+
+    private static let hooks: [CommandSpec] = [
+        .init(
+            "hook list PROJECT", "List a project's outgoing webhooks", [limit],
+            example: "hook list shop_bot"),
+        .init("hook show HOOK", "Show an outgoing webhook", example: "hook show 12"),
+        .init(
+            "hook create PROJECT URL EVENT...", "Create an outgoing webhook and print its secret",
+            example: "hook create shop_bot https://crm.example.com/events session.assigned"),
+        .init(
+            "hook set HOOK FIELD...", "Change an outgoing webhook",
+            example: "hook set 12 url=https://crm.example.com/v2"),
+        .init("hook secret HOOK", "Replace the secret and print it", example: "hook secret 12"),
+        .init("hook ping HOOK", "Send a test event", example: "hook ping 12"),
+        .init("hook waiting HOOK", "List the queued events", [limit], example: "hook waiting 12"),
+        .init("hook remove HOOK", "Delete an outgoing webhook", example: "hook remove 12"),
+    ]
+
+    private static let sessions: [CommandSpec] = [
+        .init(
+            "session list", "List sessions",
+            [Option("--list LIST", "all, waiting, completed, mine or alerted"), inProject, limit],
+            example: "session list --list waiting"),
+        .init(
+            "session search WORD...", "Find messages and customers", [inProject, limit],
+            example: "session search refund"),
+        .init("session show SESSION", "Show a session", example: "session show 42"),
+        .init("session history SESSION", "Show the messages", example: "session history 42"),
+        .init(
+            "session claim SESSION", "Assign a waiting session to yourself",
+            example: "session claim 42"),
+        .init(
+            "session transfer SESSION AGENT", "Transfer a session to an agent, or to `any`",
+            [
+                Option("--remark TEXT", "A note for the next agent"),
+                Option("--confirm", "Transfer even if the agent is unavailable"),
+            ], example: "session transfer 42 ben --remark 'Asks about invoices'"),
+        .init(
+            "session take-over SESSION", "Assign another agent's session to yourself",
+            example: "session take-over 42"),
+        .init("session give-back SESSION", "Unassign a session", example: "session give-back 42"),
+        .init("session complete SESSION", "Complete a session", example: "session complete 42"),
+        .init("session reopen SESSION", "Reopen a session", example: "session reopen 42"),
+        .init(
+            "session send-file SESSION FILE", "Send a file to the customer",
+            [
+                Option("--kind KIND", "photo or document; by default chosen from the file"),
+                Option("--caption TEXT", "The text under the file"),
+                Option("--confirm", "Send despite a moderation warning"),
+            ], example: "session send-file 42 invoice.pdf"),
+        .init(
+            "decision list SESSION", "Show a session's routing decisions",
+            example: "decision list 42"),
+        .init("decision why SESSION", "Explain why a session waits", example: "decision why 42"),
+    ]
+
+    private static let customers: [CommandSpec] = [
+        .init(
+            "customer show PROJECT USER", "Print everything stored about a customer", [zone],
+            example: "customer show shop_bot 5000001"),
+        .init(
+            "customer erase PROJECT USER", "Erase a customer's data permanently",
+            example: "customer erase shop_bot 5000001"),
+        .init(
+            "customer erasures PROJECT", "List the erasures and their progress", [limit],
+            example: "customer erasures shop_bot"),
+    ]
+
+    private static let tools: [CommandSpec] = [
+        .init(
+            "checkup PROJECT", "Diagnose a project",
+            [Option("--fix", "Restore the webhook's allowed_updates")],
+            example: "checkup shop_bot"),
+        .init(
+            "whatif PROJECT --from TIME [FIELD...]", "Replay a period with other settings", period,
+            example: "whatif shop_bot --from 24h mode=onlineFirst"),
+        .init(
+            "export", "Write agents, projects and links as JSON, without secrets",
+            [Option("--to FILE", "The output file; by default standard output")],
+            example: "export --to setup.json"),
+        .init(
+            "import FILE", "Create and update agents, projects and links from an export",
+            [Option("--dry-run", "Only validate the file and show the changes")],
+            example: "import setup.json --dry-run"),
+    ]
+}

@@ -1,0 +1,126 @@
+/// The commands that work on a node's machine, and the text that all commands share.
+extension CommandSpec {
+    static let config = Option("--config FILE", "The node's configuration file")
+    static let json = Option("--json", "Print JSON")
+    static let newPassword = Option(
+        "--new-password-file FILE", "Read the new password from a file instead of generating one")
+    private static let forceNewCluster = Option(
+        "--force-new-cluster", "Make the change; without this flag, only show the plan")
+
+    /// The summaries of commands that have several subcommands.
+    static let families = [
+        "key": "Create, rotate or replace the cluster key",
+        "backup": "Make or verify a backup",
+        "members": "Show or change the cluster membership",
+        "level": "Show or raise the feature level",
+        "project": "Manage projects, one for each bot", "agent": "Manage accounts",
+        "link": "Manage magic links", "hook": "Manage outgoing webhooks",
+        "session": "Find and handle sessions", "decision": "Explain routing decisions",
+        "customer": "Export or erase a customer's data",
+        "completion": "Print a completion script for bash, zsh or fish",
+    ]
+
+    /// The placeholders that need an explanation.
+    static let placeholders = [
+        ("ADDRESS", "HOST:PORT, with a host name or an IP address"),
+        ("PROJECT", "A project's ID, bot username or name"), ("AGENT", "An agent's ID or login"),
+        ("LINK", "A link's ID or code"), ("USER", "A customer's Telegram user ID"),
+        ("FIELD", "An API field, as name=TEXT or name:=JSON"),
+        ("MEMBER", "LOGIN[:PERMISSIONS], by default LOGIN:reply,transfer"),
+        ("TIME", "An RFC 3339 timestamp, or a duration before now such as 90m, 24h or 7d"),
+    ]
+
+    static let environment =
+        "Every node setting has a variable: ROUNDHOUSE_ and the setting's path in upper snake "
+        + "case, such as ROUNDHOUSE_PUBLIC_LISTEN. Flags override variables, and variables "
+        + "override the configuration file."
+
+    static let node: [CommandSpec] = [
+        .init(
+            "serve", "Run a node",
+            details: "Without settings, it runs a single-node cluster in ./roundhouse-data with "
+                + "the console at 127.0.0.1:8080. \(environment)",
+            [config], example: "serve --config /etc/roundhouse/node.json"),
+        .init(
+            "join ADDRESS...", "Run a new node that joins through these peers", [config],
+            example: "join node1.example.com:7081 --config node.json"),
+        .init(
+            "config check FILE", "Check a configuration and the files that it names",
+            example: "config check /etc/roundhouse/node.json"),
+        .init("key new", "Print a new cluster key", example: "key new > cluster.key"),
+        .init(
+            "key adopt", "Use a new cluster key with existing data after the original was lost",
+            details: "Stop the node first. Stored secrets must be entered again.",
+            [config, Option("--force", "Make the change; without this flag, only show the plan")],
+            example: "key adopt --config node.json --force"),
+        .init(
+            "backup --to BACKUP", "Back up a running or stopped node",
+            [config, Option("--to BACKUP", "The file to create"), json],
+            example: "backup --config node.json --to backup.db"),
+        .init(
+            "restore BACKUP", "Create a data directory from a backup",
+            [
+                config, forceNewCluster,
+                Option("--adopt-key", "Use a new cluster key because the backup's key is lost"),
+            ], example: "restore backup.db --config node.json --force-new-cluster"),
+        .init(
+            "recover", "Make a stopped node the only member after quorum is lost for good",
+            details: "Changes that this node did not receive are lost.",
+            [config, forceNewCluster], example: "recover --config node.json --force-new-cluster"),
+    ]
+
+    static let cluster: [CommandSpec] = [
+        CommandSpec(
+            "status", "Show each node's role, term, log indexes and lag",
+            details: "Repeat --config or --operations for several nodes.", [json],
+            example: "status --operations 10.0.0.1:9080,10.0.0.2:9080,10.0.0.3:9080"),
+        .init(
+            "members list", "Show the members", [json], example: "members list --config node.json"),
+        .init(
+            "members add ID ADDRESS", "Add a node with this ID and peer address",
+            [Option("--wait", "Wait up to ten minutes for the node to become a voter")],
+            example: "members add 4 node4.example.com:7081 --wait --config node.json"),
+        .init(
+            "members remove ID", "Remove a node permanently",
+            example: "members remove 3 --config node.json"),
+        .init(
+            "transfer", "Transfer leadership to another node",
+            [Option("--to ID", "The next leader; by default the most up-to-date follower")],
+            example: "transfer --to 2 --config node.json"),
+        .init("level", "Show the feature level", example: "level --config node.json"),
+        .init(
+            "level raise", "Raise the feature level after every node has been upgraded",
+            details: "Older releases cannot run in the cluster afterwards.",
+            [Option("--to LEVEL", "The new level; by default the highest that all nodes support")],
+            example: "level raise --config node.json"),
+        .init(
+            "clock sync", "Set log time from the nodes' clocks",
+            example: "clock sync --config node.json"),
+        .init(
+            "reset-password LOGIN", "Reset a password when no administrator can sign in",
+            [newPassword], example: "reset-password admin --config node.json"),
+    ].map {
+        $0.adding([
+            config,
+            Option("--operations ADDRESS", "The operations listener, if not the configured one"),
+        ])
+    }
+
+    static let other: [CommandSpec] =
+        ["bash", "zsh", "fish"].map {
+            .init("completion \($0)", "Print the script for \($0)", example: "completion \($0)")
+        } + [
+            .init(
+                "completion words -- WORD...", "Print the completions of the last word",
+                example: "completion words -- members li"),
+            .init("man", "Print the man page", example: "man | man -l -"),
+            .init("version", "Print the version", example: "version"),
+            .init("help [COMMAND]", "Show the help of a command", example: "help members add"),
+        ]
+
+    func adding(_ shared: [Option]) -> CommandSpec {
+        var command = self
+        command.options += shared
+        return command
+    }
+}
