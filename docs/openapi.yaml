@@ -5755,7 +5755,7 @@ components:
           type: string
           enum: [createdAgent, changedAgent, forcedOffline, createdProject, changedProject, changedMembers,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
-            revokedToken, raisedLevel, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
+            revokedToken, raisedLevel, rotatedKey, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]
         subject:
           description: The resource that was changed.

@@ -125,7 +125,7 @@ extension API {
             changes = try SettingChanges(ProjectSettings.fields, in: fields)
         }
 
-        package func apply(to settings: inout ProjectSettings, secrets: Secrets) throws(Problem) {
+        package func apply(to settings: inout ProjectSettings, secrets: Keyring) throws(Problem) {
             if name != nil { settings.name = try checked(name, "name", 1...100) }
             if let botUsername { settings.botUsername = try checkedUsername(botUsername) }
             if let token {

@@ -95,7 +95,7 @@ extension API.AuditView.Subject {
             kind = "hook"
             known = state.hook(HookID(number))?.settings.url.string
         case .erasedCustomer: kind = "erasure"
-        case .raisedLevel: kind = "cluster"
+        case .raisedLevel, .rotatedKey: kind = "cluster"
         }
         let change = line.changes.first { $0.field == "name" || $0.field == "url" }
         let said = change.map { $0.after.isEmpty ? $0.before.string : $0.after.string }
@@ -130,6 +130,7 @@ extension AuditLine.Act {
         case .createdToken: "createdToken"
         case .revokedToken: "revokedToken"
         case .raisedLevel: "raisedLevel"
+        case .rotatedKey: "rotatedKey"
         case .changedWebhook: "changedWebhook"
         case .changedModeration: "changedModeration"
         case .createdHook: "createdHook"

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Crypto
 import HTTPService
@@ -19,7 +20,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     let configuration: NodeConfiguration
     let loop: EventLoop
     let log: Log
-    let secrets: Secrets
+    var secrets: Keyring { host.secrets }
     /// Random for each node that the process makes.
     let incarnation: UInt64
     let stores: Stores
@@ -93,7 +94,6 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         configuration = host.configuration
         loop = host.loop
         log = host.log
-        secrets = host.secrets
         self.stores = stores
         self.logBase = logBase
         core = replica
@@ -119,6 +119,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         self.clicks = clicks
         self.delivery = delivery
         hookSender = hooks
+        host.secrets.follow(state.keyRotation)
         delegate = host.makeDelegate(NodeHandle(self), NodeServices(of: self))
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
@@ -377,6 +378,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)
+        if effects.rows.contains(where: { $0.table == .keyRotation }) { followKeyRotation() }
         for (_, event) in effects.events {
             switch event {
             case .projectChanged(let id):

@@ -34,7 +34,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     let loop: EventLoop
     let log: Log
     let stalls: StallWatch
-    let secrets: Secrets
+    var secrets: Keyring
     let publicFront: HTTPFront
     let operationsFront: HTTPFront
     let publicTLS: TLSServerContext?
@@ -159,9 +159,10 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     func makePeers(incarnation: UInt64) -> PeerLinks {
         let identity = PeerLink.Identity(
             cluster: configuration.cluster, node: configuration.node, incarnation: incarnation,
-            url: Text(configuration.publicListener.baseURL), key: secrets.peerKey,
+            url: Text(configuration.publicListener.baseURL), keys: secrets.listed.map(\.peerKey),
             levels: .init(newest: configuration.newestLevel))
         let links = PeerLinks(loop: loop, identity: identity, certificates: certificates, log: log)
+        links.keys = { [unowned self] in secrets.listed.map(\.peerKey) }
         links.acceptLimit = descriptors.peers
         return links
     }

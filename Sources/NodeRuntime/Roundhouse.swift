@@ -55,7 +55,7 @@ extension Roundhouse {
         }
     }
 
-    /// Certificates and log level are read again; everything else needs a restart.
+    /// Keys, certificates and log level are read again; everything else needs a restart.
     private static func reload(_ host: NodeHost, _ configurationFile: String?) {
         var isComplete = true
         // Each part is reloaded by itself: a bad file must not hold back the others' renewal.
@@ -74,6 +74,7 @@ extension Roundhouse {
                 host.log.setLevel(try NodeConfiguration.read(configurationFile).logLevel)
             }
         }
+        attempt("cluster key") { try host.reloadKeys() }
         attempt("public certificate") { try host.publicTLS?.reload() }
         attempt("peer certificate") { try host.certificates?.reload() }
         if isComplete { host.log.info("reloaded log level and certificates") }

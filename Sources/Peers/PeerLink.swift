@@ -34,19 +34,20 @@ package final class PeerLink {
         package var node: NodeID
         package var incarnation: UInt64
         package var url: Text
-        package var key: [UInt8]
+        /// One key, or two during a rotation. Two nodes need one in common.
+        package var keys: [[UInt8]]
         /// What it says of feature levels.
         package var levels: PeerHandshake.Levels
 
         package init(
-            cluster: Text, node: NodeID, incarnation: UInt64, url: Text, key: [UInt8],
+            cluster: Text, node: NodeID, incarnation: UInt64, url: Text, keys: [[UInt8]],
             levels: PeerHandshake.Levels = PeerHandshake.Levels()
         ) {
             self.cluster = cluster
             self.node = node
             self.incarnation = incarnation
             self.url = url
-            self.key = key
+            self.keys = keys
             self.levels = levels
         }
 
@@ -319,10 +320,13 @@ package final class PeerLink {
         purpose = theirs.purpose
         let ours = identity.hello(for: purpose)
         var writer = ByteWriter()
-        writer.raw(
-            PeerHandshake.proof(
-                key: identity.key, dialer: theirs, acceptor: ours, byDialer: false))
+        let proofs = identity.keys.map {
+            PeerHandshake.proof(key: $0, dialer: theirs, acceptor: ours, byDialer: false)
+        }
+        writer.raw(proofs[0])
         writer.raw(ours.encoded())
+        // Release 0.1.0 ignores what follows the hello.
+        if proofs.count > 1 { writer.raw(proofs[1]) }
         state = .answered(ours: ours, theirs: theirs)
         sendFrame(writer.bytes)
     }
@@ -337,15 +341,17 @@ package final class PeerLink {
         try check(theirs)
         guard theirs.node == expected ?? theirs.node else { throw .node(theirs: theirs.node) }
         guard theirs.purpose == purpose else { throw .notAPeer }
-        let proof = PeerHandshake.proof(
-            key: identity.key, dialer: ours, acceptor: theirs, byDialer: false)
-        guard constantTimeEqual(Array(payload[..<PeerHandshake.proofBytes]), proof) else {
-            throw .wrongKey
+        let offered = [
+            Array(payload[..<PeerHandshake.proofBytes]), Array(payload[reader.offset...]),
+        ]
+        let shared = identity.keys.first { key in
+            let proof = PeerHandshake.proof(
+                key: key, dialer: ours, acceptor: theirs, byDialer: false)
+            return offered.contains { constantTimeEqual($0, proof) }
         }
+        guard let shared else { throw .wrongKey }
         state = .proved(theirs: theirs)
-        sendFrame(
-            PeerHandshake.proof(
-                key: identity.key, dialer: ours, acceptor: theirs, byDialer: true))
+        sendFrame(PeerHandshake.proof(key: shared, dialer: ours, acceptor: theirs, byDialer: true))
         // After the proof: then the other node, too, may believe what is said here.
         try checkLevels(theirs)
     }
@@ -353,9 +359,10 @@ package final class PeerLink {
     private func tookProof(
         _ payload: [UInt8], ours: PeerHandshake.Hello, theirs: PeerHandshake.Hello
     ) throws(PeerRefusal) {
-        let proof = PeerHandshake.proof(
-            key: identity.key, dialer: theirs, acceptor: ours, byDialer: true)
-        guard constantTimeEqual(payload, proof) else { throw .wrongKey }
+        let proofs = identity.keys.map {
+            PeerHandshake.proof(key: $0, dialer: theirs, acceptor: ours, byDialer: true)
+        }
+        guard proofs.contains(where: { constantTimeEqual(payload, $0) }) else { throw .wrongKey }
         try checkLevels(theirs)
         guard case .accepts(let judge) = side else { return }
         switch judge(theirs.node, theirs.purpose) {

@@ -40,6 +40,8 @@ package final class PeerLinks {
     package var onOutdated: ((PeerRefusal) -> Void)?
     /// What new connections say of feature levels; nil while no rows tell which is in force.
     package var levels: (() -> PeerHandshake.Levels)?
+    /// The keys for new connections, if they can change.
+    package var keys: (() -> [[UInt8]])?
     /// Whether a node was a member once and was removed: it is told so.
     package var wasRemoved: (NodeID) -> Bool = { _ in false }
     /// What a joining node is told of the members; nil while this node knows of none itself.
@@ -83,6 +85,7 @@ package final class PeerLinks {
     private var identity: PeerLink.Identity {
         var identity = ownIdentity
         if let levels { identity.levels = levels() }
+        if let keys { identity.keys = keys() }
         return identity
     }
 

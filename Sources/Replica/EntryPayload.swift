@@ -117,7 +117,7 @@ extension Command {
             .editLink, .tellURL, .pointWebhook, .setModeration, .moderatedReply, .refuseReply,
             .createHook, .updateHook, .removeHook, .pingHook, .passOverDelivery, .moveSignIn,
             .eraseCustomer, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile,
-            .reportIntake:
+            .reportIntake, .rotateKey:
             false
         }
     }

@@ -14,14 +14,14 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     // Other threads only carry a reference to `loop.post`.
     let node: NodeHandle
     let services: NodeServices
-    /// Authenticates start tokens; on the loop only.
-    let tokenKey: HMACKey
+    /// `Keyring.signers` for start tokens; on the loop only.
+    private(set) var tokenKeys: [(key: HMACKey, until: LogTime)] = []
     /// Makes fingerprints of visitors; on the loop only.
-    let visitorKey: HMACKey
+    private(set) var visitorKey = HMACKey([])
     var passwordGate: PasswordGate
     let quotas: Quotas
     /// Lets operators' tools change the cluster.
-    var operatorGate: OperatorGate
+    var operatorGate = OperatorGate(keys: [])
     /// Tells people's clicks from machines'.
     var clickFlags = ClickFlags()
     /// Unsealed webhook secrets, by project; dropped when the project changes.
@@ -44,12 +44,10 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     package init(node: NodeHandle, services: NodeServices) {
         self.node = node
         self.services = services
-        let (secrets, configuration) = (services.secrets, services.configuration)
-        tokenKey = HMACKey(secrets.tokenKey)
-        visitorKey = HMACKey(secrets.visitorKey)
-        operatorGate = OperatorGate(key: secrets.operatorKey)
+        let configuration = services.configuration
         passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
         quotas = Quotas(configuration.limits)
+        keysChanged()
         addRoutes()
     }
 
@@ -67,7 +65,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         _modify { yield &node.metrics }
     }
     var configuration: NodeConfiguration { _read { yield services.configuration } }
-    var secrets: Secrets { _read { yield services.secrets } }
+    var secrets: Keyring { node.secrets }
     var loop: EventLoop { services.loop }
     var log: Log { services.log }
     var stores: Stores { services.stores }
@@ -79,6 +77,12 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         webhookSecrets[id] = nil
         moderators[id] = nil
         preparedLinks = [:]
+    }
+
+    package func keysChanged() {
+        tokenKeys = secrets.signers.map { (HMACKey($0.key.tokenKey), $0.until) }
+        visitorKey = HMACKey(secrets.active.visitorKey)
+        operatorGate.keys = secrets.listed.map(\.operatorKey)
     }
 
     package func linkChanged() { preparedLinks = [:] }

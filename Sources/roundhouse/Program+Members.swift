@@ -92,7 +92,7 @@ extension Program {
             isForced: arguments.flags.contains("force-new-cluster"))
     }
 
-    private static func command(_ arguments: Arguments) throws -> OperatorCommand {
+    static func command(_ arguments: Arguments) throws -> OperatorCommand {
         guard let file = arguments.options["config"] else {
             throw Arguments.Problem(
                 description: "--config FILE is required; its cluster key authenticates the request")

@@ -110,14 +110,16 @@ enum Program {
     }
 
     private static func key(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config"], flags: ["force"])
+        let arguments = try Arguments(words, options: ["config", "operations"], flags: ["force"])
+        if arguments.words == ["rotate"] { return try command(arguments).run(.rotateKey) }
         if arguments.words == ["adopt"], let file = arguments.options["config"] {
             return try KeyAdoption.run(
                 try NodeConfiguration.read(file), isForced: arguments.flags.contains("force"))
         }
         guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
             throw arguments.misuse(
-                "key new | adopt --config FILE [--force]", subcommands: ["new", "adopt"])
+                "key new | rotate | adopt --config FILE [--force]",
+                subcommands: ["new", "rotate", "adopt"])
         }
         print(ClusterKey.make(), terminator: "")
         return 0

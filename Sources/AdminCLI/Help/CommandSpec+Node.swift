@@ -4,6 +4,8 @@ extension CommandSpec {
     static let json = Option("--json", "Print JSON")
     static let newPassword = Option(
         "--new-password-file FILE", "Read the new password from a file instead of generating one")
+    private static let operations = Option(
+        "--operations ADDRESS", "The operations listener, if not the configured one")
     private static let forceNewCluster = Option(
         "--force-new-cluster", "Make the change; without this flag, only show the plan")
 
@@ -48,6 +50,10 @@ extension CommandSpec {
             "config check FILE", "Check a configuration and the files that it names",
             example: "config check /etc/roundhouse/node.json"),
         .init("key new", "Print a new cluster key", example: "key new > cluster.key"),
+        .init(
+            "key rotate", "Switch the running cluster to a new cluster key",
+            details: "First append the new key to every node's key file and reload the nodes.",
+            [config, operations], example: "key rotate --config node.json"),
         .init(
             "key adopt", "Use a new cluster key with existing data after the original was lost",
             details: "Stop the node first. Stored secrets must be entered again.",
@@ -99,12 +105,7 @@ extension CommandSpec {
         .init(
             "reset-password LOGIN", "Reset a password when no administrator can sign in",
             [newPassword], example: "reset-password admin --config node.json"),
-    ].map {
-        $0.adding([
-            config,
-            Option("--operations ADDRESS", "The operations listener, if not the configured one"),
-        ])
-    }
+    ].map { $0.adding([config, operations]) }
 
     static let other: [CommandSpec] =
         ["bash", "zsh", "fish"].map {

@@ -19,6 +19,8 @@ public struct OperatorCommand {
         case raiseLevel(to: UInt32?)
         /// Log time is set to the time of a majority's wall clocks.
         case syncClock
+        /// The new key in the key file becomes the active one.
+        case rotateKey
         /// An account has another password, of which only the hash is sent.
         case resetPassword(login: String, hash: String)
     }
@@ -47,20 +49,13 @@ public struct OperatorCommand {
     /// Carries the request out; gives the exit code: 0 done, 69 not reached, 75 refused or not
     /// finished for now, 77 not permitted.
     public func run(_ request: Request) throws(ConfigurationError) -> Int32 {
-        let (path, body) = OperatorCommand.message(request)
-        let key = Secrets(clusterKey: try ClusterKey.read(configuration.clusterKeyFile)).operatorKey
+        let keys = try ClusterKey.read(configuration.clusterKeyFile)
+        let (path, body) = OperatorCommand.message(request, keys)
         do {
-            let challenge = try self.challenge()
-            let proof = OperatorGate.proof(
-                key: key, challenge: challenge, method: "POST", path: Array(path.utf8), body: body)
-            let answer = try client.exchange(
-                HTTPRequest(
-                    method: .post, target: path,
-                    headers: [
-                        "Host": host, "Content-Type": "application/json",
-                        "Authorization": "Roundhouse \(Hex.string(challenge)) \(Hex.string(proof))",
-                    ], body: body))
-            return report(request, answer)
+            var answer = try post(path, body, key: keys[0])
+            // During a rotation, the node may have only the other key of the file.
+            if answer.status == 401, keys.count > 1 { answer = try post(path, body, key: keys[1]) }
+            return report(request, answer, keys)
         } catch let failure as OperationsClient.Failure {
             complain("\(failure)")
             return failure.wasSent ? EX_TEMPFAIL : EX_UNAVAILABLE
@@ -141,6 +136,20 @@ public struct OperatorCommand {
         return try JSONDecoder().decode(StatusView.self, from: Data(answer.body))
     }
 
+    private func post(_ path: String, _ body: [UInt8], key: Secrets) throws -> HTTPResponse {
+        let challenge = try self.challenge()
+        let proof = OperatorGate.proof(
+            key: key.operatorKey, challenge: challenge, method: "POST", path: Array(path.utf8),
+            body: body)
+        return try client.exchange(
+            HTTPRequest(
+                method: .post, target: path,
+                headers: [
+                    "Host": host, "Content-Type": "application/json",
+                    "Authorization": "Roundhouse \(Hex.string(challenge)) \(Hex.string(proof))",
+                ], body: body))
+    }
+
     private func challenge() throws -> [UInt8] {
         let answer = try client.exchange(
             HTTPRequest(method: .get, target: "/challenge", headers: ["Host": host]))
@@ -155,7 +164,9 @@ public struct OperatorCommand {
         return challenge
     }
 
-    private static func message(_ request: Request) -> (path: String, body: [UInt8]) {
+    private static func message(_ request: Request, _ keys: [Secrets]) -> (
+        path: String, body: [UInt8]
+    ) {
         switch request {
         case .add(let node, let peer):
             ("/members", JSON.encode(MembersRequest(add: .init(node: node, peer: peer))))
@@ -163,6 +174,12 @@ public struct OperatorCommand {
         case .transfer(let node): ("/transfer", JSON.encode(TransferRequest(to: node)))
         case .raiseLevel(let level): ("/level", JSON.encode(LevelRequest(to: level)))
         case .syncClock: ("/clock", [])
+        case .rotateKey:
+            (
+                "/key",
+                JSON.encode(
+                    KeyRotationRequest(fingerprints: keys.map { Hex.string($0.fingerprint) }))
+            )
         case .resetPassword(let login, let hash):
             (
                 "/password",
@@ -171,8 +188,19 @@ public struct OperatorCommand {
         }
     }
 
-    private func report(_ request: Request, _ answer: HTTPResponse) -> Int32 {
+    private func report(_ request: Request, _ answer: HTTPResponse, _ keys: [Secrets]) -> Int32 {
         let decoder = JSONDecoder()
+        if answer.status == 200, case .rotateKey = request,
+            let done = try? decoder.decode(KeyRotationAnswer.self, from: Data(answer.body))
+        {
+            let already = done.wasActive ? "already" : "now"
+            print("every node \(already) uses the key with fingerprint \(done.fingerprint)")
+            if keys.count > 1 {
+                let old = Hex.string(keys[0].fingerprint) == done.fingerprint ? "second" : "first"
+                print("remove the \(old) key from every node's key file, and reload the nodes")
+            }
+            return 0
+        }
         if answer.status == 200, case .raiseLevel = request,
             let done = try? decoder.decode(LevelAnswer.self, from: Data(answer.body))
         {
@@ -199,7 +227,7 @@ public struct OperatorCommand {
             case .add: print("node \(done.node) added; it becomes a voter when it has caught up")
             case .remove: print("node \(done.node) removed; its ID cannot be reused")
             case .transfer: print("node \(done.node) is the leader")
-            case .raiseLevel, .syncClock, .resetPassword:
+            case .raiseLevel, .syncClock, .rotateKey, .resetPassword:
                 preconditionFailure("its answer has no node")
             }
             return 0

@@ -17,11 +17,12 @@ package struct OperatorGate {
     /// The header with challenge and proof: `Roundhouse CHALLENGE PROOF`, in hexadecimal.
     package static let header = "Authorization"
 
-    private let key: [UInt8]
+    /// The operator keys of the keys in the key file.
+    package var keys: [[UInt8]]
     private var open: [(challenge: [UInt8], until: Int64)] = []
 
-    /// A gate of the cluster with this operators' key.
-    package init(key: [UInt8]) { self.key = key }
+    /// A gate of the cluster with these operator keys.
+    package init(keys: [[UInt8]]) { self.keys = keys }
 
     /// A new challenge, as text.
     package mutating func challenge(now: Int64) -> String {
@@ -42,9 +43,11 @@ package struct OperatorGate {
             let at = open.firstIndex(where: { $0.challenge == challenge })
         else { return false }
         let until = open.remove(at: at).until
-        let right = OperatorGate.proof(
-            key: key, challenge: challenge, method: method, path: path, body: body)
-        return now < until && constantTimeEqual(proof, right)
+        let right = keys.map {
+            OperatorGate.proof(
+                key: $0, challenge: challenge, method: method, path: path, body: body)
+        }
+        return now < until && right.contains { constantTimeEqual(proof, $0) }
     }
 
     /// The proof that belongs to a challenge and a request.

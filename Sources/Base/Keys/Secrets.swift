@@ -4,11 +4,12 @@ import Wire
 /// Keys derived from the cluster's key, and what they protect.
 ///
 /// The cluster's key is 32 random bytes that all nodes share in a file readable by its owner
-/// alone. It is never stored in a database; each use has a key of its own derived with HKDF.
+/// alone. The active key is never stored in a database; each use has a key of its own derived with HKDF.
 package struct Secrets: Sendable {
     /// Bytes of the cluster's key.
     static let keyBytes = 32
 
+    let clusterKey: [UInt8]
     private let sealKey: [UInt8]
     /// Authenticates start tokens of magic links.
     package let tokenKey: [UInt8]
@@ -28,6 +29,7 @@ package struct Secrets: Sendable {
     /// Secrets under this cluster key.
     package init(clusterKey: [UInt8]) {
         precondition(clusterKey.count == Secrets.keyBytes)
+        self.clusterKey = clusterKey
         sealKey = HKDF.derive(key: clusterKey, info: Array("roundhouse seal".utf8), length: 32)
         tokenKey = HKDF.derive(key: clusterKey, info: Array("roundhouse token".utf8), length: 32)
         visitorKey = HKDF.derive(
@@ -44,6 +46,7 @@ package struct Secrets: Sendable {
 
     /// What a sealed secret is for; a secret sealed for one purpose does not open for another.
     package enum Purpose: String {
+        case retiredKey = "retired key"
         case botToken = "bot token"
         case webhookSecret = "webhook secret"
         case hookSecret = "hook secret"
@@ -56,6 +59,12 @@ package struct Secrets: Sendable {
                 key: sealKey, plaintext: secret.utf8, context: Array(purpose.rawValue.utf8))
         else { preconditionFailure("the key has the right length and secrets are short") }
         return sealed
+    }
+    /// Another cluster key, encrypted with this one.
+    package func seal(_ key: Secrets) -> [UInt8] { seal(Text(key.clusterKey), for: .retiredKey) }
+    /// Decrypts a cluster key; nil if it was sealed under another one.
+    package func openKey(_ sealed: [UInt8]) -> Secrets? {
+        open(sealed, for: .retiredKey).map { Secrets(clusterKey: $0.utf8) }
     }
     /// Decrypts a secret from the log; nil if it was sealed under another cluster key.
     package func open(_ sealed: [UInt8], for purpose: Purpose) -> Text? {

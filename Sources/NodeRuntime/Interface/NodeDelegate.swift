@@ -22,6 +22,8 @@ package protocol NodeDelegate: AnyObject {
     func projectChanged(_ id: ProjectID)
     /// A link changed.
     func linkChanged()
+    /// The key file was reloaded, or the cluster key was rotated.
+    func keysChanged()
     /// The cluster has `count` members now.
     func membersChanged(count: Int)
     /// Another node has taken this one's place in the process.

@@ -27,6 +27,12 @@ package struct NodeHandle {
     /// The routing state as applied on this node. Each read copies the struct, so the webhook and
     /// click paths avoid it.
     package var state: RoutingState { _read { yield node.state } }
+    /// The cluster keys.
+    package var secrets: Keyring { node.secrets }
+    /// The fingerprints of a member's keys, the active one first; empty while unknown.
+    package func keyFingerprints(of member: NodeID) -> [[UInt8]] {
+        node.clusterWatch.keyFingerprints(of: member)
+    }
     /// The feature level in force.
     package var level: FeatureLevel { node.state.level }
     /// The index of the last applied entry.

@@ -5,8 +5,6 @@ import Transport
 package struct NodeServices {
     /// The node's configuration file.
     package let configuration: NodeConfiguration
-    /// The keys derived from the cluster key.
-    package let secrets: Secrets
     /// The event loop.
     package let loop: EventLoop
     /// The node's log output.
@@ -51,7 +49,6 @@ package struct NodeServices {
     init(of node: Node) {
         let client = node.delivery.client
         configuration = node.configuration
-        secrets = node.secrets
         loop = node.loop
         log = node.log
         stalls = node.host.stalls

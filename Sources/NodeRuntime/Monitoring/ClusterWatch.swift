@@ -54,7 +54,14 @@ final class ClusterWatch {
     private var ownStatus: SharedStatus {
         SharedStatus(
             version: Roundhouse.version, room: node.disk.room, freeBytes: node.disk.free,
-            isReady: node.whyNotReady == nil, elections: elections)
+            isReady: node.whyNotReady == nil, elections: elections,
+            keys: ([node.secrets.active] + node.secrets.listed).map(\.fingerprint))
+    }
+
+    /// The fingerprints of a reachable member's keys, the active one first.
+    func keyFingerprints(of id: NodeID) -> [[UInt8]] {
+        if id == node.configuration.node { return ownStatus.keys }
+        return node.peers.isUp(id) ? status(of: id)?.keys ?? [] : []
     }
 
     private func status(of peer: NodeID) -> SharedStatus? {

@@ -18,6 +18,8 @@ struct SharedStatus {
     var isReady: Bool
     /// Newest first.
     var elections: [Election]
+    /// The fingerprints of the keys in the key file, the active one first.
+    var keys: [[UInt8]] = []
 }
 
 extension SharedStatus {
@@ -34,6 +36,8 @@ extension SharedStatus {
             writer.varint(election.leader)
             writer.zigzag(election.milliseconds)
         }
+        writer.varint(UInt64(keys.count))
+        for key in keys { writer.blob(key) }
         return writer.bytes
     }
 
@@ -53,6 +57,7 @@ extension SharedStatus {
                         term: try reader.varint(), leader: try reader.varint(),
                         milliseconds: try reader.zigzag()))
             }
+            for _ in 0..<(try reader.count()) { keys.append(try reader.blob()) }
         } catch {
             return nil
         }

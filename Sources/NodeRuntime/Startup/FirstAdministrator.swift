@@ -98,7 +98,7 @@ final class FirstAdministrator {
         }
         hasAnnounced = true
         let url = PasswordLink(.welcome, for: account, now: node.logTime).url(
-            at: node.configuration.publicListener.baseURL, key: node.secrets.passwordLinkKey)
+            at: node.configuration.publicListener.baseURL, key: node.secrets.active.passwordLinkKey)
         print("To choose the administrator's password, open this one-time link within 24 hours:")
         print(url)
         fflush(nil)

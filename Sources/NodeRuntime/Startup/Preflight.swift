@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import Foundation
 import Glibc
@@ -25,7 +26,7 @@ package struct Preflight {
     /// Nil: the directory has no data yet.
     private let evidence: KeyEvidence?
     /// Nil: a new single node creates its key.
-    private let secrets: Secrets?
+    private let secrets: Keyring?
 
     package init(_ configuration: NodeConfiguration, _ log: Log) throws {
         self.configuration = configuration
@@ -67,17 +68,17 @@ package struct Preflight {
     package var createsKey: Bool { secrets == nil }
 
     /// Creates the key of a new single node and records the key's fingerprint.
-    func commitKey(in directory: DataDirectory) throws(ConfigurationError) -> Secrets {
+    func commitKey(in directory: DataDirectory) throws(ConfigurationError) -> Keyring {
         let file = configuration.clusterKeyFile
         // The directory is locked, so no other process of this node creates a key meanwhile.
         if createsKey, ClusterKey.isMissing(file) {
             try DurableFile.write(ClusterKey.make(), to: file)
         }
-        let found: Secrets
+        let found: Keyring
         if let secrets {
             found = secrets
         } else {
-            found = Secrets(clusterKey: try ClusterKey.read(file))
+            found = try Keyring(file: file)
         }
         // An unproven key may be a mistake, and recording it would lock the right one out.
         if evidence?.proves(found) ?? true { try KeyEvidence.record(found, in: directory) }
@@ -119,12 +120,12 @@ package struct Preflight {
 
     private static func readKey(
         _ configuration: NodeConfiguration, _ evidence: KeyEvidence?
-    ) throws(ConfigurationError) -> Secrets? {
+    ) throws(ConfigurationError) -> Keyring? {
         let file = configuration.clusterKeyFile
         if let evidence { return try evidence.verifiedSecrets(keyFile: file) }
         guard configuration.members.count <= 1, configuration.join.isEmpty,
             ClusterKey.isMissing(file)
-        else { return Secrets(clusterKey: try ClusterKey.read(file)) }
+        else { return try Keyring(file: file) }
         let folder = URL(fileURLWithPath: file).standardized.deletingLastPathComponent().path
         // The data directory and its parents are created before the key.
         let data = URL(fileURLWithPath: configuration.dataDirectory).standardized.path

@@ -19,7 +19,7 @@ package struct WebhookRegistrar {
 
     let loop: EventLoop
     let client: BotClient
-    let secrets: Secrets
+    let secrets: Keyring
 
     /// Calls setWebhook with a project's secret. With `waits`, a short rate limit is waited out.
     package func register(

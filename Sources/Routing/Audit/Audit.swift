@@ -95,6 +95,7 @@ extension Command {
         case .eraseCustomer(_, _, let by):
             Audited(by: by, act: .erasedCustomer, subject: .erasure(nil))
         case .raiseLevel: Audited(by: nil, act: .raisedLevel, subject: .cluster)
+        case .rotateKey: Audited(by: nil, act: .rotatedKey, subject: .cluster)
         case .through(_, let command), .ifUnchanged(_, let command): command.audited
         case .advance, .signIn, .signOut, .update, .clicks, .renewLeases, .closeConnections,
             .setAway, .setPreferences, .reply, .claim, .transfer, .giveBack, .takeOver, .bar,
@@ -118,7 +119,7 @@ extension Command {
     /// operators, and every release must see it as what it is.
     var mayGoThrough: Bool {
         switch self {
-        case .raiseLevel, .through: false
+        case .raiseLevel, .rotateKey, .through: false
         default: audited != nil
         }
     }

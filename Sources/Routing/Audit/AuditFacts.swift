@@ -58,7 +58,9 @@ extension RoutingState {
         case .hook(let id): id.flatMap { hook($0) }.map { add($0, to: &facts) }
         case .erasure(let id):
             id.flatMap { erasure($0) }.map { facts.add("customer", $0.pseudonym.rawValue) }
-        case .cluster: facts.add("level", level.rawValue)
+        case .cluster:
+            facts.add("level", level.rawValue)
+            keyRotation.map { facts.add("clusterKey", secret: $0.fingerprint) }
         }
         return facts.list
     }

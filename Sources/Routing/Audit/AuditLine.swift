@@ -35,6 +35,8 @@ public struct AuditLine: Hashable, Sendable {
         case revokedToken = 14
         /// The cluster's feature level was raised.
         case raisedLevel = 15
+        /// An operator rotated the cluster key.
+        case rotatedKey = 90
         /// A project's webhook points somewhere else.
         case changedWebhook = 16
         /// What a project does not want said was changed.

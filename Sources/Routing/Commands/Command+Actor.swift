@@ -21,7 +21,8 @@ extension Command {
             .revokeToken, .createHook, .updateHook, .removeHook, .eraseCustomer, .raiseLevel:
             audited?.by
         case .advance, .update, .clicks, .renewLeases, .closeConnections, .resolveHours,
-            .beginEpoch, .startSending, .finishSending, .tellURL, .finishDeliveries, .moveSignIn,
+            .beginEpoch, .startSending, .finishSending, .tellURL, .rotateKey, .finishDeliveries,
+            .moveSignIn,
             .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles, .resetTime,
             .reportIntake:
             nil

@@ -77,6 +77,7 @@ enum CommandTag: UInt8, CaseIterable {
     case answerInTopic = 220
     case barSeen = 190
     case renewHiddenLeases = 191
+    case rotateKey = 245
     case resetTime = 210
     case reportIntake = 211
 }
@@ -184,6 +185,7 @@ extension Command {
             writer.put(.makeLink, by, settings, terms)
         case .editLink(let id, let by, let version, let settings, let terms):
             writer.put(.editLink, id, by, version, settings, terms)
+        case .rotateKey(let rotation, let secrets): writer.put(.rotateKey, rotation, secrets)
         case .tellURL(let node, let url): writer.put(.tellURL, node, url)
         case .reportIntake(let id, let report): writer.put(.reportIntake, id, report)
         case .pointWebhook(let id, let point): writer.put(.pointWebhook, id, point)
@@ -312,6 +314,7 @@ extension Command: Coded {
             self = .editLink(
                 try r.take(), by: try r.take(), version: try r.take(), try r.take(), try r.take())
         case .clicksWithFingerprints: self = try Command(fingerprintedClicksFrom: &r)
+        case .rotateKey: self = .rotateKey(try r.take(), try r.take())
         case .tellURL: self = .tellURL(node: try r.take(), try r.take())
         case .reportIntake: self = .reportIntake(try r.take(), try r.take())
         case .pointWebhook: self = .pointWebhook(try r.take(), try r.take())

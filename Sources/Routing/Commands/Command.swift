@@ -141,6 +141,8 @@ public enum Command: Hashable, Sendable {
     case pointWebhook(ProjectID, WebhookPoint)
     /// Records what a node has learned about a project's webhook or polling.
     case reportIntake(ProjectID, IntakeReport)
+    /// Makes another cluster key the active one, and encrypts stored secrets with it.
+    case rotateKey(KeyRotation, [Resealing])
     /// A new hook of a project, its secret encrypted by the ingress; the outcome has its id.
     case createHook(by: AgentID?, ProjectID, HookSettings, sealedSecret: [UInt8])
     /// Replaces a hook's settings, and its secret unless that is empty.

@@ -49,6 +49,7 @@ extension RoutingState {
         case .tags: records.tags[SessionID(major)] = try [Text](alone: value)
         case .preferences:
             records.preferences[AgentID(major)] = try [AccountPreference](alone: value)
+        case .keyRotation: records.keyRotation = try KeyRotation(alone: value)
         case .waits: records.waits[ProjectID(major)] = try RecentWaits(alone: value)
         case .webhookPoint:
             frontDoor.points[ProjectID(major)] = try WebhookPoint(alone: value)
@@ -179,7 +180,7 @@ extension RoutingState {
                 .presence, .request, .keyedRequest, .seenClicks, .apiToken, .note, .deskBook, .tags,
                 .waits, .webhookPoint, .nodeURL, .onlineSpan, .audit, .moderation, .hook,
                 .hookDelivery, .settingVersion, .erasure, .erasureMark, .erasureTold, .revision,
-                .preferences:
+                .preferences, .keyRotation:
                 preconditionFailure("a row that needs no placing")
             }
         }

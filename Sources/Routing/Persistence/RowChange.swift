@@ -98,13 +98,16 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case settingVersion = 112
     /// Console preferences: (agent).
     case preferences = 120
+    /// The latest rotation of the cluster key: (0).
+    case keyRotation = 128
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
         switch self {
         case .scalar, .project, .agent, .session, .link, .outbox, .load, .pool, .goneWatch,
             .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
-            .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences:
+            .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences,
+            .keyRotation:
             false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
@@ -121,7 +124,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
             .moderation, .audit, .hook, .hookDelivery, .settingVersion, .erasure, .erasureMark,
-            .erasureTold, .preferences:
+            .erasureTold, .preferences, .keyRotation:
             true
         }
     }

@@ -123,6 +123,7 @@ struct DeskRecords: Equatable, Sendable {
     var moderation: [ProjectID: Moderation] = [:]
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
+    var keyRotation: KeyRotation?
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

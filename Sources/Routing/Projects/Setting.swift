@@ -74,7 +74,7 @@ extension Command {
             .moderatedReply, .formattedReply, .answer, .revise, .reviseQueued, .replyWithFile,
             .forgetFiles, .refuseReply, .makeLink, .tellURL, .pointWebhook, .createHook, .pingHook,
             .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased, .moveSignIn, .reportIntake:
+            .forgetClicks, .tellErased, .moveSignIn, .reportIntake, .rotateKey:
             nil
         }
     }
@@ -98,7 +98,8 @@ extension Command {
             .setModeration, .revise, .reviseQueued, .forgetFiles, .refuseReply, .makeLink,
             .editLink, .tellURL, .pointWebhook, .createHook, .updateHook, .removeHook, .pingHook,
             .passOverDelivery, .finishDeliveries, .eraseCustomer, .eraseSession, .finishErasure,
-            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn, .reportIntake:
+            .forgetClicks, .tellErased, .through, .ifUnchanged, .moveSignIn, .reportIntake,
+            .rotateKey:
             nil
         }
     }

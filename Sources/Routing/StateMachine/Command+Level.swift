@@ -7,7 +7,7 @@ extension Command {
         switch self {
         // Raising is how a cluster gets there; at the first level already.
         case .raiseLevel(let to): max(to, .second)
-        case .resetTime, .reportIntake: .third
+        case .resetTime, .reportIntake, .rotateKey: .third
         case .resolveHours(_, let hours, _): hours.level
         case .createProject(_, let settings) where settings.hours?.level == .third,
             .updateProject(_, _, let settings) where settings.hours?.level == .third:

@@ -200,6 +200,7 @@ public struct RoutingState: Sendable {
         case .makeLink(let by, let settings, let terms): createLink(by: by, settings, terms)
         case .editLink(let id, let by, let version, let settings, let terms):
             updateLink(id, by: by, version: version, settings, terms)
+        case .rotateKey(let rotation, let secrets): rotateKey(rotation, secrets)
         case .tellURL(let node, let url): tellURL(node, url)
         case .reportIntake(let id, let report): reportIntake(id, report)
         case .pointWebhook(let id, let point): pointWebhook(id, point)

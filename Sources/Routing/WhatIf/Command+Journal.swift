@@ -66,7 +66,7 @@ extension Command {
             verdict?.action == .block || entities.objection(in: caption) != nil
                 || file.objection(to: caption) != nil
                 ? .advance : .reply(id, by: by, text: "x")
-        case .forgetFiles, .setPreferences: .advance
+        case .forgetFiles, .setPreferences, .rotateKey: .advance
         case .transfer(let id, let by, let to, let version, let remark, let confirmed):
             // One that is too long was refused.
             remark.utf8.count > FieldLimits.remark

@@ -39,7 +39,7 @@ extension APIServer {
             ends: logTime.adding(milliseconds: MoveTicket.milliseconds), origin: origin)
         call.respond(
             API.MoveTicketView(
-                ticket: ticket.text(key: HMACKey(secrets.moveKey)),
+                ticket: ticket.text(key: HMACKey(secrets.active.moveKey)),
                 seconds: MoveTicket.milliseconds / 1000, nodes: node.peerURLs))
     }
 
@@ -58,7 +58,12 @@ extension APIServer {
     private func takeTicket(_ exchange: Exchange) throws(Problem) {
         try refuseCrossSite(exchange)
         let body = try exchange.body(API.MoveBody.self)
-        guard let ticket = MoveTicket(body.ticket, key: HMACKey(secrets.moveKey)),
+        let tickets = secrets.signers.compactMap { key, until in
+            MoveTicket(body.ticket, key: HMACKey(key.moveKey)).flatMap {
+                $0.ends.adding(milliseconds: -MoveTicket.milliseconds) <= until ? $0 : nil
+            }
+        }
+        guard let ticket = tickets.first,
             // The upper bound ends tickets from before log time was set back.
             ticket.ends > logTime,
             ticket.ends < logTime.adding(milliseconds: 2 * MoveTicket.milliseconds),

@@ -67,13 +67,13 @@ extension APIServer {
             guard let agent = state.agent(id) else { return call.respond(Problem.notFound) }
             let link = PasswordLink(.invite, for: agent, now: logTime)
             let url = link.url(
-                at: configuration.publicListener.baseURL, key: secrets.passwordLinkKey)
+                at: configuration.publicListener.baseURL, key: secrets.active.passwordLinkKey)
             call.respond(Issued(url: url, expires: link.ends.text))
         }
     }
 
     private func link(of token: String) -> PasswordLink? {
-        PasswordLink(token: token, in: state, key: secrets.passwordLinkKey, now: logTime)
+        PasswordLink(token: token, in: state, key: secrets.active.passwordLinkKey, now: logTime)
     }
 
     /// Calls `proceed` if the request has a valid token, and refuses the request otherwise.

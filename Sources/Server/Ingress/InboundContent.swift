@@ -93,12 +93,15 @@ extension APIServer {
     private func start(of message: Message) -> Start? {
         guard let payload = message.startPayload else { return nil }
         if payload.isEmpty { return .plain }
-        guard let token = StartToken(payload.utf8, key: tokenKey, projects: mayLeadTo) else {
-            return .text(payload)
+        for (key, until) in tokenKeys {
+            guard let token = StartToken(payload.utf8, key: key, projects: mayLeadTo),
+                token.at <= until
+            else { continue }
+            return .click(
+                link: token.link, key: token.key, clickedAt: token.at, language: token.language,
+                pool: token.pool, project: token.project)
         }
-        return .click(
-            link: token.link, key: token.key, clickedAt: token.at, language: token.language,
-            pool: token.pool, project: token.project)
+        return .text(payload)
     }
 }
 

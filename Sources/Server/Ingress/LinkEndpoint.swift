@@ -170,7 +170,7 @@ extension APIServer {
                 link: link.id, key: click.key, at: click.at, language: language,
                 pool: rule?.pool ?? (project == link.project ? link.pool : nil), project: project)
         }
-        return token.text(key: tokenKey)
+        return token.text(key: tokenKeys[0].key)
     }
 
     /// The projects to whose bots a token of a link may lead: those that the link names first.

@@ -6,7 +6,9 @@ import NodeRuntime
 /// What operators and their tools read: health, readiness, metrics, status.
 extension APIServer {
     /// The paths of the operations listener that take POST.
-    private static let operatorPaths = ["/members", "/transfer", "/level", "/password", "/clock"]
+    private static let operatorPaths = [
+        "/members", "/transfer", "/level", "/password", "/clock", "/key",
+    ]
 
     /// Requests of the operations listener.
     package func routeOperations(_ exchange: Exchange) {

@@ -41,6 +41,7 @@ extension APIServer {
             case "/members": try changeMembers(exchange)
             case "/transfer": try transfer(exchange)
             case "/level": try raiseLevel(exchange)
+            case "/key": try rotateKey(exchange)
             case "/clock": syncClock(exchange)
             case "/password": try resetPassword(exchange)
             default: throw Problem.notFound

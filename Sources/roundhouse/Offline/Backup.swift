@@ -75,7 +75,7 @@ public enum Backup {
             let (evidence, keyFile) = (try KeyEvidence(backup: file), configuration.clusterKeyFile)
             let secrets =
                 adoptsKey
-                ? Secrets(clusterKey: try ClusterKey.read(keyFile))
+                ? try evidence.replacement(keyFile: keyFile)
                 : try evidence.verifiedSecrets(keyFile: keyFile)
             report(file, configuration, mark, meta, isHashed: isHashed)
             if adoptsKey, !evidence.proves(secrets) {
@@ -98,7 +98,7 @@ public enum Backup {
 
     private static func install(
         _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
-        _ secrets: Secrets
+        _ secrets: Keyring
     ) throws {
         umask(0o077)
         let id = configuration.node

@@ -1,3 +1,4 @@
+import APIModels
 import Base
 import NodeRuntime
 import Storage
@@ -9,8 +10,9 @@ public enum KeyAdoption {
     /// Returns the exit code: 0 done, 75 when nothing was changed. Throws while the node runs.
     public static func run(_ configuration: NodeConfiguration, isForced: Bool) throws -> Int32 {
         let (path, keyFile) = (configuration.dataDirectory, configuration.clusterKeyFile)
-        let secrets = Secrets(clusterKey: try ClusterKey.read(keyFile))
-        guard let evidence = KeyEvidence(directory: path), !evidence.proves(secrets) else {
+        let evidence = KeyEvidence(directory: path)
+        let secrets = try evidence?.replacement(keyFile: keyFile) ?? Keyring(file: keyFile)
+        guard let evidence, !evidence.proves(secrets) else {
             print("\(path) already accepts the key in \(keyFile); nothing to do.")
             return 0
         }
@@ -33,7 +35,7 @@ public enum KeyAdoption {
     }
 
     /// Prints what a new key can't read.
-    static func report(_ evidence: KeyEvidence, _ secrets: Secrets, keyFile: String) {
+    static func report(_ evidence: KeyEvidence, _ secrets: Keyring, keyFile: String) {
         print("With the key in \(keyFile):")
         print("  - start tokens of earlier clicks no longer attribute sessions to their links.")
         for name in evidence.unreadable(with: secrets) {

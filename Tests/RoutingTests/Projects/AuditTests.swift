@@ -224,7 +224,7 @@ import Wire
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [
-            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey,
+            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey, .rotateKey,
         ]
         let inTable = Set(Self.kinds.map(\.tag))
         #expect(others.isDisjoint(with: inTable))
@@ -235,7 +235,9 @@ import Wire
             let tag = CommandTag(rawValue: writer.bytes[0])!
             #expect((command.audited == nil) == others.contains(tag), "\(tag)")
         }
-        #expect(Set(Self.kinds.map(\.act)).union([.raisedLevel]) == Set(AuditLine.Act.allCases))
+        #expect(
+            Set(Self.kinds.map(\.act)).union([.raisedLevel, .rotatedKey])
+                == Set(AuditLine.Act.allCases))
     }
 
     @Test func `The first administrator and the level have no account behind them`() {

@@ -98,7 +98,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + intake + [preferences]
+            ] + [rotation] + intake + [preferences]
     }
 
     private static let createAgentWithKey = Command.createAgent(
@@ -106,6 +106,12 @@ enum Samples {
 
     private static let preferences = Command.setPreferences(
         AgentID(2), [AccountPreference(name: "a", value: "b")])
+
+    private static let rotation = Command.rotateKey(
+        KeyRotation(
+            number: 1, fingerprint: [7],
+            retired: [.init(fingerprint: [6], sealed: [5], at: LogTime(milliseconds: 2))]),
+        [Resealing(.hook, id: 3, old: [1], new: [2])])
 
     private static let intake: [Command] = [
         .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),

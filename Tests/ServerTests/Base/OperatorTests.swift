@@ -21,7 +21,7 @@ import Wire
     }
 
     @Test func `a proof opens the gate once`() throws {
-        var gate = OperatorGate(key: key)
+        var gate = OperatorGate(keys: [key])
         let words = try authorization(gate.challenge(now: 0))
         let first = gate.admits(words, method: "POST", path: path, body: body, now: 1)
         let second = gate.admits(words, method: "POST", path: path, body: body, now: 1)
@@ -29,7 +29,7 @@ import Wire
     }
 
     @Test func `a proof is of one method, path and body, and of the key`() throws {
-        var gate = OperatorGate(key: key)
+        var gate = OperatorGate(keys: [key])
         func admits(
             key: [UInt8]? = nil, method: String = "POST", path: [UInt8]? = nil,
             body: [UInt8]? = nil
@@ -47,7 +47,7 @@ import Wire
     }
 
     @Test func `a challenge ends, and too many push the oldest out`() throws {
-        var gate = OperatorGate(key: key)
+        var gate = OperatorGate(keys: [key])
         let late = try authorization(gate.challenge(now: 0))
         let isLateTaken = gate.admits(
             late, method: "POST", path: path, body: body, now: OperatorGate.lifetime)
@@ -62,7 +62,7 @@ import Wire
 
     @Test(arguments: ["", "Roundhouse", "Roundhouse 00", "Bearer 00 00", "Roundhouse zz zz"])
     func `anything else is refused`(_ words: String) {
-        var gate = OperatorGate(key: key)
+        var gate = OperatorGate(keys: [key])
         _ = gate.challenge(now: 0)
         for header in [Text(words), nil] {
             let isTaken = gate.admits(header, method: "POST", path: path, body: body, now: 1)

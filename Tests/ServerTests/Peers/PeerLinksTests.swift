@@ -20,7 +20,7 @@ final class LinkedNodes {
     ) -> PeerLink.Identity {
         PeerLink.Identity(
             cluster: cluster, node: NodeID(node), incarnation: node, url: Text("http://n\(node)"),
-            key: [UInt8](repeating: key, count: 32))
+            keys: [[UInt8](repeating: key, count: 32)])
     }
 
     /// Starts a node that dials those started before it; those let it in when it is one of them.

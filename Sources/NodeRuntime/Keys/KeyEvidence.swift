@@ -1,5 +1,7 @@
+import APIModels
 import Base
 import Foundation
+import Routing
 import Storage
 import Wire
 
@@ -12,7 +14,8 @@ package struct KeyEvidence {
     private let place: String
     /// What to do when the key is lost, for messages.
     private let remedy: String
-    private let fingerprint: [UInt8]?
+    private let recorded: [UInt8]?
+    private let rotation: KeyRotation?
     private let current: [SealedSecret]
     /// Secrets in the log; read only when there is no other evidence.
     private var logged: [SealedSecret] = []
@@ -24,8 +27,9 @@ package struct KeyEvidence {
         guard directory.hasData else { return nil }
         place = "the data in \(path)"
         remedy = "run `roundhouse key adopt --config FILE` with a new key"
-        fingerprint = KeyEvidence.fingerprint(inDirectory: path)
-        current = SealedSecret.all(inStateFile: directory.statePath)
+        recorded = KeyEvidence.fingerprint(inDirectory: path)
+        let state = SealedSecret.state(inFile: directory.statePath)
+        (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
         if fingerprint == nil, current.isEmpty { logged = SealedSecret.all(inLogOf: directory) }
     }
 
@@ -33,12 +37,21 @@ package struct KeyEvidence {
     package init(backup file: String) throws(StorageError) {
         place = "the backup \(file)"
         remedy = "restore with a new key and --adopt-key"
-        fingerprint = try StateBackup.keyFingerprint(of: file)
-        current = SealedSecret.all(inStateFile: file)
+        recorded = try StateBackup.keyFingerprint(of: file)
+        let state = SealedSecret.state(inFile: file)
+        (rotation, current) = (state.keyRotation, SealedSecret.all(in: state))
+    }
+
+    /// The key that the data needs: the recorded one, unless a rotation has replaced it.
+    private var fingerprint: [UInt8]? {
+        guard let rotation,
+            recorded == nil || rotation.retired.contains(where: { $0.fingerprint == recorded })
+        else { return recorded }
+        return rotation.fingerprint
     }
 
     /// Reads the key file; throws if it is missing or holds another key than the data's.
-    package func verifiedSecrets(keyFile: String) throws(ConfigurationError) -> Secrets {
+    package func verifiedSecrets(keyFile: String) throws(ConfigurationError) -> Keyring {
         func refusal(_ problem: String) -> ConfigurationError {
             ConfigurationError(
                 file: keyFile, path: "",
@@ -47,24 +60,36 @@ package struct KeyEvidence {
                     + "docs/operating/backup-and-recovery.md)")
         }
         guard !ClusterKey.isMissing(keyFile) else { throw refusal("is missing; it must contain") }
-        let secrets = Secrets(clusterKey: try ClusterKey.read(keyFile))
+        let secrets = try Keyring(file: keyFile, preferring: fingerprint, rotation: rotation)
         let sealed = current + logged
         let isRight =
-            fingerprint.map { $0 == secrets.fingerprint }
+            fingerprint.map(secrets.lists)
             ?? (sealed.isEmpty || sealed.contains { $0.opens(with: secrets) })
         guard isRight else { throw refusal("does not contain") }
         return secrets
     }
 
     /// Whether the key is known to be the data's, rather than just not known to be wrong.
-    package func proves(_ secrets: Secrets) -> Bool {
-        if let fingerprint { return fingerprint == secrets.fingerprint }
+    package func proves(_ secrets: Keyring) -> Bool {
+        if let fingerprint { return secrets.lists(fingerprint) }
         let sealed = current + logged
         return !sealed.isEmpty && sealed.allSatisfy { $0.opens(with: secrets) }
     }
 
+    /// The key that is to replace a lost one. A key that was rotated out is refused.
+    package func replacement(keyFile: String) throws(ConfigurationError) -> Keyring {
+        let secrets = try Keyring(file: keyFile)
+        guard !proves(secrets),
+            rotation?.retired.contains(where: { secrets.lists($0.fingerprint) }) == true
+        else { return secrets }
+        throw ConfigurationError(
+            file: keyFile, path: "",
+            detail: "contains a cluster key that was rotated out; use the current key, or create "
+                + "one with `roundhouse key new`")
+    }
+
     /// The names of the secrets that this key can't decrypt.
-    package func unreadable(with secrets: Secrets) -> [String] {
+    package func unreadable(with secrets: Keyring) -> [String] {
         current.filter { !$0.opens(with: secrets) }.map(\.name)
     }
 
@@ -82,11 +107,11 @@ package struct KeyEvidence {
     }
 
     /// Records that the directory's data belongs to this key.
-    package static func record(_ secrets: Secrets, in directory: DataDirectory)
+    package static func record(_ secrets: Keyring, in directory: DataDirectory)
         throws(ConfigurationError)
     {
-        guard fingerprint(inDirectory: directory.path) != secrets.fingerprint else { return }
+        guard fingerprint(inDirectory: directory.path) != secrets.active.fingerprint else { return }
         try DurableFile.write(
-            Hex.string(secrets.fingerprint) + "\n", to: file(inDirectory: directory.path))
+            Hex.string(secrets.active.fingerprint) + "\n", to: file(inDirectory: directory.path))
     }
 }

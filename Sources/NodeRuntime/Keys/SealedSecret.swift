@@ -1,0 +1,79 @@
+import APIModels
+import Base
+import Raft
+import Replica
+import Routing
+import Storage
+
+/// A stored secret that only the right cluster key can decrypt.
+package struct SealedSecret {
+    var owner: Resealing.Owner
+    /// The owner's ID; 0 for a secret that was found in the log.
+    var id: Int64
+    var purpose: Secrets.Purpose
+    var bytes: [UInt8]
+
+    /// Whether these keys decrypt it.
+    func opens(with secrets: Keyring) -> Bool { secrets.open(bytes, for: purpose) != nil }
+
+    /// For example "bot token of project 7".
+    var name: String { "\(purpose.rawValue) of \(owner) \(id)" }
+
+    /// The secret encrypted with `key`; nil if it already is, or if it cannot be decrypted.
+    package func resealed(with key: Secrets, _ secrets: Keyring) -> Resealing? {
+        guard key.open(bytes, for: purpose) == nil, let plain = secrets.open(bytes, for: purpose)
+        else { return nil }
+        return Resealing(owner, id: id, old: bytes, new: key.seal(plain, for: purpose))
+    }
+
+    /// The rows of a state file or a backup that concern keys. Rows that can't be read are skipped:
+    /// a start reports or repairs those.
+    static func state(inFile file: String) -> RoutingState {
+        var state = RoutingState()
+        try? DirectoryInspection.visitRows(of: [.project, .hook, .keyRotation], in: file) {
+            try? state.load(table: $0, major: $1, minor: $2, value: $3)
+        }
+        return state
+    }
+
+    /// Every stored secret.
+    package static func all(in state: RoutingState) -> [SealedSecret] {
+        state.projects.flatMap { project in
+            all(in: project.settings, replaced: project.intake.oldSecrets, of: project.id.rawValue)
+                + state.hooks(of: project.id).map {
+                    SealedSecret(
+                        owner: .hook, id: $0.id.rawValue, purpose: .hookSecret,
+                        bytes: $0.sealedSecret)
+                }
+        }
+    }
+
+    /// The projects' secrets in the log, for a node whose state file is lost or behind.
+    static func all(inLogOf directory: DirectoryInspection) -> [SealedSecret] {
+        var found: [SealedSecret] = []
+        try? directory.visitEntries { entry in
+            guard let settings = command(of: entry).flatMap(projectSettings) else { return }
+            found += all(in: settings, replaced: [], of: 0)
+        }
+        return found
+    }
+
+    private static func projectSettings(in command: Command) -> ProjectSettings? {
+        if case .through(_, let inner) = command { return projectSettings(in: inner) }
+        if case .ifUnchanged(_, let inner) = command { return projectSettings(in: inner) }
+        if case .createProject(_, let settings) = command { return settings }
+        if case .updateProject(_, _, let settings) = command { return settings }
+        return nil
+    }
+
+    private static func all(
+        in settings: ProjectSettings, replaced: [[UInt8]], of id: Int64
+    ) -> [SealedSecret] {
+        let token = SealedSecret(
+            owner: .project, id: id, purpose: .botToken, bytes: settings.sealedToken)
+        let secrets = ([settings.sealedSecret] + replaced).map {
+            SealedSecret(owner: .project, id: id, purpose: .webhookSecret, bytes: $0)
+        }
+        return ([token] + secrets).filter { !$0.bytes.isEmpty }
+    }
+}
