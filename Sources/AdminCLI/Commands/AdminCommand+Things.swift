@@ -10,8 +10,8 @@ extension AdminCommand {
         let path = "/api/v1/projects"
         switch (words.first, words.count) {
         case ("list", 1):
-            output.list(
-                try client.items(path, limit: limit),
+            try listByStatus(
+                path,
                 [
                     .init("ID", "id"), .init("NAME", "name"), .init("BOT", "botUsername"),
                     .init("MODE", "mode"), .init("SCOPE", "scope"), .init("SEATS", "seats"),
@@ -61,6 +61,8 @@ extension AdminCommand {
                 ["confirm": .bool(arguments.flags.contains("confirm"))])
             let removed = done["removed"]?.string.map { "; removed the webhook \($0)" } ?? ""
             output.done("Roundhouse now polls Telegram for updates\(removed)", done)
+        case ("archive", 2), ("restore", 2), ("delete", 2):
+            try changeLifecycle(words, of: "project", id: projectID(words[1]))
         default: throw AdminCommand.wrong("project")
         }
     }
@@ -101,8 +103,8 @@ extension AdminCommand {
         let path = "/api/v1/agents"
         switch (words.first, words.count) {
         case ("list", 1):
-            output.list(
-                try client.items(path, limit: limit),
+            try listByStatus(
+                path,
                 [
                     .init("ID", "id"), .init("LOGIN", "login"), .init("NAME", "name"),
                     .init("ADMIN", "isAdmin"), .init("ACTIVE", "isActive"),
@@ -128,6 +130,8 @@ extension AdminCommand {
         case ("offline", 2):
             let id = try agentID(words[1])
             output.show(try client.send(.post, "\(path)/\(id)/offline", [:]))
+        case ("archive", 2), ("restore", 2), ("delete", 2):
+            try changeLifecycle(words, of: "agent", id: agentID(words[1]))
         default: throw AdminCommand.wrong("agent")
         }
     }
@@ -160,8 +164,8 @@ extension AdminCommand {
         let path = "/api/v1/links"
         switch (words.first, words.count) {
         case ("list", 1):
-            output.list(
-                try client.items(path, limit: limit),
+            try listByStatus(
+                path,
                 [
                     .init("ID", "id"), .init("CODE", "code"), .init("NAME", "name"),
                     .init("PROJECT", "project"), .init("ON", "enabled"),
@@ -185,6 +189,8 @@ extension AdminCommand {
             let id = try id(words[1], in: path, by: ["code"])
             output.show(try client.send(.put, "\(path)/\(id)", .object(fields)))
         case ("report", 2): try reportLinks(of: words[1])
+        case ("archive", 2), ("restore", 2), ("delete", 2):
+            try changeLifecycle(words, of: "link", id: id(words[1], in: path, by: ["code"]))
         default: throw AdminCommand.wrong("link")
         }
     }

@@ -18,6 +18,8 @@ public struct Link: Hashable, Sendable {
     public internal(set) var terms = LinkTerms()
     /// Counts changes of settings and terms; who edits says which one they saw.
     public internal(set) var version: UInt64 = 1
+    /// The link's own state; see `RoutingState.effectiveLifecycle`.
+    public internal(set) var lifecycle = Lifecycle.active
 
     /// Whether clicks on it may lead to a project's bot, as it is now.
     public func leads(to project: ProjectID) -> Bool {

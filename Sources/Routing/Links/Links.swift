@@ -7,10 +7,13 @@ extension RoutingState {
     ) -> Outcome {
         guard roomSlots[settings.project] != nil else { return .refused(.notFound) }
         guard isManager(by, of: settings.project) else { return .refused(.forbidden) }
+        guard lifecycle(of: .project(settings.project)) != .deleted else {
+            return .refused(.invalid("deleted"))
+        }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         guard isOfItsProject(settings) else { return .refused(.invalid("pool")) }
         if let why = refusal(of: terms, by: by, besides: []) { return .refused(why) }
-        guard codes[settings.code] == nil else { return .refused(.alreadyExists) }
+        guard isCodeFree(for: settings) else { return .refused(.alreadyExists) }
         let id = LinkID(now.index)
         codes[settings.code] = id
         linkSlots[id] = linkList.count
@@ -32,6 +35,9 @@ extension RoutingState {
         guard isManager(by, of: settings.project), isManager(by, of: before.project) else {
             return .refused(.forbidden)
         }
+        guard effectiveLifecycle(of: linkList[slot]) != .deleted else {
+            return .refused(.invalid("deleted"))
+        }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         let keepsPool = settings.pool == before.pool && settings.project == before.project
         guard keepsPool || isOfItsProject(settings) else { return .refused(.invalid("pool")) }
@@ -44,14 +50,27 @@ extension RoutingState {
         if let version, version != linkList[slot].version {
             return .refused(.versionConflict(owner: nil, version: linkList[slot].version))
         }
-        if let holder = codes[settings.code], holder != id { return .refused(.alreadyExists) }
-        codes[before.code] = nil
+        guard codes[settings.code] == id || isCodeFree(for: settings) else {
+            return .refused(.alreadyExists)
+        }
+        if before.code != settings.code { releaseCode(before.code) }
         codes[settings.code] = id
         linkList[slot].settings = settings
         if let terms { linkList[slot].terms = terms }
         if level >= .second { linkList[slot].version += 1 }
         draft.links.note(slot)
         return .done(id: id.rawValue)
+    }
+
+    /// A deleted link's code may be in print, so only its own project can use it again.
+    private func isCodeFree(for settings: LinkSettings) -> Bool {
+        guard let holder = link(code: settings.code) else { return true }
+        return holder.lifecycle == .deleted && holder.settings.project == settings.project
+    }
+
+    /// Frees a code, or leaves it with the newest deleted link that had it.
+    mutating func releaseCode(_ code: Text) {
+        codes[code] = linkList.last { $0.lifecycle == .deleted && $0.settings.code == code }?.id
     }
 
     /// Whether the pool that a link names, if any, is one of the link's project.
@@ -69,6 +88,9 @@ extension RoutingState {
         for rule in terms.rules {
             guard roomSlots[rule.project] != nil else { return .notFound }
             guard isManager(agent, of: rule.project) else { return .forbidden }
+            if lifecycle(of: .project(rule.project)) == .deleted, !known.contains(rule) {
+                return .invalid("deleted")
+            }
             guard let pool = rule.pool, !known.contains(rule) else { continue }
             guard poolRooms[pool].map({ rooms[$0].project.id }) == rule.project else {
                 return .invalid("rules.pool")

@@ -14,6 +14,10 @@ public struct Project: Hashable, Sendable {
     public internal(set) var rosterVersion: UInt64
     /// Changes that Telegram may not know yet, and the health of polling.
     public internal(set) var intake = IntakeState()
+    /// Only an active project receives updates and has open sessions.
+    public internal(set) var lifecycle = Lifecycle.active
+    /// Who archived the project. Its open sessions are completed in this agent's name.
+    var archivedBy: AgentID?
 
     /// The policy in force: the stated one, or the mode's default.
     public var assignOffline: AssignOffline {

@@ -24,8 +24,15 @@ extension RoutingState {
         guard let slot = roomSlots[id] else { return .refused(.notFound) }
         guard isManager(by, of: id) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
-        guard isFree(settings.botUsername, for: id) else { return .refused(.alreadyExists) }
         let before = rooms[slot].project.settings
+        if rooms[slot].project.lifecycle == .deleted {
+            // Its history remains, so the retention periods must stay adjustable.
+            guard settings.name == before.name, settings.botUsername == before.botUsername,
+                !settings.needsSync(after: before)
+            else { return .refused(.invalid("deleted")) }
+        } else if !isFree(settings.botUsername, for: id) {
+            return .refused(.alreadyExists)
+        }
         let wasHeld = heldUntil(slot, at: now.time) != nil
         rooms[slot].project.settings = settings
         noteIntakeChange(slot, from: before)
@@ -56,6 +63,9 @@ extension RoutingState {
         guard members.areTagged else { return .refused(.invalid("tags")) }
         guard members.allSatisfy({ deskSlots[$0.agent] != nil }) else {
             return .refused(.notFound)
+        }
+        guard !members.contains(where: { desks[deskSlots[$0.agent]!].account.isDeleted }) else {
+            return .refused(.invalid("deleted"))
         }
         let before = rooms[slot].roster
         if let handOver {
@@ -99,7 +109,8 @@ extension RoutingState {
     private func isFree(_ botUsername: Text, for id: ProjectID?) -> Bool {
         botUsername.isEmpty
             || rooms.allSatisfy {
-                $0.project.id == id || $0.project.settings.botUsername != botUsername
+                $0.project.id == id || $0.project.lifecycle == .deleted
+                    || $0.project.settings.botUsername != botUsername
             }
     }
 }

@@ -13,7 +13,10 @@ import Wire
 extension APIServer {
     func addAdminRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/projects", &routes) { server, call throws(Problem) in
-            let visible = server.state.projects.filter { server.mayManage(call.caller, $0.id) }
+            let wanted = try call.lifecycles(default: [.active])
+            let visible = server.state.projects.filter {
+                wanted.contains($0.lifecycle) && server.mayManage(call.caller, $0.id)
+            }
             try call.respondPage(visible, id: { $0.id.rawValue }, view: server.projectView)
         }
         api(.post, "/api/v1/projects", &routes) { server, call throws(Problem) in
@@ -51,7 +54,10 @@ extension APIServer {
         api(.get, "/api/v1/agents", &routes) { server, call throws(Problem) in
             guard server.managesAnything(call.caller) else { throw .forbidden }
             let time = server.logTime
-            try call.respondPage(server.state.agents, id: { $0.id.rawValue }) {
+            // The released list includes deactivated accounts.
+            let wanted = try call.lifecycles(default: [.active, .archived])
+            let agents = server.state.agents.filter { wanted.contains($0.lifecycle) }
+            try call.respondPage(agents, id: { $0.id.rawValue }) {
                 server.state.detail($0, for: call.caller.agent, at: time)
             }
         }
@@ -78,7 +84,7 @@ extension APIServer {
         API.ProjectView(project, in: state, at: logTime)
     }
 
-    private func respondProject(_ id: ProjectID, _ call: APICall) {
+    func respondProject(_ id: ProjectID, _ call: APICall) {
         guard let project = state.project(id) else { return call.respond(Problem.notFound) }
         call.respond(projectView(project), of: project, .project)
     }
@@ -159,7 +165,7 @@ extension APIServer {
     }
 
     /// The agent who is to have the sessions of another.
-    private func successor(_ id: String?) throws(Problem) -> AgentID? {
+    func successor(_ id: String?) throws(Problem) -> AgentID? {
         guard let id else { return nil }
         guard let number = Int64(id), state.agent(AgentID(number)) != nil else {
             throw .invalid("The field handOver must be an agent ID.")
@@ -169,7 +175,7 @@ extension APIServer {
 
     // MARK: Agents
 
-    private func respondAgent(_ id: AgentID, _ call: APICall) {
+    func respondAgent(_ id: AgentID, _ call: APICall) {
         guard let agent = state.agent(id) else { return call.respond(Problem.notFound) }
         call.respond(
             state.detail(agent, for: call.caller.agent, at: logTime),

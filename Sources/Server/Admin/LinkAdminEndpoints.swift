@@ -10,8 +10,10 @@ import Wire
 extension APIServer {
     func addLinkRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/links", &routes) { server, call throws(Problem) in
+            let wanted = try call.lifecycles(default: [.active])
             let visible = server.state.links.filter {
-                server.mayManage(call.caller, $0.settings.project)
+                wanted.contains(server.state.effectiveLifecycle(of: $0))
+                    && server.mayManage(call.caller, $0.settings.project)
             }
             try call.respondPage(visible, id: { $0.id.rawValue }, view: server.linkView)
         }
@@ -92,7 +94,7 @@ extension APIServer {
         }
     }
 
-    private func respondLink(_ id: LinkID, _ call: APICall) {
+    func respondLink(_ id: LinkID, _ call: APICall) {
         guard let link = state.link(id) else { return call.respond(Problem.notFound) }
         call.respond(linkView(link), setting: Setting(.link, of: id))
     }
@@ -101,6 +103,13 @@ extension APIServer {
     private static func linkProblem(_ refusal: Refusal, _ caller: Caller) -> Problem? {
         // A rule names a project that does not exist: the same answer as for somebody else's.
         if refusal == .notFound, !caller.isAdmin { return .forbidden }
+        if refusal == .alreadyExists {
+            return Problem(
+                409, "already_exists", "Already exists",
+                detail: "Another link has this code. A deleted link's code stays reserved for its "
+                    + "project.",
+                hint: "Choose another code.")
+        }
         guard case .versionConflict(_, let version) = refusal else { return nil }
         var problem = Problem(
             409, "version_conflict", "Version conflict",

@@ -8,7 +8,7 @@ import { field, select } from '../lib/dialog.js';
 import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
 import { duration, number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
-import { state } from '../state/store.js';
+import { isInUse, state } from '../state/store.js';
 
 await loadStyles('/assets/admin/agents/agents.css');
 
@@ -18,15 +18,16 @@ const REFRESH = 5_000;
 const ROWS = 100;
 
 const FILTERS = {
-    all: () => true,
+    all: (agent) => agent.isActive,
     online: (agent) => agent.isActive && agent.presence !== 'offline',
     offline: (agent) => agent.isActive && agent.presence === 'offline',
     invited: (agent) => agent.isActive && agent.hasChosenPassword === false,
-    deactivated: (agent) => !agent.isActive,
+    deactivated: (agent) => agent.status === 'archived',
+    deleted: (agent) => agent.status === 'deleted',
 };
 
 const collator = new Intl.Collator(locale);
-const activeFirst = (a, b) => b.isActive - a.isActive || collator.compare(a.name, b.name);
+const byName = (a, b) => collator.compare(a.name, b.name);
 
 /** Shows the accounts. */
 export async function openAgents(page) {
@@ -52,9 +53,9 @@ export async function openAgents(page) {
 
     async function load() {
         const turn = ++latest;
-        const loaded = await listAll('/agents');
+        const loaded = await listAll('/agents', 'all');
         if (turn !== latest || !state.me) return;
-        agents = loaded.sort(activeFirst);
+        agents = loaded.sort(byName);
         draw();
     }
 
@@ -113,7 +114,7 @@ export async function openAgents(page) {
 /** The names of each agent's projects, by agent ID. */
 function projectNames() {
     const names = new Map();
-    for (const { name, members } of state.me.projects) {
+    for (const { name, members } of state.me.projects.filter(isInUse)) {
         for (const { id } of members) names.set(id, [...names.get(id) ?? [], name]);
     }
     return names;
@@ -134,7 +135,7 @@ function head() {
 function viewOf(agent, projects) {
     const { id, name, login, isAdmin, openSessions, openLimit, newPerMinute } = agent;
     return {
-        id, name, login, isAdmin, status: statusOf(agent),
+        id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted',
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
@@ -150,7 +151,7 @@ function row(view, { onEdit, onMore }) {
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),
         [view.open, view.rate, view.online].map((text) => h('td.numeric.agents-wide', text)),
-        h('td', h('span.rowactions',
+        h('td', !view.isDeleted && h('span.rowactions',
             h('button', {
                 type: 'button', 'aria-label': t('agents.editNamed', { name }), onclick: onEdit,
             }, t('common.edit')),

@@ -6,6 +6,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
+import { guardEdits } from '../../lib/unsaved.js';
 import { state } from '../../state/store.js';
 import { codeInput, explainTakenCode } from './linkparts.js';
 import { keeping, rulesField } from './linkrules.js';
@@ -16,12 +17,13 @@ const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
 
 /** The form; `reload` loads the page anew. */
 export async function linkForm(link, reload) {
-    const [project, projects, pools] = await Promise.all([
+    const [project, projects, pools, deleted] = await Promise.all([
         get(`/projects/${link.project}`).then(({ data }) => data),
-        get('/projects').then(({ data }) => itemsIn(data)), poolsOf(link.project),
+        get('/projects?status=all').then(({ data }) => itemsIn(data)), poolsOf(link.project),
+        get('/agents?status=deleted').then(({ data }) => itemsIn(data)),
     ]);
     const inputs = basics(link, pools);
-    const preferred = preference(link, project);
+    const preferred = preference(link, project, deleted);
     const utm = UTM.map((key) => h('input', { maxlength: 100, value: link.utm?.[key] ?? '' }));
     const rules = rulesField(link, projects, poolsOf);
     const said = h('p.said', { role: 'alert' });
@@ -35,10 +37,12 @@ export async function linkForm(link, reload) {
         utm: Object.fromEntries(UTM.map((key, at) => [key, utm[at].value.trim()])),
         rules: rules.value(),
     });
+    let saved = JSON.stringify(body());
     const form = h('form.card.grid.link-form', {
         onchange: show,
         onsubmit: saving(said, async () => {
             await put(`/links/${link.id}`, body(), link.etag).catch(explainTakenCode);
+            saved = JSON.stringify(body());
             tell(t('link.saved'));
             await reload();
         }, reload),
@@ -53,6 +57,7 @@ export async function linkForm(link, reload) {
     h('h2', t('link.rule.title')), rules.node, said,
     h('footer', h('button.primary', { type: 'submit' }, t('common.save'))));
     show();
+    guardEdits(form, () => JSON.stringify(body()) !== saved);
     return form;
 }
 
@@ -91,8 +96,9 @@ const basicFields = (inputs) => [
 ];
 
 /** Agents and tags that come first: { node, value() }. */
-function preference(link, project) {
+function preference(link, project, deleted) {
     const chosen = new Set((link.prefer?.agents ?? []).map((each) => each.id ?? each));
+    for (const { id } of deleted) chosen.delete(id);
     const agents = (project.members ?? []).map((each) => each.agent?.id ?? each.agent);
     const boxes = [...new Set([...agents, ...chosen])].map((id) => h('input', {
         type: 'checkbox', value: id, checked: chosen.has(id),

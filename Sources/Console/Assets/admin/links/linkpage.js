@@ -3,30 +3,44 @@
 import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { lifecycleButtons } from '../lifecycle.js';
 import { again, card, pageHead, tabs } from '../page.js';
 import { address, copy } from './address.js';
 import { clickList } from './linkclicks.js';
 import { linkForm } from './linkform.js';
-import { linkStatus } from './linkparts.js';
+import { lifecycleOf, linkStatus } from './linkparts.js';
 import { linkReport } from './linkreport.js';
 
 const TABS = { settings: linkForm, qr: qrCode, clicks: clickList };
 
-/** Shows a tab of a link, by default its report. */
+/** Shows a tab of a link, by default its report. Returns the function that stops it. */
 export async function openLink(page, id, tab) {
-    const link = (await get(`/links/${id}`)).data;
-    const current = Object.hasOwn(TABS, tab ?? '') ? tab : 'report';
+    let stop = null;
+    async function draw() {
+        const link = (await get(`/links/${id}`)).data;
+        stop?.();
+        stop = await showTab(page, link, tab, () => again(draw));
+    }
+    await draw();
+    return () => stop?.();
+}
+
+async function showTab(page, link, tab, reload) {
+    const isDeleted = lifecycleOf(link) === 'deleted';
+    const names = ['report', ...(isDeleted ? ['clicks'] : Object.keys(TABS))];
+    const current = names.includes(tab) ? tab : 'report';
     const head = [
         pageHead(link.name, [h('code.link-address', address(link)), ' ', linkStatus(link)],
-            h('button', { type: 'button', onclick: () => copy(address(link)) }, icon('copy'),
+            lifecycleOf(link) === 'active' && h('button',
+                { type: 'button', onclick: () => copy(address(link)) }, icon('copy'),
                 t('link.copy')),
+            !isDeleted && lifecycleButtons('link', link, reload),
             h('a.button', { href: '#/admin/links' }, t('link.all'))),
-        tabs(link.name, ['report', ...Object.keys(TABS)].map((name) =>
-            [`#/admin/links/${id}/${name}`, t(`link.tab.${name}`), name === current])),
+        tabs(link.name, names.map((name) =>
+            [`#/admin/links/${link.id}/${name}`, t(`link.tab.${name}`), name === current])),
     ];
     page.classList.add('link-page');
     if (current === 'report') return linkReport(page, head, link);
-    const reload = () => again(() => openLink(page, id, tab));
     page.replaceChildren(...head, await TABS[current](link, reload));
     return null;
 }

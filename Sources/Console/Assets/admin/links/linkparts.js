@@ -3,10 +3,19 @@
 import { Problem } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
+import { statusPill } from '../lifecycle.js';
 import { pill } from '../page.js';
 
-/** Whether a link is active, disabled or expired. */
+/** A link is archived or deleted if it or its project is. */
+export const lifecycleOf = ({ status, projectStatus }) =>
+    ['deleted', 'archived'].find((each) => [status, projectStatus].includes(each)) ?? 'active';
+
+/** Whether a link is active, disabled, expired, archived or deleted. */
 export function linkStatus(link) {
+    if (link.status === 'active' && link.projectStatus === 'archived') {
+        return pill(t('link.projectArchived'), 'warn');
+    }
+    if (lifecycleOf(link) !== 'active') return statusPill(lifecycleOf(link));
     if (link.expires && new Date(link.expires) < new Date()) return pill(t('link.expired'), 'warn');
     return link.enabled ? pill(t('link.active'), 'good') : pill(t('link.disabled'));
 }

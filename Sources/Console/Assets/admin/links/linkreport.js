@@ -2,7 +2,7 @@
 
 import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
-import { number } from '../../lib/format.js';
+import { labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { barChart, funnelChart } from '../charts/barchart.js';
 import { timeChart } from '../charts/timechart.js';
@@ -128,8 +128,8 @@ function comparison(data, download) {
     const numeric = [t('link.total'), t('link.people'), t('link.unique'),
         ...STEPS.slice(1).map((step) => t(`link.step.${step}`)),
         t('link.touch.first'), t('link.touch.last')].map((name) => ({ name, isNumeric: true }));
-    const rows = data.items.map(({ link, name, clicks, funnel: steps, attribution }) => [
-        h('a', { href: `#/admin/links/${link}` }, name),
+    const rows = data.items.map(({ link, name, status, clicks, funnel: steps, attribution }) => [
+        h('a', { href: `#/admin/links/${link}` }, labelled({ name, status })),
         ...[clicks.total, clicks.human, clicks.unique, ...STEPS.slice(1).map((step) => steps[step]),
             attribution.sessions.first, attribution.sessions.last].map(number)]);
     return tableSection(t('link.compared'), download, 'links.csv',

@@ -2,11 +2,14 @@
 
 import { field, select } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
+import { labelled } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 
 /** The rules in their order: { node, value() }. `poolsOf` gives a project's pools as choices. */
 export function rulesField(link, projects, poolsOf) {
-    const names = projects.map((each) => [each.id, each.name]);
+    const named = [link.project, ...(link.rules ?? []).map((rule) => rule.project)];
+    const names = projects.filter((each) => each.status === 'active' || named.includes(each.id))
+        .map((each) => [each.id, labelled(each)]);
     const list = h('ol.link-rules');
     const append = (rule) => list.append(row(rule, names, poolsOf));
     for (const rule of link.rules ?? []) append(rule);

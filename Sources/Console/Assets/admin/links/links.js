@@ -1,16 +1,18 @@
 // Magic links: addresses that lead to a bot and say where a customer came from.
 
-import { get, post, put } from '../../lib/api.js';
+import { post, put } from '../../lib/api.js';
 import { field, formDialog, select } from '../../lib/dialog.js';
 import { h, icon, loadStyles } from '../../lib/dom.js';
-import { full, number } from '../../lib/format.js';
+import { full, labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
-import { state } from '../../state/store.js';
-import { again, managedProjects, pageHead, table, tabs } from '../page.js';
+import { project as projectOf, state } from '../../state/store.js';
+import { listAll } from '../agents/accounts.js';
+import { listedStatus, noneListed, statusFilter } from '../lifecycle.js';
+import { activeProjects, again, pageHead, setParameters, table, tabs } from '../page.js';
 import { address, copy } from './address.js';
 import { openLink } from './linkpage.js';
-import { codeInput, explainTakenCode, linkStatus } from './linkparts.js';
+import { codeInput, explainTakenCode, lifecycleOf, linkStatus } from './linkparts.js';
 import { projectReport } from './linkreport.js';
 
 await loadStyles('/assets/admin/links/links.css');
@@ -18,47 +20,46 @@ await loadStyles('/assets/admin/links/links.css');
 /** Shows the links, one link, or the report on all links of a project ("compare"). */
 export async function openLinks(page, item, tab) {
     if (item && item !== 'compare') return openLink(page, item, tab);
-    const draw = () => again(() => openLinks(page));
+    const draw = () => {
+        setParameters({ status: '' });
+        again(() => openLinks(page));
+    };
     const showList = item ? () => { location.hash = '#/admin/links'; } : draw;
     const head = [
-        pageHead(t('nav.page.links'), t('link.intro'), managedProjects().length > 0
+        pageHead(t('nav.page.links'), t('link.intro'), activeProjects().length > 0
             && h('button.primary', { type: 'button', onclick: () => create(showList) },
                 icon('plus'), t('link.new'))),
         tabs(t('nav.page.links'), [['#/admin/links', t('link.tab.list'), !item],
             ['#/admin/links/compare', t('link.tab.report'), Boolean(item)]]),
     ];
     if (item) return projectReport(page, head);
-    const links = await allLinks();
-    const focused = page.querySelector(':focus')?.dataset.toggle;
-    page.replaceChildren(...head, table(t('link.tab.list'),
-        [t('common.name'), t('common.project'), t('common.status'), t('link.expires'),
-            { name: t('link.people'), isNumeric: true },
-            { name: t('link.starts'), isNumeric: true }, ''],
-        links.map((each) => row(each, draw)), [t('link.none'), t('link.noneHint')]));
-    if (focused) page.querySelector(`[data-toggle="${focused}"]`)?.focus();
+    const list = h('div');
+    async function fill() {
+        const status = listedStatus();
+        const links = await listAll('/links', status);
+        if (status !== listedStatus()) return;
+        const focused = list.querySelector(':focus')?.dataset.toggle;
+        list.replaceChildren(table(t('link.tab.list'),
+            [t('common.name'), t('common.project'), t('common.status'), t('link.expires'),
+                { name: t('link.people'), isNumeric: true },
+                { name: t('link.starts'), isNumeric: true }, ''],
+            links.map((each) => row(each, () => again(fill))),
+            status === 'active' ? [t('link.none'), t('link.noneHint')] : noneListed()));
+        if (focused) list.querySelector(`[data-toggle="${focused}"]`)?.focus();
+    }
+    await fill();
+    page.replaceChildren(...head, statusFilter(() => again(fill)), list);
     return null;
-}
-
-async function allLinks() {
-    const links = [];
-    let cursor = null;
-    do {
-        const { data } = await get(`/links?${new URLSearchParams(cursor ? { cursor } : {})}`);
-        links.push(...data.items);
-        cursor = data.next;
-    } while (cursor);
-    return links;
 }
 
 function row(link, draw) {
     const { id, name, enabled } = link;
     return [
         [h('a', { href: `#/admin/links/${id}` }, name), h('code.link-url', address(link))],
-        state.me.projects.find((each) => each.id === link.project)?.name
-            ?? t('link.projectNumber', { id: link.project }),
+        labelled(projectOf(link.project)),
         linkStatus(link), link.expires ? full(link.expires) : t('link.never'),
         number(link.humanClicks), number(link.starts),
-        h('span.rowactions',
+        lifecycleOf(link) === 'active' && h('span.rowactions',
             h('button', {
                 type: 'button', 'aria-label': t('link.copyOf', { name }),
                 onclick: () => copy(address(link)),
@@ -86,7 +87,7 @@ async function toggle(link, draw) {
 function create(created) {
     const name = h('input', { required: true, maxlength: 100, autofocus: true });
     const code = codeInput({ placeholder: t('link.codeGenerated') });
-    const managed = managedProjects();
+    const managed = activeProjects();
     const project = select(managed.map((each) => [each.id, each.name]),
         (managed.find((each) => each.id === state.project) ?? managed[0]).id);
     formDialog(t('link.newTitle'), [

@@ -1,0 +1,119 @@
+// The work that follows archiving and deleting, spread over log entries. The list of pending
+// cleanups is derived from the rows, so it survives restarts without being stored.
+extension RoutingState {
+    /// What one log entry may still do. The last step of each kind may overdraw its budget.
+    private struct Budget {
+        /// Sessions to complete.
+        var sessions = 64
+        /// Members of the projects whose lists are rewritten.
+        var members = FieldLimits.members
+        /// Outgoing webhooks to remove, plus their queued deliveries.
+        var deliveries = 1000
+    }
+
+    /// Everything with a pending cleanup, ascending.
+    var neededCleanups: [Archivable] {
+        let all: [Archivable] =
+            rooms.map { .project($0.project.id) } + desks.map { .agent($0.account.id) }
+        return all.filter(needsCleanup).sorted()
+    }
+
+    /// Whether an archived project has open sessions, a deleted project has outgoing webhooks, or a
+    /// deleted agent is a member of a project.
+    private func needsCleanup(_ target: Archivable) -> Bool {
+        let state = lifecycle(of: target)
+        switch target {
+        case .project(let id):
+            return (state != .active && openCount(in: id) > 0)
+                || (state == .deleted && hooks.ofProject[id] != nil)
+        case .link: return false
+        case .agent(let id): return state == .deleted && !desks[deskSlots[id]!].rooms.isEmpty
+        }
+    }
+
+    /// Call after a change of the lifecycle.
+    mutating func scheduleCleanup(of target: Archivable) {
+        cleanups.removeAll { $0 == target }
+        guard needsCleanup(target) else { return }
+        cleanups.insert(target, at: cleanups.firstIndex { $0 > target } ?? cleanups.count)
+    }
+
+    /// Does one entry's share of the pending cleanups.
+    mutating func cleanUp() {
+        var budget = Budget()
+        for target in cleanups {
+            switch target {
+            case .project(let id):
+                completeSessions(in: roomSlots[id]!, &budget.sessions)
+                if lifecycle(of: target) == .deleted { removeHooks(of: id, &budget.deliveries) }
+            case .link: break
+            case .agent(let id): removeMemberships(of: deskSlots[id]!, &budget.members)
+            }
+        }
+    }
+
+    /// Call at the end of an entry.
+    mutating func forgetFinishedCleanups() { cleanups = cleanups.filter(needsCleanup) }
+
+    private mutating func completeSessions(in slot: Int, _ budget: inout Int) {
+        guard budget > 0 else { return }
+        let (project, by) = (rooms[slot].project.id, rooms[slot].project.archivedBy)
+        var ids = waiting(in: project, limit: budget)
+        // An owner may have left the member list a moment ago, so all agents are searched.
+        for desk in desks.indices {
+            var after = SessionID(.min)
+            while ids.count < budget, let id = desks[desk].firstOpen(in: project, after: after) {
+                ids.append(id)
+                after = id
+            }
+        }
+        budget -= ids.count
+        for id in ids {
+            var session = sessions[id]!
+            if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
+            close(&session, in: slot)
+            record(by.map { .completed(by: $0) } ?? .autoCompleted, in: &session)
+            store(session)
+        }
+    }
+
+    private mutating func removeHooks(of project: ProjectID, _ budget: inout Int) {
+        while budget > 0, let id = hooks.ofProject[project]?.first {
+            budget -= 1 + waitingCount(for: id)
+            let outcome = removeHook(id, by: nil)
+            precondition(outcome.isDone, "the cluster may remove any hook")
+            noteChange(by: .removeHook(id, by: nil))
+        }
+    }
+
+    private mutating func removeMemberships(of desk: Int, _ budget: inout Int) {
+        while budget > 0, let slot = desks[desk].rooms.first {
+            let project = rooms[slot].project
+            budget -= project.members.count
+            let members = project.members.filter { lifecycle(of: .agent($0.agent)) != .deleted }
+            let outcome = setMembers(project.id, by: nil, members, handOver: nil)
+            precondition(outcome.isDone, "a part of a valid member list is valid")
+            noteChange(by: .setMembers(project.id, by: nil, members))
+        }
+    }
+
+    /// Traps if an archived or deleted object has more than its state allows. For tests.
+    func checkLifecycles() {
+        precondition(cleanups == neededCleanups, "a cleanup is lost or never ends")
+        for project in projects where project.lifecycle == .deleted {
+            precondition(project.settings.sealedToken.isEmpty)
+            precondition(project.settings.sealedSecret.isEmpty && project.intake == IntakeState())
+            precondition(frontDoor.points[project.id] == nil)
+        }
+        for account in agents where account.isDeleted {
+            precondition(!account.isActive && !account.isAdmin && account.passwordHash.isEmpty)
+            precondition(!logins.values.contains(account.id))
+            precondition(!tokens.values.contains { $0.agent == account.id })
+            precondition(records.preferences[account.id] == nil)
+        }
+        for each in linkList {
+            let holder = link(code: each.settings.code)!
+            precondition(each.lifecycle == .deleted || holder.id == each.id, "a shared code")
+        }
+    }
+}

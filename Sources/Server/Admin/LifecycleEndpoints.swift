@@ -1,0 +1,130 @@
+import APIModels
+import Base
+import HTTP
+import HTTPService
+import NodeRuntime
+import Routing
+import Transport
+import Wire
+
+/// Archives, restores and deletes projects, links and agents.
+extension APIServer {
+    private struct Body: Decodable {
+        /// For a project: whether its open sessions may be completed.
+        var confirm: Bool?
+        /// For an agent: who gets the open sessions.
+        var handOver: String?
+    }
+
+    /// How often, and at which interval, a deletion checks that the bot's webhook is removed.
+    private static let webhookChecks = 50
+    private static let webhookCheckInterval = Duration.milliseconds(100)
+
+    func addLifecycleRoutes(_ routes: inout Router) {
+        addRoutes(under: "/api/v1/projects/*", &routes) { server, call throws(Problem) in
+            let project = try server.managedProject(call)
+            guard call.caller.isAdmin else { throw .forbidden }
+            return .project(project.id)
+        }
+        addRoutes(under: "/api/v1/links/*", &routes) { server, call throws(Problem) in
+            .link(try server.managedLink(call).id)
+        }
+        addRoutes(under: "/api/v1/agents/*", &routes) { _, call throws(Problem) in
+            guard call.caller.isAdmin else { throw .forbidden }
+            return .agent(try call.id(0, as: AgentID.self))
+        }
+    }
+
+    private func addRoutes(
+        under path: String, _ routes: inout Router,
+        target: @escaping (APIServer, APICall) throws(Problem) -> Archivable
+    ) {
+        api(.post, path + "/archive", &routes) { server, call throws(Problem) in
+            try server.archive(try target(server, call), call)
+        }
+        api(.post, path + "/restore", &routes) { server, call throws(Problem) in
+            server.submit(.active, of: try target(server, call), call)
+        }
+        api(.delete, path, &routes) { server, call throws(Problem) in
+            try server.delete(try target(server, call), call)
+        }
+    }
+
+    /// The project in the path, if the caller manages it and it is in use.
+    func activeProject(_ call: APICall) throws(Problem) -> Project {
+        let project = try managedProject(call)
+        if let refusal = project.lifecycle.refusal { throw call.problem(refusal) }
+        return project
+    }
+
+    private func archive(_ target: Archivable, _ call: APICall) throws(Problem) {
+        let body = call.exchange.request.body.isEmpty ? Body() : try call.body(Body.self)
+        guard node.level >= .third else { throw .needsLevel }
+        if case .project(let id) = target, state.lifecycle(of: target) == .active,
+            state.openCount(in: id) > 0, body.confirm != true
+        {
+            throw Self.needsConfirmation(
+                "Archiving completes the project's open sessions (\(state.openCount(in: id))).",
+                hint: "Complete the sessions first, or repeat the request with \"confirm\": true "
+                    + "(`roundhouse project archive --confirm`).")
+        }
+        submit(.archived, of: target, handOver: try successor(body.handOver), call)
+    }
+
+    private func delete(_ target: Archivable, _ call: APICall) throws(Problem) {
+        guard node.level >= .third else { throw .needsLevel }
+        guard state.lifecycle(of: target) != nil else { throw .notFound }
+        guard call.parameter("confirm") == "true" else {
+            throw Self.needsConfirmation(
+                "Deleting cannot be undone.",
+                hint: "Repeat the request with ?confirm=true (--confirm on the command line).")
+        }
+        deleteOnceDisconnected(target, checksLeft: Self.webhookChecks, call)
+    }
+
+    /// Deleting a project discards the token that the leader needs to remove the bot's webhook, so
+    /// a deletion right after archiving waits briefly for that.
+    private func deleteOnceDisconnected(_ target: Archivable, checksLeft: Int, _ call: APICall) {
+        guard checksLeft > 0, case .project(let id) = target, let project = state.project(id),
+            project.lifecycle == .archived, project.intake.pendingSync != nil,
+            project.intake.syncFailure == nil
+        else { return submit(.deleted, of: target, call) }
+        _ = loop.schedule(after: Self.webhookCheckInterval) { [self] in
+            guard !node.isRetired else { return call.respond(Problem.ending) }
+            deleteOnceDisconnected(target, checksLeft: checksLeft - 1, call)
+        }
+    }
+
+    private func submit(
+        _ lifecycle: Lifecycle, of target: Archivable, handOver: AgentID? = nil, _ call: APICall
+    ) {
+        let command = Command.setLifecycle(
+            target, by: call.caller.agent, lifecycle, handOver: handOver)
+        call.submit(command) { [self] _ in
+            guard lifecycle != .deleted else { return call.respondNothing() }
+            switch target {
+            case .project(let id): respondProject(id, call)
+            case .link(let id): respondLink(id, call)
+            case .agent(let id): respondAgent(id, call)
+            }
+        }
+    }
+
+    private static func needsConfirmation(_ detail: String, hint: String) -> Problem {
+        Problem(
+            422, "needs_confirmation", "Confirmation required",
+            detail: "\(detail) Nothing was changed.", hint: hint)
+    }
+}
+
+extension APICall {
+    /// The states that the parameter `status` selects in a list.
+    func lifecycles(default standard: Set<Lifecycle>) throws(Problem) -> Set<Lifecycle> {
+        guard let word = parameter("status") else { return standard }
+        let found = Lifecycle.allCases.filter { word == "all" || word == $0.word }
+        guard !found.isEmpty else {
+            throw .invalid("The parameter status must be active, archived, deleted or all.")
+        }
+        return Set(found)
+    }
+}
