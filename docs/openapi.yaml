@@ -1512,6 +1512,7 @@ paths:
       summary: List projects
       description: Returns the projects that the caller manages.
       parameters:
+        - {$ref: '#/components/parameters/ListedStatus'}
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -1596,6 +1597,107 @@ paths:
       responses:
         '200':
           description: The updated project.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Project'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: deleteProject
+      tags: [administration]
+      summary: Delete a project
+      description: >-
+        Deletes an archived project for good. Removes the bot token, the webhook secret and the outgoing webhooks, and
+        frees the bot for another project. Sessions and reports stay readable. Requires an administrator and feature
+        level 3.
+      parameters:
+        - {$ref: '#/components/parameters/ConfirmDeletion'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The project was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/archive:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: archiveProject
+      tags: [administration]
+      summary: Archive a project
+      description: >-
+        Stops receiving the bot's updates, turns off the project's links and completes its open sessions. If there are
+        open sessions, the request fails with `needs_confirmation` unless `confirm` is true. Requires an administrator
+        and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                confirm: {type: boolean, description: Complete the open sessions.}
+      responses:
+        '200':
+          description: The project.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Project'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/restore:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: restoreProject
+      tags: [administration]
+      summary: Restore a project
+      description: >-
+        Receives the bot's updates again. Completed sessions stay completed. Requires an administrator and feature level
+        3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The project.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Project'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -1936,6 +2038,7 @@ paths:
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2506,6 +2609,7 @@ paths:
       summary: List agents
       description: Requires an administrator or a manager of any project.
       parameters:
+        - {$ref: '#/components/parameters/ListedStatus'}
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -2607,6 +2711,104 @@ paths:
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
         '429': {$ref: '#/components/responses/AccountLimit'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: deleteAgent
+      tags: [administration]
+      summary: Delete an agent
+      description: >-
+        Deletes an archived agent for good. Removes the login, password, API tokens, preferences and memberships.
+        History keeps the name. Requires an administrator and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/ConfirmDeletion'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The agent was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/agents/{id}/archive:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: archiveAgent
+      tags: [administration]
+      summary: Archive an agent
+      description: >-
+        Deactivates the account, like setting `isActive` to false. Callers cannot archive their own account. Requires an
+        administrator and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                handOver: {$ref: '#/components/schemas/ID', description: The agent who gets the open sessions.}
+      responses:
+        '200':
+          description: The agent.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Agent'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/agents/{id}/restore:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: restoreAgent
+      tags: [administration]
+      summary: Restore an agent
+      description: >-
+        Activates the account, like setting `isActive` to true. Requires an administrator and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The agent.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Agent'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -2810,6 +3012,7 @@ paths:
       summary: List magic links
       description: Returns the links of all projects that the caller manages.
       parameters:
+        - {$ref: '#/components/parameters/ListedStatus'}
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -2899,6 +3102,97 @@ paths:
       responses:
         '200':
           description: The updated link.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: deleteLink
+      tags: [administration]
+      summary: Delete a magic link
+      description: >-
+        Deletes an archived link for good. Reports stay readable. Only a link of the same project can reuse the code.
+        Requires the `manage` permission and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/ConfirmDeletion'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The link was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/links/{id}/archive:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: archiveLink
+      tags: [administration]
+      summary: Archive a magic link
+      description: >-
+        Clicks get status 410. Earlier clicks still attribute. Requires the `manage` permission and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The link.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/links/{id}/restore:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: restoreLink
+      tags: [administration]
+      summary: Restore a magic link
+      description: >-
+        The link redirects again, unless it is disabled or expired. Requires the `manage` permission and feature level
+        3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The link.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Link'}}}
         '400': {$ref: '#/components/responses/Malformed'}
@@ -3441,6 +3735,18 @@ components:
       in: header
       description: An ETag from an earlier response. The node returns 304 if the response body is unchanged.
       schema: {type: string, pattern: '^"[0-9]{1,16}-[0-9a-f]{1,16}"$'}
+    ListedStatus:
+      name: status
+      in: query
+      description: >-
+        Which items to list. By default, projects and links that are active, and agents that are not deleted. A link
+        also counts as archived or deleted if its project is.
+      schema: {type: string, enum: [active, archived, deleted, all]}
+    ConfirmDeletion:
+      name: confirm
+      in: query
+      description: Unless this is true, the request fails with `needs_confirmation`.
+      schema: {type: boolean}
     Things:
       name: limit
       in: query
@@ -3501,7 +3807,7 @@ components:
       description: >-
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
-        `foreign_webhook`).
+        `foreign_webhook`, `archived`, `deleted`, `not_archived`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -3589,9 +3895,11 @@ components:
           enum:
             - account_limit
             - already_exists
+            - archived
             - behind
             - confirm_text
             - cross_site
+            - deleted
             - disk_full
             - disks_full
             - file_too_large
@@ -3612,6 +3920,7 @@ components:
             - needs_scope
             - no_candidate
             - no_quorum
+            - not_archived
             - not_found
             - not_head
             - not_json
@@ -3738,7 +4047,14 @@ components:
     Named:
       type: object
       required: [id, name]
-      properties: {id: {$ref: '#/components/schemas/ID'}, name: {type: string}}
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
+    Lifecycle:
+      type: string
+      enum: [active, archived, deleted]
+      description: A deactivated agent is `archived`. A deleted agent has an empty login.
     MaybeNamed:
       oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]
 
@@ -3977,6 +4293,7 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         name: {type: string}
         botUsername: {type: string}
+        status: {$ref: '#/components/schemas/Lifecycle'}
         mode: {$ref: '#/components/schemas/Mode'}
         permissions:
           type: array
@@ -4000,6 +4317,7 @@ components:
       properties:
         link: {type: string, description: The ID of the link.}
         name: {type: string, description: The name of the link. Empty if `status` is `foreignToken`.}
+        linkStatus: {type: string, enum: [archived, deleted], description: Absent while the link is in use.}
         status:
           type: string
           enum: [click, pending, shared, foreignToken]
@@ -5204,6 +5522,8 @@ components:
           $ref: '#/components/schemas/ETag'
           description: The version of the member list, for use in `If-Match` when replacing the members.
         id: {$ref: '#/components/schemas/ID'}
+        status: {$ref: '#/components/schemas/Lifecycle'}
+        openSessions: {type: integer, minimum: 0, description: The number of assigned and waiting sessions.}
         name: {type: string}
         botUsername: {type: string}
         hasToken: {type: boolean, description: Whether a bot token is set.}
@@ -5284,6 +5604,7 @@ components:
         etag: {$ref: '#/components/schemas/ETag'}
         id: {$ref: '#/components/schemas/ID'}
         login: {type: string}
+        status: {$ref: '#/components/schemas/Lifecycle'}
         name: {type: string}
         isAdmin: {type: boolean}
         isActive: {type: boolean}
@@ -5732,6 +6053,7 @@ components:
             properties:
               link: {$ref: '#/components/schemas/ID'}
               name: {type: string}
+              status: {$ref: '#/components/schemas/Lifecycle'}
               code: {type: string}
               clicks: {$ref: '#/components/schemas/ClickCount'}
               funnel: {$ref: '#/components/schemas/LinkFunnel'}
@@ -5754,6 +6076,8 @@ components:
         act:
           type: string
           enum: [createdAgent, changedAgent, forcedOffline, createdProject, changedProject, changedMembers,
+            archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
+            archivedAgent, restoredAgent, deletedAgent,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]
@@ -5763,6 +6087,7 @@ components:
           required: [kind, id, name]
           properties:
             kind: {type: string, enum: [agent, project, pool, link, token, hook, erasure, cluster]}
+            status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
             id: {type: string}
             name: {type: string}
         project: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
@@ -6109,6 +6434,8 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         code: {type: string}
         url: {type: string, description: "The link's URL, based on the public URL of the responding node."}
+        status: {$ref: '#/components/schemas/Lifecycle'}
+        projectStatus: {$ref: '#/components/schemas/Lifecycle'}
         name: {type: string}
         project: {$ref: '#/components/schemas/ID'}
         enabled: {type: boolean}

@@ -17,6 +17,8 @@ extension API {
         }
         var id: String
         var settings: ProjectSettings
+        var status: String
+        var openSessions: Int
         var hoursKnownUntil: String?
         package var members: [MemberView]
         var webhookPath: String
@@ -30,6 +32,8 @@ extension API {
             try fields.encode(settings.name.string, forKey: "name")
             try fields.encode(settings.botUsername.string, forKey: "botUsername")
             try fields.encode(!settings.sealedToken.isEmpty, forKey: "hasToken")
+            try fields.encode(status, forKey: "status")
+            try fields.encode(openSessions, forKey: "openSessions")
             for field in ProjectSettings.fields { try field.encode(settings, into: &fields) }
             try fields.encode(hoursKnownUntil, forKey: "hoursKnownUntil")
             try fields.encode(members, forKey: "members")
@@ -42,6 +46,8 @@ extension API {
             let stale = state.stalePages(in: project.id, at: time)
             id = "\(project.id)"
             settings = project.settings
+            status = project.lifecycle.word
+            openSessions = state.openCount(in: project.id)
             hoursKnownUntil = state.openTimes(of: project.id)?.end.text
             members = project.members.map {
                 MemberView(
@@ -199,6 +205,8 @@ extension API {
         var url: String
         var name: String
         var project: String
+        var status: String
+        var projectStatus: String
         var enabled: Bool
         @Null var expires: String?
         var open: String
@@ -220,6 +228,8 @@ extension API {
             url = base + "/" + link.settings.code.string
             name = link.settings.name.string
             project = "\(link.settings.project)"
+            status = link.lifecycle.word
+            projectStatus = (state.lifecycle(of: .project(link.settings.project)) ?? .active).word
             enabled = link.settings.isEnabled
             expires = link.settings.expires?.text
             open = link.settings.opensApp ? "app" : "web"

@@ -16,6 +16,8 @@ extension API {
             var kind: String
             var id: String
             var name: String
+            /// `archived` or `deleted`; absent for anything in use.
+            var status: String?
         }
         var index: String
         var at: String
@@ -38,7 +40,9 @@ extension API {
             act = line.act.word
             subject = Subject(line, in: state)
             project = line.project.map { id in
-                Named(id: "\(id)", name: state.project(id)?.settings.name.string ?? "project \(id)")
+                Named(
+                    id: "\(id)", name: state.project(id)?.settings.name.string ?? "project \(id)",
+                    lifecycle: state.lifecycle(of: .project(id)))
             }
             changes = line.changes.map { change in
                 Change(
@@ -74,19 +78,24 @@ extension API.AuditView.Subject {
     init(_ line: AuditLine, in state: RoutingState) {
         let number = line.subject
         var known: String?
+        var lifecycle: Lifecycle?
         switch line.act {
-        case .createdAgent, .changedAgent, .forcedOffline:
+        case .createdAgent, .changedAgent, .forcedOffline, .archivedAgent, .restoredAgent,
+            .deletedAgent:
             kind = "agent"
+            lifecycle = state.lifecycle(of: .agent(AgentID(number)))
             known = state.agent(AgentID(number))?.name.string
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
-            .changedModeration:
+            .changedModeration, .archivedProject, .restoredProject, .deletedProject:
             kind = "project"
+            lifecycle = state.lifecycle(of: .project(ProjectID(number)))
             known = state.project(ProjectID(number))?.settings.name.string
         case .createdPool, .changedPool, .removedPool:
             kind = "pool"
             known = state.pool(PoolID(number))?.settings.name.string
-        case .createdLink, .changedLink:
+        case .createdLink, .changedLink, .archivedLink, .restoredLink, .deletedLink:
             kind = "link"
+            lifecycle = state.lifecycle(of: .link(LinkID(number)))
             known = state.link(LinkID(number))?.settings.name.string
         case .createdToken, .revokedToken:
             kind = "token"
@@ -100,6 +109,7 @@ extension API.AuditView.Subject {
         let change = line.changes.first { $0.field == "name" || $0.field == "url" }
         let said = change.map { $0.after.isEmpty ? $0.before.string : $0.after.string }
         id = "\(number)"
+        status = lifecycle == .active ? nil : lifecycle?.word
         name = known ?? said ?? "\(kind) \(number)"
     }
 }
@@ -127,6 +137,15 @@ extension AuditLine.Act {
         case .removedPool: "removedPool"
         case .createdLink: "createdLink"
         case .changedLink: "changedLink"
+        case .archivedProject: "archivedProject"
+        case .restoredProject: "restoredProject"
+        case .deletedProject: "deletedProject"
+        case .archivedLink: "archivedLink"
+        case .restoredLink: "restoredLink"
+        case .deletedLink: "deletedLink"
+        case .archivedAgent: "archivedAgent"
+        case .restoredAgent: "restoredAgent"
+        case .deletedAgent: "deletedAgent"
         case .createdToken: "createdToken"
         case .revokedToken: "revokedToken"
         case .raisedLevel: "raisedLevel"

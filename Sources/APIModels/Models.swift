@@ -1,4 +1,5 @@
 import Foundation
+import Routing
 
 /// The bodies of the API, as docs/openapi.yaml describes them. Identifiers are strings of digits,
 /// because JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
@@ -7,10 +8,13 @@ package enum API {
     package struct Named: Codable, Hashable {
         package var id: String
         package var name: String
+        /// `archived` or `deleted`; absent for anything in use.
+        var status: String?
 
-        package init(id: String, name: String) {
+        package init(id: String, name: String, lifecycle: Lifecycle? = nil) {
             self.id = id
             self.name = name
+            status = lifecycle == .active ? nil : lifecycle?.word
         }
     }
     /// An agent as others see it.
@@ -26,6 +30,7 @@ package enum API {
         var name: String
         var isAdmin: Bool
         var isActive: Bool
+        var status: String
         var hasChosenPassword: Bool
         var away: Bool
         var presence: String
@@ -59,6 +64,7 @@ package enum API {
             var id: String
             var name: String
             var botUsername: String
+            var status: String
             var mode: String
             var permissions: [String]
             var members: [AgentSummary]
@@ -88,6 +94,8 @@ package enum API {
         var link: String?
         var name: String
         var status: String
+        /// `archived` or `deleted`; absent while the link is in use.
+        var linkStatus: String?
     }
     /// The newest message of a session.
     struct LastMessage: Encodable {

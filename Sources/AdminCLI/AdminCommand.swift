@@ -11,12 +11,17 @@ public struct AdminCommand {
         "project":
             "project list | show PROJECT | create NAME BOT | set PROJECT FIELD... | "
             + "members PROJECT [MEMBER...] | pools PROJECT | desk PROJECT | "
-            + "webhook PROJECT [URL] | polling PROJECT [--confirm]",
-        "agent": "agent list | show AGENT | create LOGIN NAME | set AGENT FIELD... | offline AGENT",
+            + "webhook PROJECT [URL] | polling PROJECT [--confirm] | "
+            + "archive PROJECT [--confirm] | restore PROJECT | delete PROJECT --confirm",
+        "agent":
+            "agent list | show AGENT | create LOGIN NAME | set AGENT FIELD... | offline AGENT | "
+            + "archive AGENT | restore AGENT | delete AGENT --confirm",
         "hook":
             "hook list PROJECT | show HOOK | create PROJECT URL EVENT... | set HOOK FIELD... | "
             + "secret HOOK | ping HOOK | waiting HOOK | remove HOOK",
-        "link": "link list | show LINK | create PROJECT NAME | set LINK FIELD... | report PROJECT",
+        "link":
+            "link list | show LINK | create PROJECT NAME | set LINK FIELD... | report PROJECT | "
+            + "archive LINK | restore LINK | delete LINK --confirm",
         "session":
             "session list | search WORD... | show SESSION | history SESSION | claim SESSION | "
             + "transfer SESSION AGENT | take-over SESSION | give-back SESSION | "
@@ -32,7 +37,7 @@ public struct AdminCommand {
     /// The options beside those of `AdminSettings`.
     public static let options: Set<String> = [
         "list", "project", "limit", "from", "to", "bot-token-file", "secret-file",
-        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone",
+        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone", "status",
     ]
     /// The flags.
     public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm", "fix"]
@@ -98,7 +103,8 @@ public struct AdminCommand {
 
     /// A thing of a list by its id, or by one of these fields.
     func find(_ word: String, in path: String, by fields: [String]) throws -> JSONValue {
-        try AdminCommand.find(word, among: client.items(path), of: path, by: fields)
+        let items = try candidates(for: word, in: path, by: fields)
+        return try AdminCommand.find(word, among: items, of: path, by: fields)
     }
 
     /// One of these things, which are those of a path.

@@ -43,6 +43,7 @@ extension APIServer {
         addPoolRoutes(&routes)
         addCheckupRoutes(&routes)
         addLinkRoutes(&routes)
+        addLifecycleRoutes(&routes)
         addReportRoutes(&routes)
         addWhatIfRoutes(&routes)
         addNumberRoutes(&routes)

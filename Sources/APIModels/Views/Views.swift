@@ -3,9 +3,11 @@ import Wire
 
 /// The routing state as the API shows it to one agent.
 extension RoutingState {
-    /// An agent by id and name; agents are never deleted, so the name is always there.
+    /// An agent by id and name; a deleted agent keeps the name.
     package func named(_ id: AgentID) -> API.Named {
-        API.Named(id: "\(id)", name: agent(id)?.name.string ?? "agent \(id)")
+        let agent = agent(id)
+        return API.Named(
+            id: "\(id)", name: agent?.name.string ?? "agent \(id)", lifecycle: agent?.lifecycle)
     }
 
     /// A pool by id and name.
@@ -26,7 +28,7 @@ extension RoutingState {
     package func detail(_ agent: Agent, for viewer: AgentID, at time: LogTime) -> API.AgentDetail {
         API.AgentDetail(
             id: "\(agent.id)", login: agent.login.string, name: agent.name.string,
-            isAdmin: agent.isAdmin, isActive: agent.isActive,
+            isAdmin: agent.isAdmin, isActive: agent.isActive, status: agent.lifecycle.word,
             hasChosenPassword: agent.hasChosenPassword, away: agent.isAway,
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
             openSessions: openCount(of: agent.id, seenBy: viewer), openLimit: Int(agent.openLimit),
@@ -55,7 +57,8 @@ extension RoutingState {
     {
         API.Me.OwnProject(
             id: "\(project.id)", name: project.settings.name.string,
-            botUsername: project.settings.botUsername.string, mode: project.settings.mode.word,
+            botUsername: project.settings.botUsername.string, status: project.lifecycle.word,
+            mode: project.settings.mode.word,
             permissions: permissions(of: viewer, in: project.id).words,
             members: project.members.map {
                 summary($0.agent, presence: presence(of: $0.agent, in: project.id, at: time))
@@ -94,9 +97,10 @@ extension RoutingState {
             case .shared: "shared"
             case .foreignToken: "foreignToken"
             }
+        let lifecycle = touch.via == .foreignToken ? nil : lifecycle(of: .link(touch.link))
         return API.Source(
             link: "\(touch.link)", name: linkName(of: touch) ?? "",
-            status: status)
+            status: status, linkStatus: lifecycle == .active ? nil : lifecycle?.word)
     }
 
     /// The name of the link that a customer came by. Customers can bring any link's token, and the

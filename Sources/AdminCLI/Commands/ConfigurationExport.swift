@@ -22,6 +22,7 @@ struct ConfigurationExport {
     private(set) var hookIDs: [String: [String: String]] = [:]
     private var logins: [String: String] = [:]
     private var bots: [String: String] = [:]
+    private var deletedProjects: Set<String> = []
     private var poolNames: [String: String] = [:]
 
     /// Reads everything from a node.
@@ -32,14 +33,16 @@ struct ConfigurationExport {
             logins[agent["id"]?.string ?? ""] = login
             agents.append(.object(ConfigurationExport.agentFields.map { agent.member($0) }))
         }
-        let found = try client.items("/api/v1/projects")
+        let all = try client.items("/api/v1/projects?status=all")
+        deletedProjects = Set(all.filter(\.isDeleted).compactMap { $0["id"]?.string })
+        let found = all.filter { !$0.isDeleted }
         for project in found {
             let bot = project["botUsername"]?.string ?? ""
             projectIDs[bot] = project["id"]?.string
             bots[project["id"]?.string ?? ""] = bot
         }
         for project in found { projects.append(try exported(project, client)) }
-        for link in try client.items("/api/v1/links") {
+        for link in try client.items("/api/v1/links?status=all") where !link.isDeleted {
             linkIDs[link["code"]?.string ?? ""] = link["id"]?.string
             links.append(exported(link))
         }
@@ -66,6 +69,7 @@ struct ConfigurationExport {
         let id = project["id"]?.string ?? ""
         let bot = project["botUsername"]?.string ?? ""
         var members = ["botUsername", "name"].map { project.member($0, none: "") }
+        members.append(.init("archived", .bool(project["status"] == "archived")))
         members += ProjectSettings.fields.map { project.member($0.name, none: $0.requestNull) }
             .map(withEmptyDates)
         let list = project["members"]?.elements ?? []
@@ -74,10 +78,13 @@ struct ConfigurationExport {
         for pool in try client.items("/api/v1/projects/\(id)/pools") {
             let name = pool["name"]?.string ?? ""
             poolIDs[bot, default: [:]][name] = pool["id"]?.string
+            // A pool of deleted agents restricts nothing, and could not be imported.
+            let only = rule(pool["only"])
+            guard only["logins"] != [] || only["tags"] != [] else { continue }
             poolNames[pool["id"]?.string ?? ""] = name
             pools.append(
                 .object([
-                    pool.member("name"), .init("only", rule(pool["only"])),
+                    pool.member("name"), .init("only", only),
                     pool.member("untilSeconds", none: -1),
                 ]))
         }
@@ -120,10 +127,13 @@ struct ConfigurationExport {
 
     private func exported(_ link: JSONValue) -> JSONValue {
         let pool = poolName(link["pool"])
-        let rules = link["rules"]?.elements ?? []
+        let rules = (link["rules"]?.elements ?? []).filter {
+            !deletedProjects.contains($0["project"]?.string ?? "")
+        }
         return .object([
             link.member("code"), link.member("name"),
             .init("project", bot(link["project"])), link.member("enabled"),
+            .init("archived", .bool(link["status"] == "archived")),
             link.member("expires", none: ""), link.member("open"),
             .init("pool", .text(Text(pool))), .init("prefer", rule(link["prefer"])),
             link.member("language"), link.member("utm"),
@@ -152,10 +162,10 @@ struct ConfigurationExport {
 
     /// Members named or by their tags, with logins instead of ids.
     private func rule(_ rule: JSONValue?) -> JSONValue {
-        let agents = rule?["agents"]?.elements ?? []
+        // A deleted agent has no login.
+        let known = (rule?["agents"]?.elements ?? []).compactMap { logins[$0.string ?? ""] }
         return .object([
-            .init(
-                "logins", .array(agents.map { .text(Text(logins[$0.string ?? ""] ?? "")) })),
+            .init("logins", .array(known.map { .text(Text($0)) })),
             .init("tags", rule?["tags"] ?? []),
         ])
     }

@@ -57,6 +57,25 @@ final class ConfigurationImport {
         for project in document.root.list("projects") { try applyParts(project) }
         if !isDryRun { current = try ConfigurationExport(client) }
         for link in document.root.list("links") { try applyLink(link) }
+        for project in document.root.list("projects") {
+            let bot = project.text("botUsername")
+            let found = current.projects.first { $0["botUsername"]?.string == bot }
+            try applyArchived(project, found, "project", bot) { try projectID(bot, project) }
+        }
+    }
+
+    /// Archives or restores a project or link. `id` is nil for a link that a dry run only planned.
+    private func applyArchived(
+        _ wanted: Item, _ found: JSONValue?, _ kind: String, _ name: String,
+        id: () throws -> String?
+    ) throws {
+        guard let flag = wanted["archived"], flag.value != found?["archived"] ?? false else {
+            return
+        }
+        let verb = flag.value == true ? "archive" : "restore"
+        try step(kind, name, verb + "d", flag) {
+            if let id = try id() { try send(.post, "/api/v1/\(kind)s/\(id)/\(verb)", [:]) }
+        }
     }
 
     private func applyAgent(_ item: Item) throws {
@@ -172,10 +191,21 @@ final class ConfigurationImport {
         }
     }
 
-    private func applyLink(_ wanted: Item) throws {
-        let code = wanted.text("code")
+    private func applyLink(_ item: Item) throws {
+        let code = item.text("code")
         let found = current.links.first { $0["code"]?.string == code }
-        if found?.says(wanted.value) == true { return note("link", code, "unchanged") }
+        if found?.says(item.value) == true { return note("link", code, "unchanged") }
+        var settings = item
+        settings.value = .object((item.value.members ?? []).filter { $0.name != "archived" })
+        var id = current.linkIDs[code]
+        if found?.says(settings.value) != true { id = try saveLink(settings, over: found) }
+        try applyArchived(item, found, "link", code) { id }
+    }
+
+    /// Creates or changes a link, and returns its ID if it has one.
+    private func saveLink(_ wanted: Item, over found: JSONValue?) throws -> String? {
+        let code = wanted.text("code")
+        var id = current.linkIDs[code]
         try step("link", code, found == nil ? "created" : "changed", wanted) {
             let bot = (wanted["project"]?.value ?? found?["project"])?.string ?? ""
             let body = try replacing(in: wanted) { name, field in
@@ -191,12 +221,13 @@ final class ConfigurationImport {
                 default: try destination(name, field, bot: bot)
                 }
             }
-            if let id = current.linkIDs[code] {
+            if let id {
                 try send(.put, "/api/v1/links/\(id)", body)
             } else {
-                try send(.post, "/api/v1/links", body)
+                id = try send(.post, "/api/v1/links", body)["id"]?.string
             }
         }
+        return id
     }
 
     // MARK: Names

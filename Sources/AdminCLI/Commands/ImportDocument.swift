@@ -29,7 +29,7 @@ struct ImportDocument {
     }
 
     /// The fields of a project that have operations of their own.
-    static let parts = ["members", "pools", "desk", "moderation", "hooks"]
+    static let parts = ["members", "pools", "desk", "moderation", "hooks", "archived"]
 
     private let file: JSONFile
     private(set) var root: Item
@@ -52,6 +52,10 @@ struct ImportDocument {
         try checkList("projects", of: root, namedBy: "botUsername")
         try checkList("links", of: root, namedBy: "code")
         for project in root.list("projects") { try checkProject(project) }
+        for item in root.list("projects") + root.list("links") {
+            guard let flag = item["archived"], flag.value.bool == nil else { continue }
+            throw failure(at: flag.path, "must be true or false")
+        }
         for link in root.list("links") {
             try checkRule(link["prefer"])
             try checkList("rules", of: link, namedBy: "project", isUnique: false)

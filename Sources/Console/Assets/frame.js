@@ -8,7 +8,7 @@ import { t } from './lib/i18n.js';
 import { inform } from './lib/notice.js';
 import { leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
-import { state, unansweredCount, watch } from './state/store.js';
+import { isInUse, state, unansweredCount, watch } from './state/store.js';
 
 const GROUPS = ['work', 'team', 'settings'];
 
@@ -110,7 +110,7 @@ function projectChoice() {
     });
     const node = h('div.barplace');
     const draw = whenDifferent(() => [
-        state.me.projects.map(({ id, name }) => [id, name]), state.project,
+        state.me.projects.filter(isInUse).map(({ id, name }) => [id, name]), state.project,
         state.route.area === 'admin',
     ], (projects, chosen, isPage) => {
         select.replaceChildren(...[['', t('nav.allProjects')], ...projects]

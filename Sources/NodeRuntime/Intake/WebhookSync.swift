@@ -42,7 +42,11 @@ final class WebhookSync {
 
     private func act(on url: Text) {
         guard let project else { return }
-        switch (project.settings.intake, node.frontDoor.owner(of: url, project: id)) {
+        let owner = node.frontDoor.owner(of: url, project: id)
+        guard project.lifecycle == .active else {
+            return owner == .cluster ? disconnect(from: url) : succeeded()
+        }
+        switch (project.settings.intake, owner) {
         case (.polling, .cluster): node.webhooks.remove(project, completion: finish)
         case (.polling, _): succeeded()
         case (.webhook, .cluster): register(at: url)
@@ -78,10 +82,24 @@ final class WebhookSync {
         if case .move(let from, let to, let url) = view.verdict(id, at: known, point: nil) {
             (point.url, point.node, point.gone) = (url, to.rawValue, from.rawValue)
         }
-        let call = { [weak self, url = point.url] in
+        record(point) { [weak self, url = point.url] in
             guard let self, let project else { return }
             node.webhooks.register(project, at: url, completion: finish)
         }
+    }
+
+    /// Removes an archived project's webhook. Records the URL first, for when it is restored.
+    private func disconnect(from url: Text) {
+        let owner = node.frontDoor.view.owners(of: url, project: id).first
+        let point = WebhookPoint(
+            url: url, node: owner?.rawValue, gone: nil, by: nil, isConfirmed: true)
+        record(point) { [weak self] in
+            guard let self, let project else { return }
+            node.webhooks.remove(project, completion: finish)
+        }
+    }
+
+    private func record(_ point: WebhookPoint, then call: @escaping () -> Void) {
         guard node.state.level >= .second, node.state.webhookPoint(of: id)?.url != point.url else {
             return call()
         }

@@ -18,12 +18,14 @@ struct ProjectWatch {
     /// A project, as far as pages show it.
     private struct Known: Equatable {
         var name: Text
+        var lifecycle: Lifecycle
         var members: [AgentID]
         var permissions: [AgentID: Permissions] = [:]
         var tags: [Text]
 
         init(_ project: Project, in state: RoutingState) {
             name = project.settings.name
+            lifecycle = project.lifecycle
             members = project.members.map(\.agent)
             tags = state.deskBook(of: project.id).tags
             for member in project.members { permissions[member.agent] = member.permissions }

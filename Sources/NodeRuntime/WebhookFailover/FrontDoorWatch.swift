@@ -118,7 +118,7 @@ package final class FrontDoorWatch {
 
     /// The projects that have a bot and do not poll it, ascending.
     private var bots: [ProjectID] {
-        node.state.projects.filter { !$0.settings.sealedToken.isEmpty && !$0.isPolled }.map(\.id)
+        node.state.projects.filter { !$0.settings.sealedToken.isEmpty && $0.usesWebhook }.map(\.id)
     }
 
     private func isBegun(_ id: ProjectID) -> Bool {
@@ -152,7 +152,7 @@ package final class FrontDoorWatch {
     }
 
     private func examine(_ id: ProjectID, _ epoch: UInt64) {
-        guard let project = node.state.project(id), !project.isPolled else { return settled(id) }
+        guard let project = node.state.project(id), project.usesWebhook else { return settled(id) }
         underWay.insert(id)
         node.webhooks.askWebhookInfo(project) { [weak self] result in
             guard let self else { return }

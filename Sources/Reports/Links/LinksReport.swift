@@ -11,6 +11,7 @@ extension API {
             var link: String
             var name: String
             var code: String
+            var status: String
             var clicks: LinkReport.Clicks
             var funnel: LinkReport.Funnel
             var attribution: LinkReport.Attribution
@@ -60,7 +61,8 @@ extension API {
                 items.append(
                     Item(
                         link: "\(link.id)", name: link.settings.name.string,
-                        code: link.settings.code.string, clicks: .init(clicks),
+                        code: link.settings.code.string, status: link.lifecycle.word,
+                        clicks: .init(clicks),
                         funnel: .init(funnel, of: clicks.human), attribution: .init(attribution)))
             }
             // Sorting keeps the order of equal ones in no promise: the place decides.

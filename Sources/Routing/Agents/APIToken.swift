@@ -98,6 +98,7 @@ extension RoutingState {
     ) -> Outcome {
         guard isAdministrator(by) else { return .refused(.forbidden) }
         guard deskSlots[agent] != nil else { return .refused(.notFound) }
+        guard lifecycle(of: .agent(agent)) != .deleted else { return .refused(.invalid("deleted")) }
         guard (1...FieldLimits.name).contains(name.utf8.count) else {
             return .refused(.invalid("name"))
         }

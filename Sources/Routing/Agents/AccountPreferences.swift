@@ -43,6 +43,7 @@ extension RoutingState {
     /// Applies `Command.setPreferences`.
     mutating func setPreferences(_ id: AgentID, _ changes: [AccountPreference]) -> Outcome {
         guard deskSlots[id] != nil else { return .refused(.notFound) }
+        guard lifecycle(of: .agent(id)) != .deleted else { return .refused(.invalid("deleted")) }
         guard changes.count <= AccountPreference.maxCount, changes.allSatisfy(\.isValid) else {
             return .refused(.invalid("preferences"))
         }

@@ -65,6 +65,7 @@ extension RoutingState {
             let isOwn = by == id && desks[desk].account.isActive
             guard isOwn, change.touchesOnlyNameAndPassword else { return .refused(.forbidden) }
         }
+        guard !desks[desk].account.isDeleted else { return .refused(.invalid("deleted")) }
         if let why = change.refusal { return .refused(.invalid(why)) }
         if let successor = change.handOver {
             let isThere = deskSlots[successor].map { desks[$0].account.isActive } ?? false

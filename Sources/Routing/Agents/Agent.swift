@@ -33,6 +33,11 @@ public struct Agent: Hashable, Sendable {
     /// A hash that look-alike logins share; nil for accounts from before level 3 and for the first.
     /// The proposing node computes it, so that `apply` does not depend on Unicode tables.
     var loginKey: UInt64?
+    /// A deleted account is inactive for good, and has no login or password.
+    var isDeleted = false
+
+    /// A deactivated account counts as archived.
+    public var lifecycle: Lifecycle { isDeleted ? .deleted : isActive ? .active : .archived }
 
     /// Open sessions of a new account.
     public static let defaultOpenLimit: UInt32 = 20

@@ -94,6 +94,7 @@ extension RoutingState {
         var bestSlot = 0
         for (index, slot) in toDrain.enumerated() where !rooms[slot].queue.isEmpty {
             if rooms[slot].project.settings.claimOnly { continue }
+            if rooms[slot].project.lifecycle != .active { continue }
             if heldUntil(slot, at: now.time) != nil { continue }
             if known[index] == nil { known[index] = openings(in: slot) }
             for waiting in rooms[slot].queue.classes {

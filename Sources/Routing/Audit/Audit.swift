@@ -82,6 +82,7 @@ extension Command {
             Audited(by: by, act: .createdLink, subject: .link(nil))
         case .updateLink(let id, let by, _), .editLink(let id, let by, _, _, _):
             Audited(by: by, act: .changedLink, subject: .link(id))
+        case .setLifecycle(let target, let by, let lifecycle, _): target.audited(lifecycle, by: by)
         case .createToken(let by, _, _, _, _, _):
             Audited(by: by, act: .createdToken, subject: .token(nil))
         case .revokeToken(let id, let by):

@@ -38,6 +38,9 @@ extension RoutingState {
     /// not there.
     func facts(of subject: AuditSubject, changedBy act: AuditLine.Act) -> [AuditFact] {
         var facts = Facts()
+        if AuditLine.Act.ofLifecycle.contains(act), let state = lifecycle(ofSubject: subject) {
+            facts.add("status", Text(state.word))
+        }
         switch subject {
         case .agent(let id): id.flatMap { agent($0) }.map { add($0, to: &facts) }
         case .project(let id):
@@ -61,6 +64,15 @@ extension RoutingState {
         case .cluster: facts.add("level", level.rawValue)
         }
         return facts.list
+    }
+
+    private func lifecycle(ofSubject subject: AuditSubject) -> Lifecycle? {
+        switch subject {
+        case .agent(let id): id.flatMap { agent($0) }?.lifecycle
+        case .project(let id): id.flatMap { project($0) }?.lifecycle
+        case .link(let id): id.flatMap { link($0) }?.lifecycle
+        case .pool, .token, .hook, .erasure, .cluster: nil
+        }
     }
 
     private func add(_ agent: Agent, to facts: inout Facts) {

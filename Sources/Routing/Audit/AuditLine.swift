@@ -41,6 +41,24 @@ public struct AuditLine: Hashable, Sendable {
         case changedModeration = 17
         /// A customer was erased.
         case erasedCustomer = 30
+        /// A project was archived.
+        case archivedProject = 70
+        /// A project was restored.
+        case restoredProject = 71
+        /// A project was deleted.
+        case deletedProject = 72
+        /// A link was archived.
+        case archivedLink = 73
+        /// A link was restored.
+        case restoredLink = 74
+        /// A link was deleted.
+        case deletedLink = 75
+        /// An agent was archived.
+        case archivedAgent = 76
+        /// An agent was restored.
+        case restoredAgent = 77
+        /// An agent was deleted.
+        case deletedAgent = 78
         /// A new hook.
         case createdHook = 40
         /// A hook was changed, or has a new secret.

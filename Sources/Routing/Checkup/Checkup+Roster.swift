@@ -30,7 +30,9 @@ extension RoutingState {
             let agents = Set(able.map(\.agent))
             let tags = able.reduce(0) { $0 | $1.tags }
             for link in linkList
-            where link.settings.project == room.project.id && link.settings.isEnabled {
+            where link.lifecycle == .active && link.settings.project == room.project.id
+                && link.settings.isEnabled
+            {
                 findings += wishes(of: link, agents: agents, tags: tags, in: room)
             }
         }
@@ -73,7 +75,9 @@ extension RoutingState {
     }
 
     private func linkCount(of pool: PoolID) -> Int {
-        linkList.count { $0.settings.pool == pool && $0.settings.isEnabled }
+        linkList.count {
+            $0.settings.pool == pool && $0.settings.isEnabled && $0.lifecycle == .active
+        }
     }
 }
 

@@ -72,7 +72,8 @@ extension RoutingState {
         let project = rooms[slot].project
         var findings: [Checkup.LinkFinding] = []
         var working = 0
-        for link in linkList where link.settings.project == project.id {
+        for link in linkList where link.settings.project == project.id && link.lifecycle == .active
+        {
             let before = findings.count
             if !link.settings.isEnabled {
                 findings.append(.off(link.id))

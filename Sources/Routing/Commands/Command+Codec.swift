@@ -75,6 +75,7 @@ enum CommandTag: UInt8, CaseIterable {
     case forgetFiles = 141
     case answer = 150
     case answerInTopic = 220
+    case setLifecycle = 230
     case barSeen = 190
     case renewHiddenLeases = 191
     case resetTime = 210
@@ -129,6 +130,8 @@ extension Command {
         case .closeConnections(let node, let incarnation, let numbers):
             writer.put(.closeConnections, node, incarnation, numbers)
         case .setPreferences(let id, let changes): writer.put(.setPreferences, id, changes)
+        case .setLifecycle(let target, let by, let lifecycle, let successor):
+            writer.put(.setLifecycle, target, by, lifecycle, successor)
         case .setAway(let id, let isAway): writer.put(.setAway, id, isAway)
         case .reply(let id, let by, let text): writer.put(.reply, id, by, text)
         case .claim(let id, let by, let version): writer.put(.claim, id, by, version)
@@ -246,6 +249,9 @@ extension Command: Coded {
         case .closeConnections:
             self = .closeConnections(node: try r.take(), incarnation: try r.take(), try r.take())
         case .setPreferences: self = .setPreferences(try r.take(), try r.take())
+        case .setLifecycle:
+            self = .setLifecycle(
+                try r.take(), by: try r.take(), try r.take(), handOver: try r.take())
         case .setAway: self = .setAway(try r.take(), try r.take())
         case .reply: self = .reply(try r.take(), by: try r.take(), text: try r.take())
         case .claim: self = .claim(try r.take(), by: try r.take(), version: try r.take())

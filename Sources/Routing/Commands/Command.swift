@@ -39,6 +39,8 @@ public enum Command: Hashable, Sendable {
     case createLink(by: AgentID?, LinkSettings)
     /// Replaces a link's settings.
     case updateLink(LinkID, by: AgentID?, LinkSettings)
+    /// Level 3: archives, restores or deletes. `handOver` gets an archived agent's open sessions.
+    case setLifecycle(Archivable, by: AgentID?, Lifecycle, handOver: AgentID? = nil)
 
     /// A Telegram update, decoded at the ingress. Idempotent by (project, update id).
     case update(InboundUpdate)

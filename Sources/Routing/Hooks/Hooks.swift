@@ -49,6 +49,9 @@ extension RoutingState {
     ) -> Outcome {
         guard roomSlots[project] != nil else { return .refused(.notFound) }
         guard isManager(by, of: project) else { return .refused(.forbidden) }
+        guard lifecycle(of: .project(project)) != .deleted else {
+            return .refused(.invalid("deleted"))
+        }
         if let why = settings.refusal { return .refused(.invalid(why)) }
         guard !secret.isEmpty, secret.count <= Hook.Limits.secret else {
             return .refused(.invalid("secret"))

@@ -29,7 +29,10 @@ extension RoutingState {
         case .link:
             let link = try Link(id: LinkID(major), value: value)
             linkSlots[link.id] = linkList.count
-            codes[link.settings.code] = link.id
+            let holder = self.link(code: link.settings.code)
+            if link.lifecycle != .deleted || (holder?.lifecycle ?? .deleted) == .deleted {
+                codes[link.settings.code] = link.id
+            }
             linkList.append(link)
         case .presence:
             let key = Connection.Key(
@@ -93,7 +96,9 @@ extension RoutingState {
 
     /// Builds what rows only imply; call once after the last `load`.
     public mutating func finishLoading() throws(WireError) {
-        for desk in desks { logins[desk.account.login] = desk.account.id }
+        for desk in desks where !desk.account.isDeleted {
+            logins[desk.account.login] = desk.account.id
+        }
         leaving.sort()
         try placeRows()
         forgetLatestOfErased()
@@ -128,6 +133,7 @@ extension RoutingState {
             scheduleGrace(desk)
             scheduleWindow(desk)
         }
+        cleanups = neededCleanups
     }
 
     /// A row that names something that has no row.

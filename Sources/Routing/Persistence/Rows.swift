@@ -20,9 +20,11 @@ extension Agent {
             writer.put(onlineSince)
             writer.put(onlineMilliseconds)
         }
-        if level >= .third, !networks.hashes.isEmpty || loginKey != nil {
+        if level >= .third, !networks.hashes.isEmpty || loginKey != nil || isDeleted {
             writer.put(networks.hashes)
-            if let loginKey { writer.put(loginKey) }
+            // A deleted account has no login key, but the flag follows that field.
+            if loginKey != nil || isDeleted { writer.put(loginKey ?? 0) }
+            if isDeleted { writer.bool(true) }
         }
         return writer.bytes
     }
@@ -44,6 +46,7 @@ extension Agent {
         }
         if !reader.isAtEnd { networks.hashes = try reader.take() }
         if !reader.isAtEnd { loginKey = try UInt64(from: &reader) }
+        if !reader.isAtEnd { (isDeleted, loginKey) = (try reader.bool(), nil) }
         try reader.expectEnd()
     }
 }
@@ -100,7 +103,11 @@ extension Project {
         writer.put(settings)
         writer.put(members)
         writer.put(rosterVersion)
-        if intake != IntakeState() { writer.put(intake) }
+        if intake != IntakeState() || lifecycle != .active { writer.put(intake) }
+        if lifecycle != .active {
+            writer.u8(lifecycle.rawValue)
+            writer.put(archivedBy)
+        }
         return writer.bytes
     }
 
@@ -110,6 +117,7 @@ extension Project {
             id: id, createdAt: try reader.take(), settings: try reader.take(),
             members: try reader.take(), rosterVersion: try reader.take())
         if !reader.isAtEnd { intake = try reader.take() }
+        if !reader.isAtEnd { (lifecycle, archivedBy) = (try reader.take(), try reader.take()) }
         try reader.expectEnd()
     }
 }
@@ -126,6 +134,7 @@ extension Link {
             writer.put(terms)
             writer.put(version)
         }
+        if lifecycle != .active { writer.u8(lifecycle.rawValue) }
         return writer.bytes
     }
 
@@ -139,6 +148,7 @@ extension Link {
             terms = try reader.take()
             version = try reader.take()
         }
+        if !reader.isAtEnd { lifecycle = try reader.take() }
         try reader.expectEnd()
     }
 }

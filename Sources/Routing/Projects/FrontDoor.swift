@@ -69,6 +69,7 @@ extension RoutingState {
     mutating func pointWebhook(_ id: ProjectID, _ point: WebhookPoint) -> Outcome {
         guard roomSlots[id] != nil else { return .refused(.notFound) }
         guard isManager(point.by, of: id) else { return .refused(.forbidden) }
+        guard lifecycle(of: .project(id)) != .deleted else { return .refused(.invalid("deleted")) }
         guard !point.url.isEmpty, point.url.utf8.count <= FrontDoor.Limits.url else {
             return .refused(.invalid("url"))
         }

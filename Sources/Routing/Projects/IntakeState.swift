@@ -82,7 +82,11 @@ public enum IntakeReport: Hashable, Sendable {
 
 extension Project {
     /// Whether the leader calls `getUpdates` for the project.
-    public var isPolled: Bool { settings.intake == .polling || intake.keepsPolling }
+    public var isPolled: Bool {
+        lifecycle == .active && (settings.intake == .polling || intake.keepsPolling)
+    }
+    /// Whether Telegram should post the project's updates to a webhook.
+    public var usesWebhook: Bool { lifecycle == .active && !isPolled }
 }
 
 extension RoutingState {
@@ -117,6 +121,7 @@ extension RoutingState {
     mutating func reportIntake(_ id: ProjectID, _ report: IntakeReport) -> Outcome {
         guard let slot = roomSlots[id] else { return .refused(.notFound) }
         var project = rooms[slot].project
+        guard project.lifecycle != .deleted else { return .done(id: id.rawValue) }
         switch report {
         case .outOfSync:
             (project.intake.pendingSync, project.intake.syncFailure) = (

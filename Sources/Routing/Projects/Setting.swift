@@ -61,6 +61,7 @@ extension Command {
         case .setModeration(let id, _, _): Setting(.moderation, of: id)
         case .updatePool(let id, _, _), .removePool(let id, _): Setting(.pool, of: id)
         case .updateLink(let id, _, _), .editLink(let id, _, _, _, _): Setting(.link, of: id)
+        case .setLifecycle(let target, _, _, _): target.setting
         case .updateAgent(let id, _, _): Setting(.agent, of: id)
         case .updateHook(let id, _, _, _), .removeHook(let id, _): Setting(.hook, of: id)
         case .through(_, let command), .ifUnchanged(_, let command): command.setting
@@ -87,6 +88,7 @@ extension Command {
             .formattedReply(let id, let by, _, _, _), .answer(let id, let by, _, _, _, _, _),
             .replyWithFile(let id, let by, _, _, _, _):
             (id, by)
+        case .setLifecycle: nil
         // Nothing that a customer is to read.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,

@@ -5,6 +5,7 @@ extension RoutingState {
     /// A Telegram update. Seen twice, it is applied once.
     mutating func receive(_ update: InboundUpdate) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
+        if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
         switch update.content {
         case .message(let message):

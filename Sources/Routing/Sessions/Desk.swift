@@ -154,6 +154,7 @@ extension RoutingState {
             return .refused(.wrongState)
         }
         let slot = roomSlots[session.project]!
+        if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         let reasons = objections(to: agent, in: slot, at: now.time)
         let barring = reasons.intersection([.deactivated, .cannotReply, .overSeat])
         guard barring.isEmpty else { return .refused(.refusedBy(barring)) }

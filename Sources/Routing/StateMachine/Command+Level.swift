@@ -16,6 +16,7 @@ extension Command {
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
         case .setPreferences: .third
+        case .setLifecycle: .third
         case .signIn(_, _, _, _, let network): network == nil ? .first : .third
         case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first

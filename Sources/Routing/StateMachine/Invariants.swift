@@ -4,6 +4,7 @@ extension RoutingState {
         precondition(draft.isQuiet && draft.sessions.isEmpty && draft.messages.isEmpty)
         precondition(draft.hooks.isEmpty && draft.hooked.isEmpty && draft.deliveries == 0)
         checkHooks()
+        checkLifecycles()
         var waiting = 0
         var owned = 0
         var completed = 0
@@ -154,6 +155,7 @@ extension RoutingState {
     /// decision for anybody, and none need be made.
     private func hasTaker(_ slot: Int) -> Bool {
         guard !rooms[slot].project.settings.claimOnly else { return false }
+        guard rooms[slot].project.lifecycle == .active else { return false }
         var barring = Reasons.all
         if case .after = rooms[slot].project.assignOffline {
             barring = [.rules, .load, .neverSignedIn]

@@ -64,6 +64,8 @@ public struct RoutingState: Sendable {
     var untold = OrderedSet<SessionID>()
     /// Agents whose sessions in a project go back to the queue, ascending.
     var leaving: [Leaving] = []
+    /// Archived and deleted objects whose cleanup continues in the next entry, ascending.
+    var cleanups: [Archivable] = []
     /// Projects to be looked at by the drain, ascending, by slot.
     var toDrain: [Int] = []
 
@@ -94,7 +96,9 @@ public struct RoutingState: Sendable {
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
         let outcome = performAudited(command)
+        if !cleanups.isEmpty { cleanUp() }
         settle(&budget)
+        if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
         if case .advance = command, isTellingDue { tellUntold() }
         for slot in draft.candidates { runGone(slot) }
@@ -106,6 +110,7 @@ public struct RoutingState: Sendable {
     /// When `advance` should be proposed next; nil: nothing is due ever.
     public var nextDeadline: LogTime? {
         if isDrainPending || !leaving.isEmpty || isTellingDue { return now.time }
+        if !cleanups.isEmpty { return now.time }
         guard let expiry = expiries.first else { return triggers.first }
         guard let trigger = triggers.first else { return expiry }
         return min(expiry, trigger)
@@ -143,6 +148,8 @@ public struct RoutingState: Sendable {
         case .createPool(let by, let id, let settings): createPool(by: by, id, settings)
         case .updatePool(let id, let by, let settings): updatePool(id, by: by, settings)
         case .removePool(let id, let by): removePool(id, by: by)
+        case .setLifecycle(let target, let by, let lifecycle, let successor):
+            setLifecycle(target, by: by, lifecycle, handOver: successor)
         case .createLink(let by, let settings): createLink(by: by, settings)
         case .updateLink(let id, let by, let settings): updateLink(id, by: by, settings)
         case .update(let update): receive(update)
@@ -232,6 +239,7 @@ extension RoutingState: Equatable {
             && a.poolRooms == b.poolRooms && a.roomSlots == b.roomSlots
             && a.deskSlots == b.deskSlots
             && a.linkSlots == b.linkSlots && a.logins == b.logins && a.codes == b.codes
+            && a.cleanups == b.cleanups
             && a.sessions == b.sessions && a.latest == b.latest && a.started == b.started
             && a.seenClicks == b.seenClicks && a.signIns == b.signIns
             && a.tokens == b.tokens

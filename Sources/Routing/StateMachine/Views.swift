@@ -154,7 +154,7 @@ extension RoutingState {
     ) -> Presence {
         guard let desk = deskSlots[agent] else { return .offline }
         var longest: Int64 = 0
-        for slot in desks[desk].rooms {
+        for slot in desks[desk].rooms where rooms[slot].project.lifecycle == .active {
             if let viewer, permissions(of: viewer, in: rooms[slot].project.id).isEmpty { continue }
             guard let grace = rooms[slot].project.settings.hiddenGraceMilliseconds else {
                 return presence(of: agent, nil, at: time)

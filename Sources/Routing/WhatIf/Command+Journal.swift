@@ -11,6 +11,7 @@ extension Command {
             .bar, .resolveHours, .complete, .reopen, .beginEpoch, .startSending, .resend,
             .raiseLevel, .resetTime, .forceOffline, .removePool, .setMembers, .eraseCustomer:
             self
+        case .setLifecycle: self
         case .bootstrap(let login, _, _):
             .bootstrap(login: login.masked, name: "", passwordHash: "")
         case .createAgent(let by, let login, _, _, let isAdmin, _):

@@ -15,7 +15,7 @@ extension APIServer {
     }
 
     private func checkup(_ call: APICall) throws(Problem) {
-        let project = try managedProject(call)
+        let project = try activeProject(call)
         guard let token = secrets.open(project.settings.sealedToken, for: .botToken) else {
             return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
         }

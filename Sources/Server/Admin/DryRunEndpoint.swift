@@ -15,7 +15,8 @@ extension APIServer {
         "PUT /api/v1/projects/*", "PUT /api/v1/projects/*/members", "PUT /api/v1/projects/*/desk",
         "PUT /api/v1/projects/*/moderation", "POST /api/v1/projects/*/pools", "PUT /api/v1/pools/*",
         "POST /api/v1/projects/*/hooks", "PUT /api/v1/hooks/*", "POST /api/v1/links",
-        "PUT /api/v1/links/*",
+        "PUT /api/v1/links/*", "POST /api/v1/projects/*/archive", "POST /api/v1/projects/*/restore",
+        "POST /api/v1/links/*/archive", "POST /api/v1/links/*/restore",
     ]
     /// The most placeholder projects, pools or outgoing webhooks.
     private static let maxPlanned = 100

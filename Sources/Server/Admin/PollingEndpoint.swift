@@ -14,7 +14,7 @@ extension APIServer {
 
     /// Commits the setting before it removes the webhook, so that a failure leaves one way in.
     func startPolling(_ call: APICall) throws(Problem) {
-        let project = try managedProject(call)
+        let project = try activeProject(call)
         let isConfirmed = try call.body(Body.self).confirm ?? false
         guard node.level >= .third else { throw .needsLevel }
         guard secrets.open(project.settings.sealedToken, for: .botToken) != nil else {

@@ -17,7 +17,7 @@ extension APIServer {
 
     /// Calls setWebhook with the project's secret, for the URL given or this node's own address.
     func setWebhook(_ call: APICall) throws(Problem) {
-        let project = try managedProject(call)
+        let project = try activeProject(call)
         let typed = try call.body(Body.self).url ?? configuration.publicListener.baseURL
         guard typed.utf8.count <= APIServer.maxWebhookURLBytes else {
             throw .invalid(

@@ -3,7 +3,7 @@ import Routing
 import Wire
 
 /// Finds accounts by `Login.key`. Keys depend on the system's Unicode tables, so the index is not
-/// part of the replicated state. Accounts are never removed or renamed, so it only grows.
+/// part of the replicated state. It only grows; lookups skip the logins of deleted accounts.
 struct LoginIndex {
     private var logins: [Text: [Text]] = [:]
     private var count = 0
@@ -11,10 +11,11 @@ struct LoginIndex {
     /// The logins that have the same key as `login`.
     mutating func lookAlikes(of login: String, in state: RoutingState) -> [Text] {
         for new in state.logins(droppingFirst: count) {
-            logins[Login.key(new.string), default: []].append(new)
+            let key = Login.key(new.string)
+            if logins[key]?.contains(new) != true { logins[key, default: []].append(new) }
             count += 1
         }
-        return logins[Login.key(login)] ?? []
+        return (logins[Login.key(login)] ?? []).filter { state.agent(login: $0) != nil }
     }
 }
 

@@ -49,6 +49,7 @@ extension APIServer {
         let status = API.OwnStatus(open: state.openCount(of: id), openLimit: agent.openLimit)
         let projects = state.memberships(of: id).filter {
             !state.permissions(of: id, in: $0).isEmpty
+                && state.lifecycle(of: .project($0)) == .active
         }
         call.respond(status, filling: "projects", with: projects) { [self] in
             API.OwnStatus.InProject(

@@ -79,6 +79,9 @@ extension APIServer {
             guard segments.count == 1 else { return refuse(exchange, .notFound) }
             return exchange.respond(APIServer.linkPage(404, "This link does not exist."))
         }
+        guard state.effectiveLifecycle(of: link) == .active else {
+            return exchange.respond(APIServer.linkPage(410, "This link is no longer available."))
+        }
         guard link.settings.isEnabled, let project = state.project(link.settings.project) else {
             return exchange.respond(APIServer.linkPage(410, "This link is disabled."))
         }
@@ -90,12 +93,10 @@ extension APIServer {
             expires: link.settings.expires,
             redirect: APIServer.redirect(to: project, opensApp: link.settings.opensApp),
             rules: link.terms.rules.compactMap { rule in
-                state.project(rule.project).map {
-                    (
-                        rule: rule,
-                        redirect: APIServer.redirect(to: $0, opensApp: link.settings.opensApp)
-                    )
+                guard let target = state.project(rule.project), target.lifecycle == .active else {
+                    return nil
                 }
+                return (rule, APIServer.redirect(to: target, opensApp: link.settings.opensApp))
             }, terms: link.terms)
         if preparedLinks.count >= APIServer.maxPreparedLinks { preparedLinks = [:] }
         let path = exchange.request.path
@@ -176,7 +177,8 @@ extension APIServer {
     /// The projects to whose bots a token of a link may lead: those that the link names first.
     func mayLeadTo(_ link: LinkID) -> [ProjectID] {
         let named = state.link(link).map { [$0.settings.project] + $0.terms.rules.map(\.project) }
-        return ((named ?? []) + state.projects.map(\.id)).prefix(StartToken.maxProjects).map(\.self)
+        let others = state.projects.filter { $0.lifecycle == .active }.map(\.id)
+        return ((named ?? []) + others).prefix(StartToken.maxProjects).map(\.self)
     }
 
     /// What tells a visitor from another, of no more than is kept anyway.

@@ -146,6 +146,8 @@ extension APIServer {
         if !secret.isEmpty, constantTimeEqual(given, secret.utf8) {
             if !unconfirmedSyncs.isEmpty { confirmSync(of: id) }
         } else if secret.isEmpty || !isOldSecret(given, of: id) {
+            // A deleted project has no secret. Telegram would retry any other status.
+            guard state.lifecycle(of: .project(id)) != .deleted else { throw .init(200, "") }
             throw .init(401, "the secret token is missing or wrong\n")
         }
         return id
@@ -174,7 +176,7 @@ extension APIServer {
         if let known = webhookSecrets[id] { return known }
         guard let project = state.project(id) else { return nil }
         let secret = secrets.open(project.settings.sealedSecret, for: .webhookSecret)
-        if secret == nil {
+        if secret == nil, project.lifecycle != .deleted {
             log.error(
                 "cannot decrypt the webhook secret with this node's cluster key",
                 ["project": .count(id.rawValue)])

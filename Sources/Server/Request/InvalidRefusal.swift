@@ -8,10 +8,26 @@ enum InvalidRefusal {
     /// The problem to respond with.
     static func problem(_ reason: Text) -> Problem {
         let stored = reason.string
+        if let problem = conflicts[stored] { return problem }
         if let detail = details[stored] { return .invalid(detail) }
         if let text = hinted[stored] { return .invalid(text.detail, hint: text.hint) }
         return .invalid(stored.contains(" ") ? stored : "The field \(stored) is not valid.")
     }
+
+    /// Reasons that lie in the state of a project, link or agent.
+    private static let conflicts: [String: Problem] = [
+        "archived": Problem(
+            409, "archived", "Project archived", detail: "This project is archived.",
+            hint: "Ask an administrator to restore the project."),
+        "deleted": Problem(
+            409, "deleted", "Deleted",
+            detail: "The request refers to a project, link or agent that was deleted.",
+            hint: "Deleting cannot be undone. Create a new one instead."),
+        "not archived": Problem(
+            409, "not_archived", "Not archived",
+            detail: "Only an archived project, link or agent can be deleted.",
+            hint: "Archive it first."),
+    ]
 
     /// Reasons that the client resolves by correcting the request.
     private static let details: [String: String] = [
@@ -45,6 +61,7 @@ enum InvalidRefusal {
             "The agent in the field handOver cannot take over these sessions.",
             "Choose another active agent who has the Reply permission."
         ),
+        "own account": ("You cannot archive your own account.", "Ask another administrator."),
         "pools": ("The project has reached its limit of pools.", "Remove an unused pool."),
         "the number of tokens": (
             "A cluster can have at most \(RoutingState.maxAPITokens) API tokens.",

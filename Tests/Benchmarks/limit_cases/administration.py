@@ -266,6 +266,23 @@ def one_link(world: World, op: Operation) -> None:
     op.worst("the largest link", world.links[0]["id"])
 
 
+@case("archiveProject", "restoreProject", "deleteProject", "archiveLink", "restoreLink",
+      "deleteLink", "archiveAgent", "restoreAgent", "deleteAgent")
+def change_lifecycle(world: World, op: Operation) -> None:
+    if op.name.endswith("Link"):
+        kind, label = "links", "the largest link"
+        subject = world.call("POST", "/links", world.link_body())["id"]
+    else:
+        agent, project = world.new_agent()["id"], world.new_project()
+        world.call("PUT", f"/projects/{project}/members",
+                   [{**world.members[0], "agent": agent}, *world.members[1:]])
+        kind, subject = ("agents", agent) if op.name.endswith("Agent") else ("projects", project)
+        label = "a project of 1,000 members"
+    if not op.name.startswith("archive"):
+        world.call("POST", f"/{kind}/{subject}/archive")
+    op.worst(label, subject, query={"confirm": "true"})
+
+
 @case("checkBot")
 def check_bot(_: World, op: Operation) -> None:
     op.worst("a token in 2,048 bytes of text", body={"token": TOKEN.rjust(2048, ".")})

@@ -40,10 +40,10 @@ def test_agents_are_invited_found_and_given_passwords(office):
 
     page.get_by_label("Search by name or login").fill("emile")
     expect(page.locator("tbody tr")).to_have_count(1)
-    page.get_by_role("main").get_by_label("Status").select_option("Deactivated")
+    page.get_by_role("main").get_by_label("Status").select_option("Archived")
     page.reload()
     expect(page.get_by_text("No matching agents")).to_be_visible()
-    page.get_by_role("main").get_by_label("Status").select_option("All")
+    page.get_by_role("main").get_by_label("Status").select_option("Active")
     page.get_by_label("Search by name or login").clear()
 
     choose(page, "Noor Émile", "New link")
@@ -99,12 +99,16 @@ def test_an_agent_is_edited_signed_out_and_replaced_by_a_successor(office):
     expect(ana.locator("#password")).to_be_visible()
     expect(row).to_contain_text("Offline")
 
-    expect(choose(page, "Ana", "Deactivate")).to_contain_text("1 open session.")
+    expect(choose(page, "Ana", "Archive")).to_contain_text("1 open session.")
     dialog.get_by_label("Hand open sessions over to").select_option(office.ids["Wei"])
     assert accessibility.violations(page) == []
-    dialog.get_by_role("button", name="Deactivate").click()
-    expect(row).to_contain_text("Deactivated")
+    dialog.get_by_role("button", name="Archive").click()
+    expect(row).to_have_count(0)
+    status = page.get_by_role("main").get_by_label("Status")
+    status.select_option("Archived")
+    expect(row).to_contain_text("Archived")
     [session] = office.admin.sessions("all")
     assert session["owner"]["name"] == "Wei"
-    choose(page, "Ana", "Activate")
+    choose(page, "Ana", "Restore")
+    status.select_option("Active")
     expect(row).to_contain_text("Offline")

@@ -14,7 +14,7 @@ SETTINGS = {
     for row in table_rows(SETTINGS_PAGE, "Setting") if "Default" in row}
 NOT_SETTINGS = {
     "id", "name", "botUsername", "hasToken", "hoursKnownUntil", "members", "webhookPath", "etag",
-    "membersETag"}
+    "membersETag", "status", "openSessions"}
 # The values that responses omit or show as null, as the page explains below its table.
 SHOWN_AS_NULL = {
     "assignOffline": "default", "seats": 0, "hiddenGraceSeconds": -1, "firstReplySeconds": 0,

@@ -62,8 +62,8 @@ def test_managers(reader):
         checks = reader.admin.get(f"/api/v1/projects/{project['id']}/checkup")["checks"]
         assert [check["verdict"] for check in checks[:2]] == ["ok", "ok"]
 
-        page.run_through("isActive:=false")
-        ben = reader.admin.get("/api/v1/agents")["items"][-1]
+        page.run_through("agent delete")
+        [ben] = reader.admin.get("/api/v1/agents", status="deleted")["items"]
         assert (ben["isActive"], ben["openLimit"], ben["newPerMinute"]) == (False, 10, 3)
 
 
@@ -84,6 +84,9 @@ def test_magic_links(reader):
         assert (spring["addresses"], spring["utm"]["source"]) == ("truncated", "newsletter")
         assert (spring["prefer"]["tags"], pricing["pool"]) == (["sales"], pool["id"])
         assert reader.project()["clickRetentionDays"] == 90
+
+        assert "Spring sale" in page.run_through("link delete")
+        assert reader.admin.get("/api/v1/links")["items"] == [pricing]
 
 
 def post_event(reader, body, secret, age=0):

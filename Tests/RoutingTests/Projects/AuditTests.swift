@@ -224,7 +224,7 @@ import Wire
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [
-            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey,
+            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey, .setLifecycle,
         ]
         let inTable = Set(Self.kinds.map(\.tag))
         #expect(others.isDisjoint(with: inTable))
@@ -235,7 +235,8 @@ import Wire
             let tag = CommandTag(rawValue: writer.bytes[0])!
             #expect((command.audited == nil) == others.contains(tag), "\(tag)")
         }
-        #expect(Set(Self.kinds.map(\.act)).union([.raisedLevel]) == Set(AuditLine.Act.allCases))
+        let acts = AuditLine.Act.ofLifecycle.union([.raisedLevel]).union(Self.kinds.map(\.act))
+        #expect(acts == Set(AuditLine.Act.allCases))
     }
 
     @Test func `The first administrator and the level have no account behind them`() {

@@ -13,6 +13,8 @@ struct RandomWorld {
     var log: [(LogTime, Command)] = []
     var epoch: UInt64 = 0
     var clickSequence: UInt64 = 0
+    /// Whether projects, links and agents are also archived, restored and deleted.
+    var archives = false
 
     /// Every other world is at the newest level, the others at the first.
     init(seed: UInt64) {
@@ -107,9 +109,20 @@ struct RandomWorld {
         case 34 where dice.once(in: 3): .forceOffline(dice.pick(agents), by: nil)
         case 35 where dice.once(in: 3): randomEdit()
         case 36: paperwork()
+        case 38 where archives: randomLifecycle()
         case 37 where isNewest && dice.once(in: 2): hooking()
         default: desk()
         }
+    }
+
+    private mutating func randomLifecycle() -> Command {
+        let targets: [Archivable] = [
+            .project(dice.pick(projects)), .link(dice.pick(links)), .agent(dice.pick(agents)),
+        ]
+        let lifecycles: [Lifecycle] = [.active, .active, .archived, .archived, .deleted]
+        let by: AgentID? = dice.once(in: 2) ? nil : agents[0]
+        let command = Command.setLifecycle(dice.pick(targets), by: by, dice.pick(lifecycles))
+        return conditional(command)
     }
 
     private mutating func randomEdit() -> Command {

@@ -98,7 +98,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + intake + [preferences]
+            ] + intake + [preferences, lifecycle]
     }
 
     private static let createAgentWithKey = Command.createAgent(
@@ -106,6 +106,8 @@ enum Samples {
 
     private static let preferences = Command.setPreferences(
         AgentID(2), [AccountPreference(name: "a", value: "b")])
+
+    private static let lifecycle = Command.setLifecycle(.project(ProjectID(8)), by: nil, .archived)
 
     private static let intake: [Command] = [
         .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),

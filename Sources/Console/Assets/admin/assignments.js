@@ -3,6 +3,7 @@
 import { get } from '../lib/api.js';
 import { dialog, field, select } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
+import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { trouble } from '../lib/notice.js';
 import { causeText, reasonTexts } from '../lib/words.js';
@@ -27,7 +28,7 @@ export async function openAssignments(page) {
             empty(t('board.noProject'), t('board.noProjectHint')));
         return;
     }
-    const accounts = (await get('/agents')).data.items;
+    const accounts = (await get('/agents?status=all')).data.items;
     const records = pagedTable({
         label: title, filename: 'assignments.csv', row, source,
         columns: [t('assignments.time'), t('common.customer'), t('common.agent'),
@@ -48,7 +49,8 @@ export async function openAssignments(page) {
     function listAgents(chosen) {
         const { members } = projectOf(project.id());
         const others = accounts.filter(({ id }) => !members.some((each) => each.id === id));
-        const options = (agents) => agents.map(({ id, name }) => h('option', { value: id }, name));
+        const options = (agents) => agents.map((each) =>
+            h('option', { value: each.id }, labelled(each)));
         agent.replaceChildren(h('option', { value: '' }, t('assignments.allAgents')),
             ...options(members));
         if (others.length) {
@@ -91,7 +93,8 @@ function row(record) {
     return [
         h('time.recordtime', { datetime: at }, zoned(at)),
         h('a', { href: `#/all/${session}` }, customerName(record)),
-        [agent.name, previous && h('p.hint', t('assignments.from', { name: previous.name }))],
+        [labelled(agent),
+            previous && h('p.hint', t('assignments.from', { name: labelled(previous) }))],
         causeText({ cause }),
         [method(record), ' ', record.override && pill(t('assignments.override'), 'warn')],
         h('span.rowactions', h('button', {

@@ -3,6 +3,7 @@
 import { get } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
+import { labelled } from '../lib/format.js';
 import { has, t } from '../lib/i18n.js';
 import { describeChange } from './auditfields.js';
 import { managedProjects, pageHead, parameter, setParameters } from './page.js';
@@ -16,10 +17,11 @@ const SHOWN_FIELDS = 4;
 
 /** Shows the entries, newest first. */
 export async function openAudit(page) {
-    const names = new Map((await get('/agents')).data.items.map(({ id, name }) => [id, name]));
+    const agents = (await get('/agents?status=all')).data.items;
+    const names = new Map(agents.map((each) => [each.id, labelled(each)]));
     const projects = managedProjects();
     const project = select(
-        [['', t('audit.allProjects')], ...projects.map(({ id, name }) => [id, name])],
+        [['', t('audit.allProjects')], ...projects.map((each) => [each.id, labelled(each)])],
         projects.find(({ id }) => id === parameter('project'))?.id ?? '', {
             onchange: () => {
                 setParameters({ project: project.value });
@@ -45,13 +47,14 @@ export async function openAudit(page) {
 }
 
 function row({ at, actor, token, act, subject, changes, more }, names) {
+    const name = labelled(subject);
     const list = h('ul.auditchanges', changes.map((each) => h('li', describeChange(each, names))),
         more > 0 && h('li', t('audit.more', { count: more })));
     return [
         h('time.recordtime', { datetime: at }, zoned(at)),
-        [actor?.name ?? t('audit.system'),
+        [actor ? labelled(actor) : t('audit.system'),
             token && h('p.hint', t('audit.viaToken', { name: token.name }))],
-        has(`audit.act.${act}`) ? t(`audit.act.${act}`, subject) : `${act} ${subject.name}`,
+        has(`audit.act.${act}`) ? t(`audit.act.${act}`, { ...subject, name }) : `${act} ${name}`,
         changes.length <= SHOWN_FIELDS ? list
             : h('details', h('summary', t('audit.fields', { count: changes.length + more })), list),
     ];

@@ -2,9 +2,10 @@
 
 import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
+import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
-import { manages, state } from '../state/store.js';
+import { isInUse, manages, state } from '../state/store.js';
 
 /** Reloads a page after a change, and warns if the data shown stays out of date. */
 export const again = (open) => open().catch((problem) => alertOf(problem, t('page.notReloaded')));
@@ -54,6 +55,9 @@ export function table(label, columns, rows, whenEmpty) {
 /** The projects that the signed-in agent manages. */
 export const managedProjects = () => state.me.projects.filter(({ id }) => manages(id));
 
+/** Those of them that are neither archived nor deleted. */
+export const activeProjects = () => managedProjects().filter(isInUse);
+
 /** A parameter in the page's address, such as `project` in `#/admin/board?project=2`. */
 export const parameter = (name) => state.route.query.get(name);
 
@@ -69,11 +73,11 @@ export function setParameters(values) {
 }
 
 /** A filter for one managed project, kept in the address. Returns { node, id() }. */
-export function projectFilter(changed) {
-    const projects = managedProjects();
+export function projectFilter(changed, offered = managedProjects()) {
+    const projects = [...offered].sort((a, b) => isInUse(b) - isInUse(a));
     const chosen = [parameter('project'), state.project]
         .find((id) => projects.some((each) => each.id === id)) ?? projects[0]?.id;
-    const control = select(projects.map((each) => [each.id, each.name]), chosen, {
+    const control = select(projects.map((each) => [each.id, labelled(each)]), chosen, {
         onchange: () => {
             setParameters({ project: control.value });
             changed();

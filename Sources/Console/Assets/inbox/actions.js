@@ -7,8 +7,8 @@ import { t } from '../lib/i18n.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { alertOf, inform, tell } from '../lib/notice.js';
 import {
-    LISTS, absorbSession, forgetSession, isErased, isMine, isWritable, listed, may, maySee, project,
-    session as latest, state,
+    absorbSession, forgetSession, isErased, isInUse, isMine, isWritable, listed, LISTS, may, maySee,
+    project, session as latest, state,
 } from '../state/store.js';
 
 const ICONS = {
@@ -31,7 +31,8 @@ export function actionsFor(session) {
         verb, name: t(`action.name.${verb}`), icon: ICONS[verb], ...more,
     });
     if (session.state === 'completed') {
-        return replies && !isErased(session) ? [action('reopen', { isMain: true })] : [];
+        const mayReopen = replies && !isErased(session) && isInUse(project(session.project));
+        return mayReopen ? [action('reopen', { isMain: true })] : [];
     }
     if (session.state === 'unassigned') {
         const take = manages && !session.canClaim ? action('take-over', { isMain: true })

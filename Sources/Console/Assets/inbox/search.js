@@ -2,7 +2,7 @@
 
 import { get } from '../lib/api.js';
 import { face, h, loadStyles, reconcile, set, setText } from '../lib/dom.js';
-import { since } from '../lib/format.js';
+import { labelled, since } from '../lib/format.js';
 import { folded, highlighted, wordsOf } from './highlight.js';
 import { t } from '../lib/i18n.js';
 import { trouble } from '../lib/notice.js';
@@ -171,7 +171,7 @@ function result({ found: { match, item }, each, words, isOpen }) {
     const text = message ? summary(message)
         : match ? identity.filter(Boolean).join(' · ') : each.lastMessage?.text ?? '';
     const details = [
-        standingOf(each), state.me.projects.length > 1 && project(each.project).name,
+        standingOf(each), state.me.projects.length > 1 && labelled(project(each.project)),
         each.source?.name, ...each.tags ?? [],
     ].filter(Boolean).join(' · ');
     const marked = (value) => highlighted(value, message ? [] : words);

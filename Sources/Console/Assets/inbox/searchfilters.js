@@ -3,6 +3,7 @@
 import { get, itemsIn } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
+import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { manages, state } from '../state/store.js';
 
@@ -47,7 +48,7 @@ function dayAt(day, later) {
 
 async function offerLinks(choice, node) {
     // The other filters work without the links.
-    const found = await get('/links').then(({ data }) => itemsIn(data), () => []);
-    choice.append(...found.map((each) => h('option', { value: each.id }, each.name)));
+    const found = await get('/links?status=all').then(({ data }) => itemsIn(data), () => []);
+    choice.append(...found.map((each) => h('option', { value: each.id }, labelled(each))));
     node.hidden = !found.length;
 }

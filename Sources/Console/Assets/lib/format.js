@@ -69,3 +69,8 @@ setInterval(() => {
         if (node.textContent !== text) node.textContent = text;
     }
 }, REFRESH);
+
+/** The name of an agent, project or link, with a label if it is archived or deleted. */
+export function labelled({ name, status = 'active' }) {
+    return status === 'active' ? name : t(`lifecycle.named.${status}`, { name });
+}

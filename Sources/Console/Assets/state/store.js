@@ -109,7 +109,7 @@ export function absorbMe(me) {
     orders.clear();
     for (const project of me.projects) project.members?.forEach(absorbAgent);
     absorbAgent(me.agent);
-    if (!projects.some((project) => project.id === state.project)) state.project = '';
+    if (!projects.some((each) => each.id === state.project && isInUse(each))) state.project = '';
     changed();
 }
 
@@ -120,6 +120,7 @@ export function absorbProject(project, index) {
     if (projects[at]?.index > index) return;
     projects.splice(at < 0 ? projects.length : at, 1, { ...project, index });
     project.members.forEach(absorbAgent);
+    if (project.id === state.project && !isInUse(project)) state.project = '';
     orders.clear();
     changed();
 }
@@ -198,6 +199,9 @@ export function project(id) {
     return state.me.projects.find((each) => each.id === id)
         ?? { id, name: t('link.projectNumber', { id }), permissions: [], members: [] };
 }
+
+/** Whether a project is neither archived nor deleted. */
+export const isInUse = ({ status = 'active' }) => status === 'active';
 
 /** Whether this agent has one of the permissions in a project. */
 export function may(projectID, ...permissions) {

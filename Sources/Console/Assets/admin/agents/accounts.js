@@ -13,12 +13,13 @@ const LOCAL_HOST = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 /** Whether an address works only on the machine that opens it. */
 export const isLocal = (url) => LOCAL_HOST.test(new URL(url).hostname);
 
-/** Every item of a paged list, such as `/agents`. */
-export async function listAll(path) {
+/** Every item of a paged list, such as `/agents`, optionally those with a `status`. */
+export async function listAll(path, status) {
     const items = [];
     let cursor = null;
     do {
-        const { data } = await get(`${path}?limit=1000${cursor ? `&cursor=${cursor}` : ''}`);
+        const query = { limit: 1000, ...(cursor && { cursor }), ...(status && { status }) };
+        const { data } = await get(`${path}?${new URLSearchParams(query)}`);
         items.push(...data.items);
         cursor = data.next;
     } while (cursor);
@@ -60,6 +61,7 @@ export async function setMember(projectID, agentID, permissions) {
 
 /** An agent's status as [text, tone of a pill]. */
 export function statusOf(agent) {
+    if (agent.status === 'deleted') return [t('lifecycle.status.deleted'), 'plain'];
     if (!agent.isActive) return [t('agents.status.deactivated'), 'plain'];
     if (agent.presence === 'offline') {
         if (agent.hasChosenPassword !== false) return [t('status.offline'), 'plain'];

@@ -1,6 +1,7 @@
 // What an administrator can do with an account. Each action calls `done` after a change.
 
 import { passwordInput, showNewLink } from './invite.js';
+import { confirmDeletion } from '../lifecycle.js';
 import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -114,7 +115,10 @@ function deactivate(agent, done, agents) {
 export function actionsFor(agent) {
     const password = [t('agents.password.action'), setPassword];
     if (isOwn(agent)) return [password];
-    if (!agent.isActive) return [[t('agents.activate.action'), activate]];
+    if (!agent.isActive) {
+        return [[t('agents.activate.action'), activate],
+            [t('common.delete'), (each, done) => confirmDeletion('agent', each, done)]];
+    }
     return [
         [agent.hasChosenPassword ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
         password,

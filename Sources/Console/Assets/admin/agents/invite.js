@@ -8,7 +8,7 @@ import { h } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
-import { state } from '../../state/store.js';
+import { isInUse, state } from '../../state/store.js';
 
 /** An input for a new password. */
 export const passwordInput = () => h('input', {
@@ -41,7 +41,7 @@ export function invite(done, project) {
         required: true, autocapitalize: 'none', spellcheck: 'false', autocomplete: 'off',
         oninput: () => { isLoginTyped = login.value !== ''; },
     });
-    const projects = (project ? [] : state.me.projects).map((each, _, all) => ({
+    const projects = (project ? [] : state.me.projects.filter(isInUse)).map((each, _, all) => ({
         ...each, box: h('input', { type: 'checkbox', checked: all.length === 1 }),
     }));
     const isAdmin = h('input', { type: 'checkbox' });

@@ -5,7 +5,7 @@ import { h, loadStyles, setText } from '../../lib/dom.js';
 import { duration, number } from '../../lib/format.js';
 import { has, t } from '../../lib/i18n.js';
 import {
-    empty, managedProjects, pageHead, parameter, projectFilter, setParameters, tiles,
+    activeProjects, empty, pageHead, parameter, projectFilter, setParameters, tiles,
 } from '../page.js';
 import { refreshing, updateChildren } from '../refresh.js';
 import { reassign } from './reassign.js';
@@ -21,7 +21,7 @@ const MANY = 200;
 /** Shows the board and keeps it current; returns the function that stops it. */
 export function openBoard(page) {
     const head = pageHead(t('nav.page.board'), t('board.intro'));
-    if (!managedProjects().length) {
+    if (!activeProjects().length) {
         page.replaceChildren(head, empty(t('board.noProject'), t('board.noProjectHint')));
         return null;
     }
@@ -32,7 +32,7 @@ export function openBoard(page) {
     const project = projectFilter(() => {
         select(null);
         live.reset();
-    });
+    }, activeProjects());
     const figures = tiles([]);
     const rule = h('p.hint');
     const team = teamList((id) => choose(id === chosen ? null : id));

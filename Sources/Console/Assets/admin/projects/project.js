@@ -1,10 +1,12 @@
 // One project's settings: the heading, the list of tabs and the open tab.
 
+import { lifecycleButtons, statusPill } from '../lifecycle.js';
 import { again, pageHead, tabs } from '../page.js';
 import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { trouble } from '../../lib/notice.js';
+import { isInUse, state } from '../../state/store.js';
 
 /**
  * Each function returns the content of a tab. Its argument is { project, show(project), reload() }:
@@ -25,6 +27,12 @@ const TABS = {
     checkup: async (view) => (await import('./checkup.js')).openCheckup(view.project.id),
 };
 
+/** The tabs that remain for a project that is not in use. */
+const KEPT_TABS = {
+    archived: Object.keys(TABS).filter((each) => each !== 'checkup'),
+    deleted: ['general', 'team', 'privacy'],
+};
+
 /** Opening a tab replaces its link, so the new link takes over the focus. */
 let isTabChosen = false;
 
@@ -33,21 +41,26 @@ const asProblem = (error) => (error.title ? error
     : { title: t('projects.notLoaded'), detail: t('projects.notLoadedText') });
 
 export async function openProject(page, id, name) {
-    const tab = Object.hasOwn(TABS, name ?? '') ? name : 'general';
-    const head = h('div');
+    const load = async () => (await get(`/projects/${id}`)).data;
+    const loaded = await load();
+    const names = KEPT_TABS[loaded.status] ?? Object.keys(TABS);
+    const tab = names.includes(name) ? name : 'general';
+    const reopen = () => again(() => openProject(page, id, tab));
+    const head = h('div.ps-head');
     const panel = h('div.ps-panel', h('p.quiet', { role: 'status' }, t('common.loading')));
-    const nav = tabs(t('projects.tabs'), Object.keys(TABS).map((each) =>
+    const nav = tabs(t('projects.tabs'), names.map((each) =>
         [`#/admin/projects/${id}/${each}`, t(`projects.tab.${each}`), each === tab]));
-    const read = async () => view.show((await get(`/projects/${id}`)).data);
     const view = {
         project: null,
         show(project) {
             view.project = project;
-            head.replaceChildren(pageHead(project.name, `@${project.botUsername}`,
+            head.replaceChildren(pageHead(project.name,
+                [`@${project.botUsername}`, !isInUse(project) && [' ', statusPill(project.status)]],
+                state.me.agent.isAdmin && lifecycleButtons('project', project, reopen),
                 h('a.button', { href: '#/admin/projects' }, icon('left'), t('projects.all'))));
         },
         reload: () => again(async () => {
-            await read();
+            view.show(await load());
             await fill();
         }),
     };
@@ -57,7 +70,7 @@ export async function openProject(page, id, name) {
             .catch((error) => trouble(asProblem(error), view.reload)));
     }
 
-    await read();
+    view.show(loaded);
     page.replaceChildren(head, h('section.ps-layout', nav, panel));
     const current = nav.querySelector('[aria-current]');
     nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;

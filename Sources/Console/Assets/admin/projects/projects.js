@@ -1,11 +1,13 @@
 // The list of projects, and the way into one project's settings.
 
+import { listAll } from '../agents/accounts.js';
+import { listedStatus, noneListed, statusFilter, statusPill } from '../lifecycle.js';
 import { empty, pageHead, pill } from '../page.js';
 import { get } from '../../lib/api.js';
 import { face, h, icon, loadStyles } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { state } from '../../state/store.js';
+import { isInUse, state } from '../../state/store.js';
 import { openProject } from './project.js';
 
 await loadStyles('/assets/admin/projects/projects.css');
@@ -41,7 +43,7 @@ function projectCard(project, observer) {
     const address = `#/admin/projects/${project.id}`;
     const health = h('a', { href: `${address}/checkup`, 'data-project': project.id },
         pill(t('projects.checking')));
-    observer.observe(health);
+    if (isInUse(project)) observer.observe(health);
     const mode = project.claimOnly ? t('projects.label.claimOnly')
         : t(`projects.option.mode.${project.mode}`);
     const fact = (name, value) => h('div', h('dt', name), h('dd', value));
@@ -51,7 +53,8 @@ function projectCard(project, observer) {
                 h('p.hint', `@${project.botUsername}`))),
         h('dl', fact(t('projects.label.mode'), mode),
             fact(t('projects.team.members'), number(project.members.length)),
-            fact(t('projects.health'), health)));
+            isInUse(project) ? fact(t('projects.health'), health)
+                : fact(t('common.status'), statusPill(project.status))));
 }
 
 /** Shows the list, or a tab of the project with this ID. */
@@ -59,20 +62,25 @@ export async function openProjects(page, id, tab) {
     const { isAdmin } = state.me.agent;
     if (id === 'new') return location.replace(isAdmin ? '#/admin/setup' : '#/admin/projects');
     if (id) return openProject(page, id, tab);
-    const projects = [];
-    let cursor = null;
-    do {
-        const { data } = await get(`/projects${cursor ? `?cursor=${cursor}` : ''}`);
-        projects.push(...data.items);
-        cursor = data.next;
-    } while (cursor);
-    const create = isAdmin
+    const create = () => isAdmin
         && h('a.button.primary', { href: '#/admin/setup' }, icon('plus'), t('projects.new'));
     const observer = healthLoader();
+    const projects = await listAll('/projects', 'all');
+    const list = h('div');
+    function draw() {
+        const shown = projects.filter((each) => each.status === listedStatus());
+        if (shown.length) {
+            list.replaceChildren(
+                h('ul.ps-projects', shown.map((each) => projectCard(each, observer))));
+        } else {
+            list.replaceChildren(listedStatus() !== 'active' ? empty(...noneListed())
+                : h('section.ps-welcome', icon('bot'),
+                    empty(t('projects.none'), t('projects.noneText'), create())));
+        }
+    }
+    draw();
     page.replaceChildren(
-        pageHead(t('nav.page.projects'), t('projects.text'), projects.length > 0 && create),
-        projects.length ? h('ul.ps-projects', projects.map((each) => projectCard(each, observer)))
-            : h('section.ps-welcome', icon('bot'),
-                empty(t('projects.none'), t('projects.noneText'), create)));
+        pageHead(t('nav.page.projects'), t('projects.text'), projects.some(isInUse) && create()),
+        ...(projects.length ? [statusFilter(draw)] : []), list);
     return () => observer.disconnect();
 }

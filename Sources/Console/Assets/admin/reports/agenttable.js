@@ -1,7 +1,7 @@
 // The figures of a project's agents, side by side.
 
 import { h } from '../../lib/dom.js';
-import { number } from '../../lib/format.js';
+import { labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { SHARE, shown, TIME, WORK } from '../charts/units.js';
 import { pill, table } from '../page.js';
@@ -27,7 +27,7 @@ const times = ({ count, median, p90 }) =>
 function row({ agent, isMember, figures, onlineSeconds, lastSignIn, isInactive }) {
     const { successRate, judged, meanOpen } = figures;
     return [
-        noted(agent.name, !isMember && t('report.formerMember')), number(figures.sessions),
+        noted(labelled(agent), !isMember && t('report.formerMember')), number(figures.sessions),
         noted(shown(SHARE, successRate), judged > 0 && t('report.partOf', figures)),
         times(figures.firstReply), times(figures.resolution),
         noted(number(figures.openNow),

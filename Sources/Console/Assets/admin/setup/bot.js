@@ -101,7 +101,7 @@ function tokenForm() {
 
 /** Says so if a project has this bot already, and returns whether one has. */
 function sayTaken({ username }, said) {
-    const project = state.me.projects
+    const project = state.me.projects.filter((each) => each.status !== 'deleted')
         .find((each) => each.botUsername.toLowerCase() === username.toLowerCase());
     if (!project) return false;
     const link = h('a', { href: addressOf(project, 'connect') }, project.name);

@@ -4,7 +4,7 @@ import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
 import { face, h, icon, reconcile } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
-import { since } from '../../lib/format.js';
+import { labelled, since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
 import { nameOf } from './events.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
@@ -198,7 +198,7 @@ function standing(each) {
     return [
         statusOf(each),
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
-        state.me.projects.length > 1 && [' · ', project(each.project).name],
+        state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];
 }
 

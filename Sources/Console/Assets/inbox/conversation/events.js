@@ -1,6 +1,7 @@
 // The sentences that describe the events in a session's history.
 
 import { h } from '../../lib/dom.js';
+import { labelled } from '../../lib/format.js';
 import { parts, t } from '../../lib/i18n.js';
 import { state } from '../../state/store.js';
 import { kindName, reachOf } from '../../lib/words.js';
@@ -10,7 +11,8 @@ export function nameOf(agent) {
     if (!agent) return '';
     const id = agent.id ?? agent;
     if (id === state.me.agent.id) return t('event.you');
-    return agent.name ?? state.agents.get(id)?.name ?? t('event.agentNumber', { id });
+    if (agent.name !== undefined) return labelled(agent);
+    return state.agents.get(id)?.name ?? t('event.agentNumber', { id });
 }
 
 /** The sentence for a history item. */

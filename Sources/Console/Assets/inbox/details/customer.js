@@ -2,7 +2,7 @@
 
 import { get } from '../../lib/api.js';
 import { face, h } from '../../lib/dom.js';
-import { full } from '../../lib/format.js';
+import { full, labelled } from '../../lib/format.js';
 import { locale, t } from '../../lib/i18n.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { reachOf, said } from '../../lib/words.js';
@@ -80,7 +80,8 @@ function profile(each, utm) {
 function sourceText(source) {
     if (!source) return t('panel.direct');
     if (source.status === 'foreignToken') return t('panel.foreignLink');
-    const name = source.name || t('panel.unnamedLink');
+    const name = labelled(
+        { name: source.name || t('panel.unnamedLink'), status: source.linkStatus });
     return source.status === 'shared' ? t('panel.sharedLink', { name }) : name;
 }
 
@@ -97,7 +98,7 @@ function earlier(context) {
         h(canOpen ? 'a' : 'div', { href: canOpen && `#/all/${id}` },
             h('time', { datetime: openedAt, title: full(openedAt) },
                 DATE.format(new Date(openedAt))),
-            h('span.hint', agent?.name),
+            h('span.hint', agent && labelled(agent)),
             lastMessage && h('span.panel-preview', { dir: 'auto' }, said(lastMessage))));
     const isPartial = context.hasMore || context.earlier.some((each) => !each.canOpen);
     return h('section.card', h('h2', t('panel.earlier')),
