@@ -98,7 +98,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + [rotation] + intake + [preferences]
+            ] + [rotation] + intake + [preferences, lifecycle]
     }
 
     private static let createAgentWithKey = Command.createAgent(
@@ -112,6 +112,8 @@ enum Samples {
             number: 1, fingerprint: [7],
             retired: [.init(fingerprint: [6], sealed: [5], at: LogTime(milliseconds: 2))]),
         [Resealing(.hook, id: 3, old: [1], new: [2])])
+
+    private static let lifecycle = Command.setLifecycle(.project(ProjectID(8)), by: nil, .archived)
 
     private static let intake: [Command] = [
         .reportIntake(ProjectID(8), .outOfSync), .reportIntake(ProjectID(8), .synced(9)),
