@@ -27,7 +27,7 @@ final class Compaction: @unchecked Sendable {  // other threads only carry it to
     private let ageInterval: Int64
     /// and when the next time is.
     private var ageDue: Int64 = 0
-    /// The last entry that was found to be older than clicks are kept,
+    /// The last entry that was found to be older than a retention period,
     private var outdated = LogIndex.zero
     /// and where the log began when it was looked for.
     private var lookedFrom = LogIndex.zero
@@ -95,13 +95,17 @@ final class Compaction: @unchecked Sendable {  // other threads only carry it to
         if isDue { begin() } else if node.loop.now >= ageDue { lookAtAge() }
     }
 
-    /// Visitors' addresses are in the entries that brought their clicks, too. So the log keeps no
-    /// entry for longer than the project that keeps its clicks the shortest.
+    /// The log also holds clicks and messages, so it keeps no entry for longer than the shortest
+    /// retention period. Like an erasure, session retention leaves followers time to catch up.
     private func lookAtAge() {
         ageDue = node.loop.now + ageInterval
         lookedFrom = node.logBase
         let now = node.logTime
-        let since = node.state.projects.compactMap { $0.settings.clicksKeptSince(at: now) }.max()
+        let settings = node.state.projects.map(\.settings)
+        let clicks = settings.compactMap { $0.clicksKeptSince(at: now) }
+        let sessions = settings.compactMap { $0.sessionsKeptSince(at: now) }
+            .map { min($0, now.adding(milliseconds: -erasureMilliseconds)) }
+        let since = (clicks + sessions).max()
         guard let since, node.lastIndex > node.logBase else { return }
         isUnderWay = true
         node.stores.log.read(

@@ -5,9 +5,9 @@ import Storage
 import Transport
 import Wire
 
-/// The leader's part of forgetting: reads what is on disk of customers who are erased and of clicks
-/// that are too old, and puts what may stay of it into the log. Whether it may is decided where it
-/// is applied. Whatever fails, and a new leader, begins again: everything may be done twice.
+/// The leader's erasure and retention job. It finds the data of erased customers, expired sessions
+/// and expired clicks, and proposes the commands that remove it. The state machine checks each
+/// command again. Every step is idempotent, so the job starts over after a failure or an election.
 /// Loop's thread only.
 final class Forgetting: @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// Bounds of the work.
@@ -26,6 +26,13 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
         static let clicks = 250
         /// How long after taking office it looks through all clicks, at most; in nanoseconds.
         static let sweepAfter: Int64 = 60_000_000_000
+        /// Bytes of expired histories read in one step, a last page's surplus aside.
+        static let purgeBytes = 4 << 20
+        /// After a step of session retention, the job rests this many times as long as the step
+        /// took, so that a backlog leaves most of the disk's time to traffic.
+        static let restParts: Int64 = 2
+        /// The shortest such rest, in nanoseconds.
+        static let minRest: Int64 = 10_000_000
     }
 
     private unowned let node: Node
@@ -33,6 +40,7 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
     private var sweepAt: Int64 = 0
     /// How long after all clicks were looked through it begins again, in nanoseconds.
     private let sweepEvery: Int64
+    private var expiry = ExpirySchedule()
 
     init(node: Node) {
         self.node = node
@@ -57,9 +65,17 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
         if office != epoch {
             (office, sweepAt) = (epoch, node.loop.now + min(Limits.sweepAfter, sweepEvery))
         }
+        // First, because an erasure does not find the histories of deleted sessions.
+        let tombstones = node.state.tombstones
+        if !tombstones.isEmpty { return purge(tombstones) }
         if let erasure = node.state.erasureUnderWay { return findSessions(erasure, after: 0, []) }
-        let keepsAll = node.state.projects.allSatisfy { $0.settings.clickRetentionDays == 0 }
-        if !keepsAll, node.loop.now >= sweepAt { return sweep(after: nil) }
+        let (projects, now) = (node.state.projects, node.loop.now)
+        let keepsAll = projects.allSatisfy { $0.settings.clickRetentionDays == 0 }
+        // A backlog of sessions delays the clicks by one interval at most.
+        if keepsAll || now < sweepAt + sweepEvery, let pass = expiry.next(of: projects, now: now) {
+            return expire(pass)
+        }
+        if !keepsAll, now >= sweepAt { return sweep(after: nil) }
         look(after: Limits.look)
     }
 
@@ -203,6 +219,51 @@ final class Forgetting: @unchecked Sendable {  // other threads only carry it to
         } then: { [self] clicks in
             if clicks.isEmpty { next() } else { put(.forgetClicks(clicks), then: next) }
         }
+    }
+
+    // MARK: Sessions
+
+    /// Deletes the next expired sessions of a project.
+    private func expire(_ pass: ExpirySchedule.Pass) {
+        guard let time = node.replica.retentionTime else { return look(after: Limits.look) }
+        let start = EventLoop.clock()
+        let (ids, next) = node.state.expiredSessions(in: pass.project, at: time, after: pass.after)
+        let advance = { [self] in
+            expiry.advance(pass, to: next, now: node.loop.now)
+            rest(since: start)
+        }
+        if ids.isEmpty { advance() } else { put(.expireSessions(ids, at: time), then: advance) }
+    }
+
+    /// Deletes as much of the histories of deleted sessions as one entry may, each from its end.
+    private func purge(_ tombstones: [(session: SessionID, items: Int64)]) {
+        let start = EventLoop.clock()
+        read { reader throws(StorageError) in
+            var purges: [HistoryPurge] = []
+            var (room, bytes) = (Int64(RetentionLimits.items), 0)
+            for (session, count) in tombstones {
+                var from = count
+                while from > 0, room > 0, bytes < Limits.purgeBytes {
+                    let page = (from - min(from, room, Int64(Limits.items)))...(from - 1)
+                    let rows = try reader.rows(
+                        .history, major: session.rawValue, minorIn: page, limit: page.count)
+                    // An item that cannot be decoded is deleted all the same.
+                    let items = rows.compactMap { try? HistoryItem(value: $0.value) }
+                    from = page.lowerBound
+                    room -= Int64(page.count)
+                    bytes += rows.reduce(0) { $0 + $1.value.count }
+                    purges.append(HistoryPurge(session, from: from, items: items))
+                }
+            }
+            return purges
+        } then: { [self] (purges: [HistoryPurge]) in
+            put(.purgeHistories(purges)) { [self] in rest(since: start) }
+        }
+    }
+
+    private func rest(since start: Int64) {
+        let rest = max(Limits.minRest, (EventLoop.clock() - start) * Limits.restParts)
+        look(after: min(.nanoseconds(rest), Limits.retry))
     }
 
     // MARK: Clicks

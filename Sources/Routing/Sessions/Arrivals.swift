@@ -118,6 +118,8 @@ extension RoutingState {
         if level >= .second {
             session.earlier = previous?.touchesForNext
             session.previous = previous?.id
+        } else if let previous {
+            retention.predecessors[session.id] = previous.id
         }
         if flood == Flood() {
             _ = isFlooding(&session, message.extras, in: slot)

@@ -39,6 +39,9 @@ struct SessionTable: Sendable {
         rows[session.id] = isTight ? row : row.withUnsafeBytes { Array($0) }
     }
 
+    /// Removes a session.
+    mutating func remove(_ id: SessionID) { rows.removeValue(forKey: id) }
+
     /// Takes the session of a row, and gives it.
     mutating func load(_ id: SessionID, row: [UInt8]) throws(WireError) -> Session {
         let session = try Session(id: id, value: row)

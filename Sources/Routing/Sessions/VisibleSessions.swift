@@ -128,7 +128,7 @@ extension RoutingState {
         desks[desk].completed[rooms[slot].project.id, default: OrderedSet()].insert(id)
     }
 
-    /// Undoes `listCompleted` for a session that is about to be reopened.
+    /// Undoes `listCompleted` for a session that is about to be reopened or deleted.
     mutating func unlistCompleted(_ session: Session, in slot: Int) {
         rooms[slot].completed.remove(session.id)
         guard let desk = session.lastOwner.flatMap({ deskSlots[$0] }) else { return }

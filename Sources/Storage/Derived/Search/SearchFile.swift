@@ -17,6 +17,13 @@ struct SearchFile: DerivedConnection {
         var index: UInt64 = 0
         /// The entry that had finished an erasure last when reading began; 0: none had.
         var erased: Int64 = 0
+        /// Whether `items` has the words of every text, without which FTS5 cannot delete it. They
+        /// take space, so a file keeps them only once session retention has deleted something.
+        var keepsWords = false
+        /// The purge mark of state.db up to which the file has no trace of deleted sessions.
+        var swept: Int64 = 0
+        /// How often the whole full-text index was merged.
+        var merges: Int64 = 0
     }
 
     private let database: Database
@@ -31,9 +38,12 @@ struct SearchFile: DerivedConnection {
     private let deleteWords: Statement
     private let putProgress: Statement
     private let search: Statement
+    private let sql: StatementCache
 
     /// The layout; another one's files are made anew.
     private static let layout = 3
+    /// Pages of the full-text index written in one step of a merge.
+    private static let mergePages: Int64 = 500
 
     /// Opens the file, or makes it.
     static func open(
@@ -82,13 +92,21 @@ struct SearchFile: DerivedConnection {
             "SELECT items.id, session, ordinal FROM words JOIN items ON items.id = words.rowid"
                 + " WHERE words MATCH ?1 AND words.rowid < ?2 AND at >= ?3 AND at < ?4"
                 + " ORDER BY words.rowid DESC LIMIT ?5")
+        sql = StatementCache(database)
+        if progress.keepsWords { try prepareForDeletions() }
+    }
+
+    private func prepareForDeletions() throws(StorageError) {
+        try database.execute("PRAGMA secure_delete=ON")
+        try database.execute("CREATE INDEX IF NOT EXISTS items_by_session ON items(session)")
     }
 
     /// Takes a batch of texts, each once however often it comes, and how far the batch goes.
     mutating func add(_ batch: [SearchEntry], _ progress: Progress) throws(StorageError) {
+        if progress.keepsWords, !self.progress.keepsWords { try prepareForDeletions() }
         try begin.run()
         do throws(StorageError) {
-            for entry in batch { try add(entry) }
+            for entry in batch { try add(entry, keepsWords: progress.keepsWords) }
             try putProgress.run(1, SearchFile.encoded(progress))
             try commit.run()
         } catch {
@@ -98,17 +116,18 @@ struct SearchFile: DerivedConnection {
         self.progress = progress
     }
 
-    private mutating func add(_ entry: SearchEntry) throws(StorageError) {
+    private mutating func add(_ entry: SearchEntry, keepsWords: Bool) throws(StorageError) {
         putItem.bind(2, entry.session)
         putItem.bind(3, entry.ordinal)
         switch entry.content {
         case .text(let item):
             putItem.bind(1, item.id)
             putItem.bind(4, item.at)
-            try putItem.run(5, [UInt8]())
+            let kept = keepsWords ? words.indexed(item.text) : []
+            try putItem.run(5, kept)
             guard database.changedRows > 0 else { return }
             putWords.bind(1, item.id)
-            try putWords.run(2, words.indexed(item.text))
+            try putWords.run(2, keepsWords ? kept : words.indexed(item.text))
         case .customer(let customer, let at):
             let id = entry.session * SearchItem.placesPerIndex + SearchCustomer.place
             let indexed = words.indexed(customer)
@@ -135,6 +154,60 @@ struct SearchFile: DerivedConnection {
         putCustomer.bind(1, id)
         try putCustomer.run(2, indexed)
         return true
+    }
+
+    /// The next sessions that have texts in the file, ascending.
+    func sessions(after session: Int64, limit: Int) throws(StorageError) -> [Int64] {
+        var found: [Int64] = []
+        try sql.run(
+            "SELECT DISTINCT session FROM items WHERE session > ? ORDER BY session LIMIT ?",
+            [session, Int64(limit)]
+        ) { found.append($0.integer(0)) }
+        return found
+    }
+
+    /// Removes at most `limit` texts of some sessions, and returns their number.
+    func remove(_ sessions: [Int64], limit: Int) throws(StorageError) -> Int {
+        guard progress.keepsWords else { return 0 }
+        var ids: [Int64] = []
+        for session in sessions where ids.count < limit {
+            try sql.run(
+                "SELECT id FROM items WHERE session = ? LIMIT ?",
+                [session, Int64(limit - ids.count)]
+            ) { ids.append($0.integer(0)) }
+        }
+        try begin.run()
+        defer { database.rollBack() }
+        // FTS5 starts a new segment whenever rowids do not ascend.
+        for id in ids.sorted() {
+            getCustomer.bind(1, id)
+            let indexed = try getCustomer.step() ? getCustomer.bytes(0) : []
+            getCustomer.reset()
+            deleteWords.bind(1, id)
+            try deleteWords.run(2, indexed)
+            try sql.run("DELETE FROM items WHERE id = ?", [id])
+        }
+        try commit.run()
+        return ids.count
+    }
+
+    /// Does one step of merging the full-text index into one segment; false if nothing was left.
+    func merge(continuing: Bool) throws(StorageError) -> Bool {
+        let before = sqlite3_total_changes(database.handle)
+        try sql.run(
+            "INSERT INTO words(words, rank) VALUES('merge', ?)",
+            [continuing ? Self.mergePages : -Self.mergePages])
+        // The statement itself counts as one change.
+        return sqlite3_total_changes(database.handle) &- before > 1
+    }
+
+    /// Records a finished sweep and empties the WAL, which still has the deleted words.
+    mutating func finishSweep(through mark: Int64) throws(StorageError) {
+        var next = progress
+        next.swept = mark
+        next.merges += 1
+        try add([], next)
+        try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
     }
 
     /// The newest texts before a name that have what the query asks for, written in a span of time.
@@ -172,6 +245,10 @@ struct SearchFile: DerivedConnection {
         writer.zigzag(progress.row)
         writer.u64(progress.index)
         writer.zigzag(progress.erased)
+        if progress.keepsWords {
+            writer.zigzag(progress.swept)
+            writer.zigzag(progress.merges)
+        }
         return writer.bytes
     }
 
@@ -179,9 +256,14 @@ struct SearchFile: DerivedConnection {
         var reader = ByteReader(bytes)
         do {
             guard try reader.u8() == layout else { return nil }
-            let progress = Progress(
+            var progress = Progress(
                 stamp: try reader.text(), row: try reader.zigzag(), index: try reader.u64(),
                 erased: try reader.zigzag())
+            if !reader.isAtEnd {
+                progress.keepsWords = true
+                progress.swept = try reader.zigzag()
+                progress.merges = try reader.zigzag()
+            }
             try reader.expectEnd()
             return progress
         } catch { return nil }

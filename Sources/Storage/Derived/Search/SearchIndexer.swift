@@ -49,6 +49,7 @@ struct SearchWork: Following {
     let reader: StateReader
     /// History rows read at once.
     let batchRows: Int
+    var sweep = SearchSweep()
 
     func close() {
         store.close()
@@ -56,14 +57,24 @@ struct SearchWork: Following {
     }
 
     /// Reads some rows of state.db, which tells itself how much it has.
-    func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? { try step() }
+    mutating func step(through _: UInt64, isShort _: Bool) throws(StorageError) -> UInt64? {
+        let taken = try step()
+        switch try sweep.step(store, reader, rows: batchRows) {
+        case .idle: return taken
+        // An index below the applied one makes the thread look again after its rest.
+        case .resting: return taken.map { _ in 0 }
+        case .busy: return nil
+        }
+    }
 
     /// Reads some rows. When there are no more, gives the log index up to which all are read.
     func step() throws(StorageError) -> UInt64? {
         // The index first: the rows that are read then are at least those of that index.
         let applied = try reader.appliedIndex()
         let erased = try reader.erasureMark()
-        let begun = try store.place(in: try reader.stamp(), applied: applied, erased: erased)
+        let needsWords = try reader.purgeMark() > 0
+        let begun = try store.place(
+            in: try reader.stamp(), applied: applied, erased: erased, needsWords: needsWords)
         var place = begun
         let rows = try reader.arrivals(.history, after: place.row, limit: batchRows) { row in
             // A row that does not read is found by the scrub, not here.
@@ -74,9 +85,9 @@ struct SearchWork: Following {
         if let last = rows.last { place.row = last.place }
         if isCaughtUp { place.index = applied }
         // The file was made anew meanwhile: these rows are not its first ones.
-        guard try store.place(in: place.stamp, applied: applied, erased: erased) == begun else {
-            return nil
-        }
+        let current = try store.place(
+            in: place.stamp, applied: applied, erased: erased, needsWords: needsWords)
+        guard current == begun else { return nil }
         if place != begun { try store.add(batch, place) }
         return isCaughtUp ? applied : nil
     }

@@ -45,17 +45,54 @@ public final class SearchStore: Sendable {
     /// that is another one, or went back in time, is read anew from its first row: what is known
     /// already is passed over.
     ///
-    /// Words can't be taken out one by one: after an erasure the file is made anew.
+    /// The file is rebuilt after an erasure, and when it first `needsWords` for deletions.
     func place(
-        in stamp: Text, applied: UInt64, erased: Int64
+        in stamp: Text, applied: UInt64, erased: Int64, needsWords: Bool = false
     ) throws(StorageError) -> SearchFile.Progress {
-        let known = try file.use { (file) throws(StorageError) in file.progress }
-        guard known.erased == erased else {
+        let known = try progress()
+        var start = SearchFile.Progress(
+            stamp: stamp, erased: erased, keepsWords: needsWords || known.keepsWords)
+        guard known.erased == erased, known.keepsWords == start.keepsWords else {
             if known != SearchFile.Progress() { file.forget() }
-            return SearchFile.Progress(stamp: stamp, erased: erased)
+            return start
         }
-        if known.stamp == stamp, known.index <= applied { return known }
-        return SearchFile.Progress(stamp: stamp, erased: erased)
+        start.merges = known.merges
+        return known.stamp == stamp && known.index <= applied ? known : start
+    }
+
+    /// How far the file is.
+    func progress() throws(StorageError) -> SearchFile.Progress {
+        try file.use { (file) throws(StorageError) in file.progress }
+    }
+
+    /// See `SearchFile.sessions`.
+    func sessions(after session: Int64, limit: Int) throws(StorageError) -> [Int64] {
+        try file.use { (file) throws(StorageError) in
+            try file.sessions(after: session, limit: limit)
+        }
+    }
+
+    /// See `SearchFile.remove`.
+    func remove(_ sessions: [Int64], limit: Int) throws(StorageError) -> Int {
+        var count = 0
+        try file.write { (file) throws(StorageError) in
+            count = try file.remove(sessions, limit: limit)
+        }
+        return count
+    }
+
+    /// See `SearchFile.merge`.
+    func merge(continuing: Bool) throws(StorageError) -> Bool {
+        var didWork = false
+        try file.write { (file) throws(StorageError) in
+            didWork = try file.merge(continuing: continuing)
+        }
+        return didWork
+    }
+
+    /// See `SearchFile.finishSweep`.
+    func finishSweep(through mark: Int64) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in try file.finishSweep(through: mark) }
     }
 
     /// Takes a batch of texts.

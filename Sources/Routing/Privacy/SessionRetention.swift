@@ -1,0 +1,143 @@
+import Wire
+
+// Completed sessions are deleted in two steps. `expireSessions` removes a session at once, so that
+// nobody sees a part of it, and leaves a tombstone. Histories exist only on disk, so the leader
+// then reads each tombstone's history and deletes its rows with `purgeHistories`.
+
+/// The routing state that session retention needs.
+struct Retention: Equatable, Sendable {
+    /// The number of history items that each deleted session still has on disk.
+    var tombstones: [SessionID: Int64] = [:]
+    /// The other sessions that a click's token started, beside the one in `RoutingState.started`.
+    var laterStarts = ShardedDictionary<ClickKey, OrderedSet<SessionID>>(shards: 256)
+    /// Stands in for `Session.previous` in sessions that were opened at feature level 1.
+    var predecessors = ShardedDictionary<SessionID, SessionID>()
+
+    /// A state that is loaded during an erasure finds other predecessors. They only concern erased
+    /// sessions, for which they are ignored.
+    static func == (a: Retention, b: Retention) -> Bool {
+        a.tombstones == b.tombstones && a.laterStarts == b.laterStarts
+    }
+}
+
+/// The work that one log entry may do for session retention.
+public enum RetentionLimits {
+    /// Sessions that are deleted.
+    public static let sessions = 400
+    /// Completed sessions that are examined to find them.
+    public static let candidates = 1_000
+    /// History items that are deleted. Each can refer to one other row, which is deleted with it.
+    public static let items = 4_000
+}
+
+extension ProjectSettings {
+    /// The longest retention period of sessions, about ten years.
+    static let longestSessionRetentionSeconds = 3660 * 86_400
+
+    /// Sessions that were completed before the result have expired at `time`; nil if all are kept.
+    public func sessionsKeptSince(at time: LogTime) -> LogTime? {
+        sessionRetentionMilliseconds.map { time.adding(milliseconds: -$0) }
+    }
+}
+
+extension RoutingState {
+    /// The deleted sessions whose histories are still on disk, oldest first.
+    public var tombstones: [(session: SessionID, items: Int64)] {
+        retention.tombstones.keys.sorted().map { ($0, retention.tombstones[$0]!) }
+    }
+
+    /// Examines the next completed sessions of a project. Returns the expired ones, oldest first,
+    /// and the session to continue after, or nil if no later session can have expired.
+    public func expiredSessions(
+        in project: ProjectID, at time: LogTime, after: SessionID? = nil
+    ) -> (sessions: [SessionID], next: SessionID?) {
+        guard let slot = roomSlots[project],
+            let since = rooms[slot].project.settings.sessionsKeptSince(at: time)
+        else { return ([], nil) }
+        let ids = rooms[slot].completed.ascending(after: after, limit: RetentionLimits.candidates)
+        var expired: [SessionID] = []
+        for id in ids {
+            let session = sessions[id]!
+            // IDs ascend with time, except that `resetTime` can leave sessions in the future.
+            if (since...max(time, now.time)).contains(session.openedAt) { return (expired, nil) }
+            if hasExpired(session, at: time) { expired.append(id) }
+            if expired.count == RetentionLimits.sessions { return (expired, id) }
+        }
+        return (expired, ids.count < RetentionLimits.candidates ? nil : ids.last)
+    }
+
+    private func hasExpired(_ session: Session, at time: LogTime) -> Bool {
+        guard let completedAt = session.completedAt,
+            let since = project(session.project)?.settings.sessionsKeptSince(at: time),
+            completedAt < since
+        else { return false }
+        return !outgoing.messages(of: session.chat).contains {
+            $0.session == session.id && !$0.state.isStuck
+        }
+    }
+
+    /// A customer's sessions are deleted oldest first. Otherwise a restart would take an older
+    /// session for the customer's latest.
+    private func hasEarlierSession(_ session: Session) -> Bool {
+        let legacy = session.isErased ? nil : retention.predecessors[session.id]
+        return (session.previous ?? legacy).flatMap { sessions[$0] }?.chat == session.chat
+    }
+
+    /// Deletes those of the sessions that had expired at `time`. The outcome counts them.
+    mutating func expireSessions(_ ids: [SessionID], at time: LogTime) -> Outcome {
+        guard ids.count <= RetentionLimits.sessions else { return .refused(.invalid("sessions")) }
+        // An erasure would overlook the history of a session that is deleted meanwhile.
+        guard erasures.underWay == nil else { return .done(id: 0) }
+        var count: Int64 = 0
+        for id in ids {
+            guard let session = sessions[id], hasExpired(session, at: min(time, now.time)),
+                !hasEarlierSession(session)
+            else { continue }
+            delete(session)
+            count += 1
+        }
+        return .done(id: count)
+    }
+
+    private mutating func delete(_ session: Session) {
+        let (id, slot) = (session.id, roomSlots[session.project]!)
+        // Feature level 1 kept the failed messages of completed sessions.
+        forgetUndelivered(in: session)
+        unlistCompleted(session, in: slot)
+        rooms[slot].sessions.remove(id)
+        sessions.remove(id)
+        if latest[session.chat] == id { latest.removeValue(forKey: session.chat) }
+        retention.predecessors.removeValue(forKey: id)
+        for touch in session.startingTouches { forgetStart(touch.key, of: id) }
+        if records.tags.removeValue(forKey: id) != nil {
+            draft.applied.write(.tags, id.rawValue, as: nil)
+        }
+        draft.applied.write(.session, id.rawValue, as: nil)
+        setTombstone(id, items: session.historyCount)
+        draft.applied.events.append(
+            .sessionDeleted(id, of: session.project, lastOwner: session.lastOwner))
+    }
+
+    /// Records how many history items of a deleted session are left.
+    mutating func setTombstone(_ id: SessionID, items: Int64) {
+        retention.tombstones[id] = items > 0 ? items : nil
+        draft.applied.write(.tombstone, id.rawValue, as: items > 0 ? items.encodedAlone() : nil)
+    }
+
+    /// Records that a click's token, which has started a session before, came back in this one.
+    mutating func noteLaterStart(_ key: ClickKey, in id: SessionID) {
+        guard started[key] != id else { return }
+        retention.laterStarts[key, default: OrderedSet()].insert(id)
+    }
+
+    /// Passes a token on to the oldest remaining session that has it, as a restart would.
+    private mutating func forgetStart(_ key: ClickKey, of id: SessionID) {
+        var later = retention.laterStarts.removeValue(forKey: key) ?? OrderedSet()
+        later.remove(id)
+        if started[key] == id {
+            started[key] = later.first
+            if let heir = later.first { later.remove(heir) }
+        }
+        if !later.isEmpty { retention.laterStarts[key] = later }
+    }
+}

@@ -1,0 +1,33 @@
+import Routing
+import Wire
+
+/// Session retention. Only the forgettable customer's sessions are deleted, because the final check
+/// counts the messages of all others.
+extension Workload {
+    /// One step: set the period, open or complete a session, or do what the leader's job does, from
+    /// any node's possibly stale view.
+    func expire(_ project: ProjectID) throws {
+        guard let view, var settings = view.state.project(project)?.settings,
+            let member = cluster.members[view.node], let time = member.process?.status.logTime
+        else { return }
+        guard settings.sessionRetentionMilliseconds != nil else {
+            settings.sessionRetentionMilliseconds = cluster.chance.pick([1, 500])
+            return try submit(.updateProject(project, by: agents[0], settings))
+        }
+        if let (session, count) = view.state.tombstones.first {
+            let from = cluster.chance.happens(permille: 700) ? 0 : count / 2
+            let items = try (from..<count).compactMap {
+                try member.disk.history(of: session, at: $0)
+            }
+            return try submit(.purgeHistories([HistoryPurge(session, from: from, items: items)]))
+        }
+        let expired = view.state.expiredSessions(in: project, at: time).sessions.filter { id in
+            view.state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
+        }
+        if !expired.isEmpty { return try submit(.expireSessions(expired, at: time)) }
+        guard let id = view.state.latestSession(project: project, user: Self.forgettable),
+            let session = view.state.session(id), session.state != .completed
+        else { return try write(project, as: Self.forgettable) }
+        try submit(.complete(id, by: agents[0], version: session.version))
+    }
+}
