@@ -15,6 +15,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits fuzz lint format clean venv
+.PHONY: soak
 
 help:
 	@echo 'make run            run a three-node demo with simulated customers; stop it with Ctrl-C'
@@ -31,6 +32,7 @@ help:
 	@echo 'make scale          measure the restart of a node with SESSIONS=1000000 sessions'
 	@echo 'make catchup        measure how fast a node catches up on ENTRIES=1000000 missed log entries'
 	@echo 'make crowd          compare routing speed with SESSIONS=1000000 sessions and with none'
+	@echo 'make soak           check for MINUTES=10 that disk and memory level off with retention on'
 	@echo 'make limits         measure the longest event-loop stall that each operation can cause'
 	@echo 'make sim            simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each'
 	@echo 'make mutations      check that the simulation finds each deliberately injected bug'
@@ -112,6 +114,10 @@ crowd: build
 	@$(PROBES) state-filler
 	@$(PROBES) webhook-load
 	@python3 Tests/Benchmarks/crowd.py --sessions $(SESSIONS)
+
+soak: MINUTES = 10
+soak: build
+	@python3 Tests/Benchmarks/soak.py --minutes $(MINUTES)
 
 limits: build venv
 	@$(PYTHON) Tests/Benchmarks/limits.py

@@ -225,7 +225,7 @@ paths:
 
         - `hello` (`index`, `node`): The first message on a connection.
         - `session` (`index`, `session`): A session was created or changed. `session` is a `Session` object.
-        - `gone` (`index`, `session`): The session with this ID is no longer visible to the caller. Ignore unknown IDs.
+        - `gone` (`index`, `session`): The session was deleted or is no longer visible to the caller. Ignore unknown IDs.
         - `item` (`index`, `session`, `item`): A `HistoryItem` was added to the session with this ID, or its delivery
           state changed.
         - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`.
@@ -4830,6 +4830,12 @@ components:
           minimum: 0
           maximum: 3660
           description: How many days clicks on the project's links are kept. The default of 0 keeps clicks indefinitely.
+        sessionRetentionSeconds:
+          type: integer
+          maximum: 316224000
+          description: >-
+            How long a session and its messages are kept after its completion. Older sessions are deleted permanently,
+            starting at once. The default of 0, or a negative value, keeps sessions indefinitely. Needs feature level 3.
         hours: {$ref: '#/components/schemas/Hours'}
     Hours:
       description: A project's business hours.
@@ -5225,6 +5231,7 @@ components:
         autoCompleteSeconds: {type: [integer, 'null']}
         messagesPerMinute: {type: integer}
         clickRetentionDays: {type: [integer, 'null'], description: Null if clicks are kept indefinitely.}
+        sessionRetentionSeconds: {type: [integer, 'null'], description: Null if sessions are kept indefinitely.}
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
         hoursKnownUntil:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
@@ -5477,7 +5484,9 @@ components:
                 version: {type: integer, description: The session's version immediately after the event.}
                 customer:
                   type: [string, 'null']
-                  description: The customer's Telegram user ID, or a negative pseudonym after erasure.
+                  description: >-
+                    The customer's Telegram user ID, a negative pseudonym after erasure, or null if the session was
+                    deleted before the event was delivered.
             agent:
               $ref: '#/components/schemas/Named'
               description: >-

@@ -387,7 +387,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 delivery.changed(id)
                 fileSender.changed(id)
             case .hookChanged(let id): hookSender.poke(id)
-            case .sessionChanged, .historyAdded, .agentChanged, .signedOut: break
+            case .sessionChanged, .sessionDeleted, .historyAdded, .agentChanged, .signedOut: break
             }
         }
         if live.isWatched { live.applied(effects) }

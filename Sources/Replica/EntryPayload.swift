@@ -106,6 +106,7 @@ extension Command {
         case .advance, .update, .clicks, .beginEpoch, .raiseLevel, .resetTime, .finishDeliveries:
             true
         case .through(_, let command), .ifUnchanged(_, let command): command.isIdempotent
+        case .expireSessions, .purgeHistories: true
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles: true
         case .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createLink, .updateLink, .renewLeases,

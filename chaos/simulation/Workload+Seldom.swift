@@ -9,7 +9,7 @@ extension Workload {
 
     /// One of the commands that are given seldom.
     func seldom(_ project: ProjectID) throws {
-        switch cluster.chance.number(0...9) {
+        switch cluster.chance.number(0...11) {
         case 0: try reopen(project)
         case 1: try signOutOrMove()
         case 2: try style()
@@ -18,6 +18,7 @@ extension Workload {
         case 6: try failOrResend()
         case 7: try useToken(project)
         case 8: try tryHook(project)
+        case 10, 11: try expire(project)
         default: try forget(project)
         }
     }

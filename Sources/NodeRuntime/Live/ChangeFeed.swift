@@ -127,6 +127,13 @@ final class ChangeFeed {
                 add(.session(id), of: id, at: index)
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
+            case .sessionDeleted(let id, let project, let owner):
+                append(.departure(id), to: stream(.sessions(project)), at: index)
+                for audience in Set([
+                    SightWatch.Audience(of: .completed, owner), left[id] ?? .nobody,
+                ]) {
+                    append(.departure(id), to: stream(of: audience, in: project), at: index)
+                }
             case .historyAdded(let id, let ordinal):
                 let key = ChangeStream.ItemKey(session: id, ordinal: ordinal)
                 let note = notes[Int64(clamping: index.rawValue)]

@@ -67,9 +67,13 @@ final class PushEncoder {
         -> [UInt8]?
     {
         guard node.state.canSee(viewer, id) else {
-            guard change.hasLeft, let project = node.state.project(of: id),
-                node.state.permissions(of: viewer, in: project).contains(.reply)
-            else { return nil }
+            guard change.hasLeft else { return nil }
+            // A deleted session has no project any more. Only those who saw it get its departure.
+            if let project = node.state.project(of: id),
+                !node.state.permissions(of: viewer, in: project).contains(.reply)
+            {
+                return nil
+            }
             return cached(.gone(id, index)) { LiveMessage.gone(id, index: index) }
         }
         let canClaim = node.state.canClaim(viewer, id, at: node.logTime)

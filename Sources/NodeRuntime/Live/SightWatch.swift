@@ -45,6 +45,11 @@ struct SightWatch {
     ) -> [Departure] {
         var found: [Departure] = []
         for (index, event) in events {
+            if case .sessionDeleted(let id, _, _) = event {
+                completed[id] = nil
+                guard let known = audiences.removeValue(forKey: id) else { continue }
+                found.append(Departure(session: id, from: known))
+            }
             guard case .sessionChanged(let id) = event, let (state, agent) = standing(id) else {
                 continue
             }

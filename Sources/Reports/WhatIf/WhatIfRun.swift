@@ -137,7 +137,8 @@ package struct WhatIfRun: Sendable {
         _ result: inout Result, through last: Int64, _ reader: StateReader
     ) throws {
         var played: [SessionID: [Int64: AgentID]] = [:]
-        for assignment in result.report.assignments {
+        // Retention may have deleted a session, and with it the history to compare.
+        for assignment in result.report.assignments where sessions.contains(assignment.session) {
             played[assignment.session, default: [:]][assignment.index] = assignment.agent
         }
         for id in played.keys.sorted().prefix(Limits.compared) {

@@ -94,6 +94,7 @@ extension Command {
             Audited(by: by, act: .removedHook, subject: .hook(id))
         case .eraseCustomer(_, _, let by):
             Audited(by: by, act: .erasedCustomer, subject: .erasure(nil))
+        case .expireSessions, .purgeHistories: nil
         case .raiseLevel: Audited(by: nil, act: .raisedLevel, subject: .cluster)
         case .through(_, let command), .ifUnchanged(_, let command): command.audited
         case .advance, .signIn, .signOut, .update, .clicks, .renewLeases, .closeConnections,

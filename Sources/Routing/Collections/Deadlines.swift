@@ -1,7 +1,7 @@
 /// Moments at which something falls due, one for each key, served in (time, key) order.
 ///
 /// A changed or dropped deadline stays in the heap until its old moment comes up, and is then
-/// thrown away unseen.
+/// thrown away unseen, or until the heap is rebuilt because most of it is stale.
 struct Deadlines<Key: Hashable & Comparable & Sendable>: Sendable {
     private struct Item: Sendable {
         var time: LogTime
@@ -12,6 +12,11 @@ struct Deadlines<Key: Hashable & Comparable & Sendable>: Sendable {
     }
     private var current: [Key: LogTime] = [:]
     private var heap: [Item] = []
+
+    /// A heap is rebuilt only beyond this size.
+    private static var minRebuiltItems: Int { 1_024 }
+    /// Sorting more keys than these would stall the event loop.
+    private static var maxRebuiltKeys: Int { 10_000 }
 
     /// The earliest deadline.
     var first: LogTime? { heap.first?.time }
@@ -27,6 +32,9 @@ struct Deadlines<Key: Hashable & Comparable & Sendable>: Sendable {
         current[key] = time
         if let time { push(Item(time: time, key: key)) }
         dropStale()
+        if heap.count > Self.minRebuiltItems + 4 * count, count <= Self.maxRebuiltKeys {
+            heap = current.map { Item(time: $0.value, key: $0.key) }.sorted(by: <)
+        }
     }
 
     /// Takes the earliest key whose deadline is not after `time`.

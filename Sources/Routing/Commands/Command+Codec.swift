@@ -63,6 +63,8 @@ enum CommandTag: UInt8, CaseIterable {
     case finishErasure = 115
     case forgetClicks = 116
     case tellErased = 117
+    case expireSessions = 225
+    case purgeHistories = 226
     case formattedReply = 120
     case revise = 121
     case reviseQueued = 122
@@ -202,6 +204,8 @@ extension Command {
         case .finishErasure(let id): writer.put(.finishErasure, id)
         case .forgetClicks(let clicks): writer.put(.forgetClicks, clicks)
         case .tellErased(let node, let index): writer.put(.tellErased, node, index)
+        case .expireSessions(let ids, let time): writer.put(.expireSessions, ids, time)
+        case .purgeHistories(let purges): writer.put(.purgeHistories, purges)
         case .through(let token, let command):
             writer.put(.through, token)
             command.encode(into: &writer)
@@ -332,6 +336,8 @@ extension Command: Coded {
         case .finishErasure: self = .finishErasure(try r.take())
         case .forgetClicks: self = .forgetClicks(try r.take())
         case .tellErased: self = .tellErased(node: try r.take(), try r.take())
+        case .expireSessions: self = .expireSessions(try r.take(), at: try r.take())
+        case .purgeHistories: self = .purgeHistories(try r.take())
         case .through: self = try Command(throughFrom: &r)
         case .ifUnchanged: self = try Command(ifUnchangedFrom: &r)
         case .moveSignIn: self = .moveSignIn(from: try r.blob(), to: try r.blob())

@@ -163,6 +163,10 @@ public enum Command: Hashable, Sendable {
     case forgetClicks([Click])
     /// A node has nothing in its files any more of what was erased up to a log index.
     case tellErased(node: UInt64, Int64)
+    /// Level 3: deletes those of the sessions whose retention period had ended at this time.
+    case expireSessions([SessionID], at: LogTime)
+    /// Level 3: deletes history rows of sessions that `expireSessions` has deleted.
+    case purgeHistories([HistoryPurge])
     /// A configuration command that an API token's holder gives; the audit log names the token.
     indirect case through(APITokenID, Command)
     /// A command on a setting, or an answer that claims a waiting session, that is done if nothing

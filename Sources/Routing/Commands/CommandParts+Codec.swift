@@ -101,6 +101,8 @@ extension ProjectSettings: Coded {
         /// Of the third level. No field follows.
         static let polling = More(rawValue: 8)
         static let clickRetention = More(rawValue: 16)
+        /// Of the third level.
+        static let sessionRetention = More(rawValue: 64)
     }
 
     /// What has something to say that the first level does not know.
@@ -111,6 +113,7 @@ extension ProjectSettings: Coded {
         if messagesPerMinute > 0 { more.insert(.messages) }
         if intake == .polling { more.insert(.polling) }
         if clickRetentionDays > 0 { more.insert(.clickRetention) }
+        if sessionRetentionMilliseconds != nil { more.insert(.sessionRetention) }
         return more
     }
 
@@ -120,6 +123,7 @@ extension ProjectSettings: Coded {
         if let hours { writer.put(hours) }
         if more.contains(.messages) { writer.put(messagesPerMinute) }
         if more.contains(.clickRetention) { writer.put(clickRetentionDays) }
+        if let sessionRetentionMilliseconds { writer.zigzag(sessionRetentionMilliseconds) }
     }
 
     private mutating func takeMore(from reader: inout ByteReader) throws(WireError) {
@@ -130,6 +134,7 @@ extension ProjectSettings: Coded {
         if found.contains(.messages) { messagesPerMinute = try reader.take() }
         if found.contains(.polling) { intake = .polling }
         if found.contains(.clickRetention) { clickRetentionDays = try reader.take() }
+        if found.contains(.sessionRetention) { sessionRetentionMilliseconds = try reader.zigzag() }
         guard found == more, !found.isEmpty else {
             throw WireError(.badValue("settings"), offset: start)
         }

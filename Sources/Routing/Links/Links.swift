@@ -146,7 +146,8 @@ extension RoutingState {
             return
         }
         session.touches.append(touch)
-        guard touch.via == .own, started[touch.key] == nil else { return }
+        guard touch.via == .own else { return }
+        guard started[touch.key] == nil else { return noteLaterStart(touch.key, in: session.id) }
         started[touch.key] = session.id
         let slot = linkSlots[touch.link]!
         linkList[slot].starts += 1

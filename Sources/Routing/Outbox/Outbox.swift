@@ -55,6 +55,11 @@ struct Outbox: Equatable, Sendable {
         (lines[chat]?.ids ?? []).map { messages[$0]! }
     }
 
+    /// Whether the session of every message meets a condition.
+    func sessions(allSatisfy condition: (SessionID) -> Bool) -> Bool {
+        messages.allSatisfy { _, message in condition(message.session) }
+    }
+
     /// Whether a chat takes no more.
     func isFull(_ chat: Chat) -> Bool { (lines[chat]?.ids.count ?? 0) >= Self.chatLimit }
 

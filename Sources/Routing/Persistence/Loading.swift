@@ -62,9 +62,11 @@ extension RoutingState {
             let setting = try Setting(major: major, minor: minor)
             settingVersions[setting] = try Int64(alone: value)
         case .erasure: erasures.list.append(try Erasure(id: ErasureID(major), value: value))
+        case .tombstone: retention.tombstones[SessionID(major)] = try Int64(alone: value)
         case .erasureMark: erasures.finished = try Int64(alone: value)
         case .erasureTold: erasures.told[UInt64(bitPattern: major)] = try Int64(alone: value)
-        case .history, .click, .request, .keyedRequest, .note, .onlineSpan, .revision: break
+        case .history, .click, .request, .keyedRequest, .note, .onlineSpan, .revision, .purgeMark:
+            break
         }
     }
 
@@ -179,7 +181,7 @@ extension RoutingState {
                 .presence, .request, .keyedRequest, .seenClicks, .apiToken, .note, .deskBook, .tags,
                 .waits, .webhookPoint, .nodeURL, .onlineSpan, .audit, .moderation, .hook,
                 .hookDelivery, .settingVersion, .erasure, .erasureMark, .erasureTold, .revision,
-                .preferences:
+                .preferences, .tombstone, .purgeMark:
                 preconditionFailure("a row that needs no placing")
             }
         }
@@ -188,9 +190,17 @@ extension RoutingState {
 
     /// Notes what a session that was loaded implies; it is placed once everything is loaded.
     private mutating func note(_ session: Session) {
-        latest[Chat(project: session.project, user: session.user)] = session.id
-        for touch in session.startingTouches where started[touch.key] == nil {
-            started[touch.key] = session.id
+        if let earlier = latest.updateValue(session.id, forKey: session.chat),
+            session.previous == nil
+        {
+            retention.predecessors[session.id] = earlier
+        }
+        for touch in session.startingTouches {
+            if started[touch.key] == nil {
+                started[touch.key] = session.id
+            } else {
+                noteLaterStart(touch.key, in: session.id)
+            }
         }
         unplacedSessions.append(
             UnplacedSession(

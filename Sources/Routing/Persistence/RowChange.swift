@@ -98,6 +98,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case settingVersion = 112
     /// Console preferences: (agent).
     case preferences = 120
+    /// The number of history items that a deleted session still has: (session).
+    case tombstone = 121
+    /// The log index of the last entry that deleted history items: (1).
+    case purgeMark = 122
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
@@ -106,6 +110,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
             .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences:
             false
+        case .tombstone, .purgeMark: false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
             .settingVersion, .revision:
@@ -117,6 +122,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     public var isLoadedAtStart: Bool {
         switch self {
         case .history, .click, .note, .onlineSpan, .revision: false
+        case .purgeMark: false
+        case .tombstone: true
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,

@@ -120,6 +120,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var messagesPerMinute: UInt32 = 0
     /// How many days clicks on the project's links are kept; 0 is for ever.
     public var clickRetentionDays: UInt32 = 0
+    /// How long a session is kept after its completion; nil is forever.
+    public var sessionRetentionMilliseconds: Int64?
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -163,6 +165,10 @@ extension ProjectSettings {
         SettingField(
             "clickRetentionDays",
             .count(\.clickRetentionDays, max: longestClickRetentionDays, zeroIsNull: true)),
+        SettingField(
+            "sessionRetentionSeconds",
+            .timeout(\.sessionRetentionMilliseconds, max: longestSessionRetentionSeconds, never: 0),
+            since: .third),
         SettingField("hours", .hours),
     ]
     private static let year = 31_536_000

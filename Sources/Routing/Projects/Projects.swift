@@ -144,6 +144,9 @@ extension ProjectSettings {
         if let why = hours?.refusal { return why }
         if messagesPerMinute > FieldLimits.messagesPerMinute { return "messagesPerMinute" }
         if clickRetentionDays > Self.longestClickRetentionDays { return "clickRetentionDays" }
+        if let period = sessionRetentionMilliseconds, !(1...Self.longestSpan).contains(period) {
+            return "sessionRetention"
+        }
         if case .after(let milliseconds) = assignOffline, !Self.spans.contains(milliseconds) {
             return "assignOffline"
         }

@@ -64,6 +64,7 @@ extension Command {
         case .updateAgent(let id, _, _): Setting(.agent, of: id)
         case .updateHook(let id, _, _, _), .removeHook(let id, _): Setting(.hook, of: id)
         case .through(_, let command), .ifUnchanged(_, let command): command.setting
+        case .expireSessions, .purgeHistories: nil
         // What makes a thing has nothing before it; the rest configures nothing.
         case .advance, .bootstrap, .createAgent, .signIn, .signOut, .createProject, .createPool,
             .createLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
@@ -87,6 +88,7 @@ extension Command {
             .formattedReply(let id, let by, _, _, _), .answer(let id, let by, _, _, _, _, _),
             .replyWithFile(let id, let by, _, _, _, _):
             (id, by)
+        case .expireSessions, .purgeHistories: nil
         // Nothing that a customer is to read.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,

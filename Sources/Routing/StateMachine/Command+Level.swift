@@ -12,10 +12,14 @@ extension Command {
         case .createProject(_, let settings) where settings.hours?.level == .third,
             .updateProject(_, _, let settings) where settings.hours?.level == .third:
             .third
+        case .createProject(_, let settings) where settings.sessionRetentionMilliseconds != nil,
+            .updateProject(_, _, let settings) where settings.sessionRetentionMilliseconds != nil:
+            .third
         case .forceOffline, .createPool, .updatePool, .removePool, .takeOver, .bar,
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
         case .setPreferences: .third
+        case .expireSessions, .purgeHistories: .third
         case .signIn(_, _, _, _, let network): network == nil ? .first : .third
         case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first

@@ -4,6 +4,7 @@ extension RoutingState {
         precondition(draft.isQuiet && draft.sessions.isEmpty && draft.messages.isEmpty)
         precondition(draft.hooks.isEmpty && draft.hooked.isEmpty && draft.deliveries == 0)
         checkHooks()
+        checkRetention()
         var waiting = 0
         var owned = 0
         var completed = 0
@@ -33,6 +34,24 @@ extension RoutingState {
         precondition(tokens.values.allSatisfy { deskSlots[$0.agent] != nil })
         precondition(connections.count == desks.reduce(0) { $0 + $1.connections.count })
         precondition(leaving == leaving.sorted())
+    }
+
+    /// Nothing in memory refers to a deleted session.
+    private func checkRetention() {
+        func exists(_ id: SessionID) -> Bool { sessions.row(of: id) != nil }
+        precondition(retention.tombstones.allSatisfy { id, items in !exists(id) && items > 0 })
+        precondition(latest.allSatisfy { _, id in exists(id) })
+        precondition(started.allSatisfy { _, id in exists(id) })
+        precondition(records.tags.allSatisfy { id, _ in exists(id) })
+        precondition(retention.predecessors.allSatisfy { id, _ in exists(id) })
+        precondition(
+            retention.laterStarts.allSatisfy { key, ids in
+                started[key] != nil && !ids.isEmpty && ids.ascending().allSatisfy(exists)
+            })
+        precondition(outgoing.sessions(allSatisfy: exists))
+        for desk in desks {
+            precondition(desk.completed.values.allSatisfy { $0.ascending().allSatisfy(exists) })
+        }
     }
 
     private func checkHooks() {

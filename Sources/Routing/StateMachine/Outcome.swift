@@ -84,6 +84,8 @@ public struct Reasons: OptionSet, Hashable, Sendable {
 public enum Event: Hashable, Sendable {
     /// A session was opened, or its state, owner, version or summary changed.
     case sessionChanged(SessionID)
+    /// A completed session was deleted at the end of its retention period.
+    case sessionDeleted(SessionID, of: ProjectID, lastOwner: AgentID?)
     /// Something was added to a session's history; the row's `minor` key.
     case historyAdded(SessionID, ordinal: Int64)
     /// An agent's account or presence changed.

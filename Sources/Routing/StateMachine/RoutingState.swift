@@ -49,6 +49,7 @@ public struct RoutingState: Sendable {
     /// Of settings that were changed since they were made.
     var settingVersions: [Setting: Int64] = [:]
     var erasures = Erasures()
+    var retention = Retention()
 
     /// What changes by itself: leases, sign-ins and exclusions end.
     var expiries = Deadlines<Expiry>()
@@ -218,6 +219,8 @@ public struct RoutingState: Sendable {
         case .finishErasure(let id): finishErasure(id)
         case .forgetClicks(let clicks): forget(clicks)
         case .tellErased(let node, let index): tellErased(node, index)
+        case .expireSessions(let ids, let time): expireSessions(ids, at: time)
+        case .purgeHistories(let purges): purgeHistories(purges)
         case .through(_, let command): perform(command)
         case .ifUnchanged(let since, let command): perform(command, ifUnchangedSince: since)
         }
@@ -238,7 +241,7 @@ extension RoutingState: Equatable {
             && a.connections == b.connections && a.outgoing == b.outgoing
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions
-            && a.erasures == b.erasures
+            && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving

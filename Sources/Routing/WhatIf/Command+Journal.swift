@@ -67,6 +67,9 @@ extension Command {
                 || file.objection(to: caption) != nil
                 ? .advance : .reply(id, by: by, text: "x")
         case .forgetFiles, .setPreferences: .advance
+        // A deleted session cannot be reopened, which changes where its customer is routed.
+        case .expireSessions: self
+        case .purgeHistories: .advance
         case .transfer(let id, let by, let to, let version, let remark, let confirmed):
             // One that is too long was refused.
             remark.utf8.count > FieldLimits.remark

@@ -96,6 +96,7 @@ extension Command {
             .takeOver(let id, let by, _), .complete(let id, let by, _), .reopen(let id, let by, _):
             (id, by)
         case .transfer(let id, let by, _, _, _, _): (id, by)
+        case .expireSessions, .purgeHistories: nil
         // Nothing that is done with one session.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,

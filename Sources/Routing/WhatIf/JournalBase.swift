@@ -8,7 +8,7 @@ public struct JournalBase: Sendable {
         switch table {
         case .history, .click, .note, .tags, .apiToken, .webhookPoint, .nodeURL, .onlineSpan,
             .audit, .moderation, .preferences, .hook, .hookDelivery, .erasureMark, .erasureTold,
-            .revision:
+            .revision, .tombstone, .purgeMark:
             false
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
@@ -32,7 +32,7 @@ public struct JournalBase: Sendable {
         switch table {
         case .history, .click, .note, .tags, .apiToken, .webhookPoint, .nodeURL, .onlineSpan,
             .audit, .moderation, .preferences, .hook, .hookDelivery, .erasureMark, .erasureTold,
-            .revision:
+            .revision, .tombstone, .purgeMark:
             return nil
         case .scalar, .cursor, .seenUpdates, .presence, .request, .customer, .load, .seenClicks,
             .keyedRequest, .replyWatch, .goneWatch, .openTimes, .waits, .settingVersion, .erasure:

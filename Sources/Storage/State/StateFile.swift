@@ -22,6 +22,7 @@ struct StateFile: Sendable {
     private let commit: Statement
     private let updateMark: Statement
     private let updateSums: Statement
+    private let newestHistory: Statement
     private let replaced: ReplacedRow
     /// By `RowTable.rawValue`; nil where there is no such table.
     private let puts: [Statement?]
@@ -71,6 +72,10 @@ struct StateFile: Sendable {
         let select = try database.prepare("PRAGMA user_version")
         defer { select.reset() }
         guard try select.step(), select.integer(0) == 0 else { return }
+        try renewStamp(of: database)
+    }
+
+    private static func renewStamp(of database: Database) throws(StorageError) {
         try database.execute("PRAGMA user_version=\(Int32.random(in: 1 ... .max))")
     }
 
@@ -115,6 +120,9 @@ struct StateFile: Sendable {
         commit = try database.prepare("COMMIT")
         updateMark = try database.prepare("UPDATE mark SET body = ? WHERE id = 1")
         updateSums = try database.prepare(StateFile.putSums)
+        newestHistory = try database.prepare(
+            "SELECT major, minor FROM \(StateTable(table: .history).name)"
+                + " ORDER BY rowid DESC LIMIT 1")
         var puts = [Statement?](repeating: nil, count: 256)
         var deletes = puts
         for table in RowTable.allCases {
@@ -132,7 +140,15 @@ struct StateFile: Sendable {
         var (sums, scrub) = (sums, scrub)
         try begin.run()
         do throws(StorageError) {
+            var newest: (major: Int64, minor: Int64)?
             for (pack, change) in packs.lastOfEachKey {
+                if change.table == .history, change.value == nil {
+                    if newest == nil { newest = try newestHistoryKey() }
+                    // SQLite will reuse this row's rowid, which breaks the order of arrival.
+                    if let newest, newest == (change.major, change.minor) {
+                        try StateFile.renewStamp(of: database)
+                    }
+                }
                 try write(change, in: packs[pack].bytes, &sums, &scrub)
             }
             try updateMark.run(1, applied.encoded)
@@ -144,6 +160,11 @@ struct StateFile: Sendable {
         }
         database.writeBack()
         (mark, self.sums, self.scrub) = (applied, sums, scrub)
+    }
+
+    private func newestHistoryKey() throws(StorageError) -> (major: Int64, minor: Int64)? {
+        defer { newestHistory.reset() }
+        return try newestHistory.step() ? (newestHistory.integer(0), newestHistory.integer(1)) : nil
     }
 
     private func write(

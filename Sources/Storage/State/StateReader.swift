@@ -166,11 +166,14 @@ public final class StateReader: Sendable {
 
     /// The log index of the entry that finished an erasure last; 0: none did. What is made from the
     /// rows and holds words of an earlier index must be made anew.
-    func erasureMark() throws(StorageError) -> Int64 {
-        guard let value = try row(.erasureMark, major: 1) else { return 0 }
+    func erasureMark() throws(StorageError) -> Int64 { try index(in: .erasureMark) }
+
+    /// The log index in the only row of a table; 0 without a row.
+    func index(in table: RowTable) throws(StorageError) -> Int64 {
+        guard let value = try row(table, major: 1) else { return 0 }
         var reader = ByteReader(value)
         do { return try reader.zigzag() } catch {
-            throw StorageError(.corrupt, file: path, "table erasureMark, row 1 is corrupt")
+            throw StorageError(.corrupt, file: path, "table \(table), row 1 is corrupt")
         }
     }
 

@@ -69,6 +69,7 @@ def test_the_list_leads_to_settings_that_save_only_what_was_edited(office):
     refused(page, field(page, "Keep link clicks for"), "Enter a duration")
     field(page, "Keep link clicks for").fill("30")
     button(page, "Save").dblclick()
+    button(page, "Save and delete").click()
     expect(page.get_by_role("heading", name="Shop", level=1)).to_be_visible()
     assert sent == [{"name": "Shop", "clickRetentionDays": 30}]
     field(page, "Bot username").fill("no")

@@ -18,9 +18,12 @@ NOT_SETTINGS = {
 # The values that responses omit or show as null, as the page explains below its table.
 SHOWN_AS_NULL = {
     "assignOffline": "default", "seats": 0, "hiddenGraceSeconds": -1, "firstReplySeconds": 0,
-    "goneSeconds": 0, "autoCompleteSeconds": 0, "clickRetentionDays": 0}
+    "goneSeconds": 0, "autoCompleteSeconds": 0, "clickRetentionDays": 0,
+    "sessionRetentionSeconds": 0}
 # The node accepts values below these timers' ranges, and treats them like the lowest value.
-TIMERS = {"hiddenGraceSeconds", "firstReplySeconds", "goneSeconds", "autoCompleteSeconds"}
+TIMERS = {
+    "hiddenGraceSeconds", "firstReplySeconds", "goneSeconds", "autoCompleteSeconds",
+    "sessionRetentionSeconds"}
 
 
 @pytest.fixture(scope="module")

@@ -221,6 +221,7 @@ import Wire
             .finishErasure, .forgetClicks, .tellErased, .formattedReply, .revise, .reviseQueued,
             .answer, .answerInTopic, .replyWithFile, .forgetFiles, .barSeen, .renewHiddenLeases,
             .signInFromNetwork, .resetTime, .reportIntake,
+            .expireSessions, .purgeHistories,
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [

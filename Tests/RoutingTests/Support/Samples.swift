@@ -98,7 +98,17 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + intake + [preferences]
+            ] + intake + [preferences] + retention
+    }
+
+    private static var retention: [Command] {
+        let items = [HistoryItem.What.noted(by: AgentID(2))].map {
+            HistoryItem(index: 41, at: time, what: $0, decision: nil)
+        }
+        return [
+            .expireSessions([SessionID(40), SessionID(41)], at: LogTime(milliseconds: 5)),
+            .purgeHistories([HistoryPurge(SessionID(40), from: 3, items: items)]),
+        ]
     }
 
     private static let createAgentWithKey = Command.createAgent(

@@ -38,6 +38,7 @@ const FORMATS = new Map([
     [seconds, ['assignOffline', 'hiddenGraceSeconds', 'reopenSeconds', 'firstReplySeconds',
         'goneSeconds', 'autoCompleteSeconds', 'untilSeconds']],
     [moment, ['ends', 'expires']],
+    [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'members', 'only', 'prefer']],
     [hours, ['hours']],

@@ -117,7 +117,8 @@ export function openConversation({ togglePanel }) {
         older.disabled = one.isLoading || Boolean(one.isReadingBack);
         const names = [each?.customer.name, each?.owner?.id];
         const wasAtEnd = isAtEnd;
-        const rows = [...earlierRows(one, names), ...timelineRows(one, names)];
+        const rows = one.isGone && one.hidesMessages ? []
+            : [...earlierRows(one, names), ...timelineRows(one, names)];
         reconcile(log, rows, timelineRow);
         drawNote(one, each);
         composer.draw(each, one);

@@ -10,6 +10,7 @@ const PAGE = 50;
 
 /** The session whose history comes next, going back, and from where; null: there is none. */
 function nextOf(one, each) {
+    if (one.hasNoEarlier) return null;
     const oldest = one.earlier?.[0];
     if (!oldest) return each?.previous ? { id: each.previous, before: null } : null;
     if (oldest.next) return { id: oldest.id, before: oldest.next };
@@ -39,7 +40,9 @@ export async function loadEarlier(id) {
         const { data } = await get(`/sessions/${wanted.id}/history?${query}`);
         absorb(one, wanted.id, data);
     } catch (problem) {
-        alertOf(problem, t('talk.earlierFailed'));
+        // The earlier session was deleted after this one was loaded.
+        if (problem.code === 'not_found') one.hasNoEarlier = true;
+        else alertOf(problem, t('talk.earlierFailed'));
     } finally {
         one.isReadingBack = false;
         changed();
