@@ -107,6 +107,7 @@ extension Command {
             true
         case .through(_, let command), .ifUnchanged(_, let command): command.isIdempotent
         case .setLifecycle: false
+        case .expireSessions, .purgeHistories: true
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased, .forgetFiles: true
         case .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createLink, .updateLink, .renewLeases,

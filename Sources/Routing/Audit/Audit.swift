@@ -95,6 +95,7 @@ extension Command {
             Audited(by: by, act: .removedHook, subject: .hook(id))
         case .eraseCustomer(_, _, let by):
             Audited(by: by, act: .erasedCustomer, subject: .erasure(nil))
+        case .expireSessions, .purgeHistories: nil
         case .raiseLevel: Audited(by: nil, act: .raisedLevel, subject: .cluster)
         case .rotateKey: Audited(by: nil, act: .rotatedKey, subject: .cluster)
         case .through(_, let command), .ifUnchanged(_, let command): command.audited

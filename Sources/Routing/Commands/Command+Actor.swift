@@ -14,6 +14,7 @@ extension Command {
             .refuseReply(_, let by, _):
             by
         case .setLifecycle(_, let by, _, _): by
+        case .expireSessions, .purgeHistories: nil
         case .pingHook(_, let by), .passOverDelivery(_, _, let by): by
         case .through(_, let command), .ifUnchanged(_, let command): command.actor
         case .bootstrap, .createAgent, .updateAgent, .forceOffline, .createProject, .updateProject,

@@ -100,6 +100,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case preferences = 120
     /// The latest rotation of the cluster key: (0).
     case keyRotation = 128
+    /// The number of history items that a deleted session still has: (session).
+    case tombstone = 121
+    /// The log index of the last entry that deleted history items: (1).
+    case purgeMark = 122
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
@@ -109,6 +113,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences,
             .keyRotation:
             false
+        case .tombstone, .purgeMark: false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
             .settingVersion, .revision:
@@ -120,6 +125,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     public var isLoadedAtStart: Bool {
         switch self {
         case .history, .click, .note, .onlineSpan, .revision: false
+        case .purgeMark: false
+        case .tombstone: true
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,

@@ -97,6 +97,7 @@ extension Command {
             (id, by)
         case .transfer(let id, let by, _, _, _, _): (id, by)
         case .setLifecycle: nil
+        case .expireSessions, .purgeHistories: nil
         // Nothing that is done with one session.
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
