@@ -34,7 +34,10 @@ final class AdminClient {
     private let resolver: Resolver
     /// What proves who asks: a header's name and value.
     private var proof: (name: String, value: String)?
-    private var isSignedIn = false
+    /// The password with which the client signed in; nil if it uses an API token.
+    private(set) var password: String?
+    /// Whether the account has a second factor.
+    private(set) var hasSentCode = false
     /// The newest log index that an answer told. Behind a balancer the next node may not be there
     /// yet, and would not know the sign-in, or what was just made.
     private var seen: UInt64 = 0
@@ -56,31 +59,57 @@ final class AdminClient {
         switch settings.identity {
         case .token(let token): proof = ("Authorization", "Bearer \(token)")
         case .signIn(let login, let password):
-            func signIn(_ password: String) throws -> HTTPResponse {
-                try exchange(
-                    .post, "/api/v1/sign-in",
-                    ["login": .text(Text(login)), "password": .text(Text(password))])
-            }
-            let answer: HTTPResponse
             do {
-                answer = try signIn(password)
-            } catch let failure as AdminFailure where failure.code == EX_NOPERM {
+                try signIn(login, password, code: settings.code)
+            } catch let failure as AdminFailure where failure.errorCode == "wrong_password" {
                 guard let other = settings.otherPassword else { throw failure }
-                answer = try signIn(other)
+                try signIn(login, other, code: settings.code)
             }
-            let cookie = answer.header("Set-Cookie")?.string.prefix { $0 != ";" }
-            guard let cookie else {
-                throw AdminFailure("\(base) did not return a sign-in cookie", code: EX_PROTOCOL)
-            }
-            proof = ("Cookie", String(cookie))
-            isSignedIn = true
         }
+    }
+
+    /// Sends the two-factor code only when the node asks for it, because release 0.1.0 refuses
+    /// the field. Without a code, it asks the user of a terminal for one.
+    private func signIn(_ login: String, _ password: String, code: String?) throws {
+        var fields: [JSONValue.Member] = [
+            .init("login", .text(Text(login))), .init("password", .text(Text(password))),
+        ]
+        let answer: HTTPResponse
+        do {
+            answer = try exchange(.post, "/api/v1/sign-in", .object(fields))
+        } catch let failure as AdminFailure where failure.errorCode == "code_required" {
+            var code = code ?? ""
+            if code.isEmpty, isatty(STDIN_FILENO) == 1 {
+                code = Self.ask("Two-factor code or recovery code: ") ?? ""
+            }
+            guard !code.isEmpty else {
+                throw AdminFailure(
+                    "\(login) uses two-factor sign-in; pass a code with --otp CODE or in "
+                        + "ROUNDHOUSE_OTP, or use an API token [code_required]", code: EX_NOPERM)
+            }
+            fields.append(.init("code", .text(Text(code))))
+            answer = try exchange(.post, "/api/v1/sign-in", .object(fields))
+            hasSentCode = true
+        }
+        guard let cookie = answer.header("Set-Cookie")?.string.prefix(while: { $0 != ";" }) else {
+            throw AdminFailure("\(base) did not return a sign-in cookie", code: EX_PROTOCOL)
+        }
+        proof = ("Cookie", String(cookie))
+        self.password = password
+    }
+
+    /// Writes a question to standard error and reads a line; nil at the end of the input.
+    static func ask(_ question: String) -> String? {
+        let bytes = Array(Terminal.escaped(question, keepingLineFeeds: true).utf8)
+        // The answer can still be read if standard error is closed.
+        _ = write(STDERR_FILENO, bytes, bytes.count)
+        return readLine()
     }
 
     /// Ends the sign-in, if there is one, and the client.
     func close() {
         // One that is not ended ends by itself twelve hours after its last use.
-        if isSignedIn { _ = try? exchange(.post, "/api/v1/sign-out", [:]) }
+        if password != nil { _ = try? exchange(.post, "/api/v1/sign-out", [:]) }
         loop.shutDown()
     }
 
@@ -141,6 +170,7 @@ final class AdminClient {
         var headers = HTTPHeaders()
         headers.append("Host", url.authority)
         headers.append("Accept", "application/json")
+        headers.append("User-Agent", "roundhouse/\(Roundhouse.version)")
         if let type { headers.append("Content-Type", type) }
         if type != nil { headers.append("Prefer", Agreed.strictHandling) }
         if let proof { headers.append(proof.name, proof.value) }

@@ -75,12 +75,15 @@ public final class HMACKey {
     private let context: OpaquePointer
 
     /// Prepares `key`.
-    public init(_ key: [UInt8]) {
+    public convenience init(_ key: [UInt8]) { self.init(key, digest: "SHA256") }
+
+    /// Prepares `key` for another of OpenSSL's digests, of at most 32 bytes.
+    init(_ key: [UInt8], digest name: String) {
         guard let context = EVP_MAC_CTX_new(Algorithm.hmac) else { fatalError("out of memory") }
         self.context = context
         // Keys are padded with zeros, so this is the same key; OpenSSL takes no empty one.
         let key = key.isEmpty ? [0] : key
-        var digest = Array("SHA256".utf8CString)
+        var digest = Array(name.utf8CString)
         let result = digest.withUnsafeMutableBufferPointer { name in
             let parameters = [
                 OSSL_PARAM_construct_utf8_string("digest", name.baseAddress, 0),
@@ -101,7 +104,7 @@ public final class HMACKey {
         else { fatalError("HMAC-SHA-256 failed") }
         return [UInt8](unsafeUninitializedCapacity: SHA256.length) { buffer, count in
             let result = EVP_MAC_final(context, buffer.baseAddress, &count, SHA256.length)
-            precondition(result == 1 && count == SHA256.length, "HMAC-SHA-256 failed")
+            precondition(result == 1, "HMAC-SHA-256 failed")
         }
     }
 

@@ -19,6 +19,36 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
     });
     const button = h('button.primary', { type: 'submit' }, t('signin.submit'));
     const said = h(message ? 'p.said.calm' : 'p.said', { role: 'alert', id: 'said' }, message);
+    const credentials = [
+        h('label', { htmlFor: 'login' }, t('signin.login')), login,
+        h('label', { htmlFor: 'password' }, t('signin.password')), password,
+    ];
+    /** The second step, once the node has asked for a code: { node, input, explain }. */
+    let code = null;
+
+    async function askForCode() {
+        const { codeField, explainCode } = await import('./lib/code.js');
+        code = { ...codeField(), explain: explainCode };
+        for (const node of credentials) node.hidden = true;
+        button.before(code.node);
+        button.after(h('button', {
+            type: 'button', onclick: () => openSignIn(page, { onDone }),
+        }, t('common.cancel')));
+        code.input.focus();
+    }
+
+    async function submit() {
+        try {
+            await post('/sign-in', {
+                login: login.value.trim(), password: password.value, code: code?.input.value,
+            });
+        } catch (failure) {
+            if (failure.code === 'code_required' && !code) return askForCode();
+            throw failure;
+        }
+        await onDone();
+    }
+
     const form = h('form.signin', {
         'aria-labelledby': 'signin-title', 'aria-describedby': 'said',
         onsubmit: async (event) => {
@@ -28,11 +58,11 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
             said.textContent = '';
             said.classList.remove('calm');
             try {
-                await post('/sign-in', { login: login.value.trim(), password: password.value });
-                await onDone();
+                await submit();
             } catch (failure) {
-                said.textContent = failure.status === 401 ? t('signin.wrong') : explain(failure);
-                password.select();
+                said.textContent = failure.status === 401
+                    ? t('signin.wrong') : (code?.explain ?? explain)(failure);
+                (code?.input ?? password).select();
             } finally {
                 button.disabled = false;
                 button.textContent = t('signin.submit');
@@ -41,10 +71,7 @@ export function openSignIn(page, { onDone, message, problem, retry }) {
     },
     h('img', { src: '/assets/icon.svg', alt: '', width: 44, height: 44 }),
     h('h1', { id: 'signin-title' }, t('signin.title')),
-    said,
-    h('label', { htmlFor: 'login' }, t('signin.login')), login,
-    h('label', { htmlFor: 'password' }, t('signin.password')), password,
-    button);
+    said, credentials, button);
     page.replaceChildren(
         h('main.entry', problem ? trouble(problem, retry) : null, form, languageSwitch()));
     login.focus();

@@ -84,6 +84,7 @@ extension RoutingState {
             desks[desk].account.passwordHash = hash
             // Nobody goes on with the old password's sign-ins but who asked for the new one.
             if level >= .second { signOutEverywhere(desk, but: change.staying) }
+            clearCodeFailures(of: id)
         }
         if let isAdmin = change.isAdmin { desks[desk].account.isAdmin = isAdmin }
         if let limit = change.openLimit { desks[desk].account.openLimit = limit }
@@ -120,10 +121,13 @@ extension RoutingState {
 
     /// A browser signed in; the same hash again counts as use.
     mutating func signIn(
-        _ id: AgentID, _ tokenHash: Text, idle: Int64, absolute: Int64, network: UInt64?
+        _ id: AgentID, _ tokenHash: Text, idle: Int64, absolute: Int64, details: SignInDetails?
     ) -> Outcome {
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
         guard desks[desk].account.isActive else { return .refused(.forbidden) }
+        guard twoFactor(of: id) == nil || details?.hasSecondFactor == true else {
+            return .refused(.wrongState)
+        }
         let spans = 1...ProjectSettings.longestSpan
         guard tokenHash.utf8.count == 32, spans.contains(idle), spans.contains(absolute) else {
             return .refused(.invalid("sign-in"))
@@ -138,13 +142,13 @@ extension RoutingState {
             removeSignIn(desks[desk].signIns[0])
         }
         desks[desk].account.lastSignIn = now.time
-        if let network { desks[desk].account.networks.add(network) }
+        if let details { desks[desk].account.networks.add(details.network) }
         draft.desks.note(desk)
         keep(
             SignIn(
                 id: now.index, agent: id, tokenHash: tokenHash.utf8, at: now.time,
                 lastUsed: now.time, idleMilliseconds: idle,
-                endsAt: now.time.adding(milliseconds: absolute)))
+                endsAt: now.time.adding(milliseconds: absolute), client: details?.client))
         changePresence(of: desk) { $0.desks[desk].signIns.append(tokenHash) }
         return .done(id: now.index)
     }
@@ -164,7 +168,7 @@ extension RoutingState {
             SignIn(
                 id: known.id, agent: known.agent, tokenHash: new.utf8, at: known.at,
                 lastUsed: now.time, idleMilliseconds: known.idleMilliseconds,
-                endsAt: known.endsAt))
+                endsAt: known.endsAt, client: known.client))
         desks[desk].signIns = desks[desk].signIns.map { $0 == old ? new : $0 }
         draft.applied.events.append(.signedOut(known.agent, tokenHash: known.tokenHash))
         return .done(id: known.agent.rawValue)
@@ -174,6 +178,15 @@ extension RoutingState {
     mutating func signOut(_ id: AgentID, _ tokenHash: Text) -> Outcome {
         guard signIns[tokenHash]?.agent == id else { return .refused(.notFound) }
         removeSignIn(tokenHash)
+        return .done(id: id.rawValue)
+    }
+
+    /// Ends an account's sign-ins except the given one, which must still exist.
+    mutating func signOutOthers(_ id: AgentID, _ tokenHash: Text) -> Outcome {
+        guard signIns[tokenHash]?.agent == id, let desk = deskSlots[id] else {
+            return .refused(.notFound)
+        }
+        signOutEverywhere(desk, but: tokenHash.utf8)
         return .done(id: id.rawValue)
     }
 
@@ -187,7 +200,7 @@ extension RoutingState {
 
     /// Ends an agent's sign-ins, all but one where it is named. Their pages are gone with the last;
     /// those of the others are closed by the nodes that have them.
-    private mutating func signOutEverywhere(_ desk: Int, but staying: [UInt8]? = nil) {
+    mutating func signOutEverywhere(_ desk: Int, but staying: [UInt8]? = nil) {
         let staying = staying.map { Text($0) }
         for hash in desks[desk].signIns where hash != staying { removeSignIn(hash) }
         guard desks[desk].signIns.isEmpty else { return }

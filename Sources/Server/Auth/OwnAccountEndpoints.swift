@@ -14,6 +14,8 @@ extension APIServer {
         api(.put, "/api/v1/me/preferences", &routes) { server, call throws(Problem) in
             try server.setPreferences(call)
         }
+        addTwoFactorRoutes(&routes)
+        addOwnSignInRoutes(&routes)
     }
 
     /// The caller's preferences; nil below feature level 3 and for an API token.

@@ -23,10 +23,13 @@ extension APIServer {
     private struct Checked: Encodable {
         var login: String
         var name: String
+        /// Absent unless true.
+        var hasTwoFactor: Bool?
     }
     private struct Redemption: Decodable {
         var token: String
         var password: String
+        var code: String?
     }
 
     func addPasswordLinkRoutes(_ routes: inout Router) {
@@ -36,7 +39,10 @@ extension APIServer {
         routes.add(.post, "/api/v1/sign-in/link/check") { [unowned self] exchange, _ in
             withLink(exchange, token: \Check.token) { link, _ in
                 let login = link.account?.login ?? PasswordLink.defaultLogin
-                let view = Checked(login: login.string, name: (link.account?.name ?? login).string)
+                let factor = link.account.flatMap { self.state.twoFactor(of: $0.id) }
+                let view = Checked(
+                    login: login.string, name: (link.account?.name ?? login).string,
+                    hasTwoFactor: factor == nil ? nil : true)
                 var response = HTTPResponse(
                     status: 200, contentType: "application/json", body: JSON.encode(view))
                 self.addAnswerHeaders(&response)
@@ -44,7 +50,7 @@ extension APIServer {
             }
         }
         routes.add(.post, "/api/v1/sign-in/link") { [unowned self] exchange, _ in
-            withLink(exchange, token: \Redemption.token) { _, body in self.redeem(body, exchange) }
+            withLink(exchange, token: \Redemption.token) { self.redeem($0, $1, exchange) }
         }
     }
 
@@ -105,19 +111,32 @@ extension APIServer {
         }
     }
 
-    private func redeem(_ body: Redemption, _ exchange: Exchange) {
+    private func redeem(_ link: PasswordLink, _ body: Redemption, _ exchange: Exchange) {
         let password: [UInt8]
         do {
             password = try API.checkedPassword(body.password)
         } catch {
             return refuse(exchange, error)
         }
+        let proceed = { [self] (hasSecondFactor: Bool) in
+            hash(password, exchange) { [self] in
+                store(
+                    $0, token: body.token, hasSecondFactor: hasSecondFactor,
+                    attempts: Self.maxRedeemAttempts, exchange)
+            }
+        }
+        // A link replaces the password, but not the second factor.
+        guard let account = link.account else { return proceed(false) }
+        verify(code: body.code, of: account, exchange, proceed)
+    }
+
+    private func hash(_ password: [UInt8], _ exchange: Exchange, _ done: @escaping (Text) -> Void) {
         let scrypt = configuration.limits.scrypt
         let job = PasswordQueue.Job(run: { [self] finished in
             let started = workers.passwords.submit(on: loop) { () -> Text in
                 Text(scrypt.hash(password: password))
-            } completion: { [self] hash in
-                store(hash, token: body.token, attempts: Self.maxRedeemAttempts, exchange)
+            } completion: { hash in
+                done(hash)
                 finished()
             }
             guard !started else { return }
@@ -130,7 +149,9 @@ extension APIServer {
     }
 
     /// The command is conditional, so the cluster admits only the first of racing visitors.
-    private func store(_ hash: Text, token: String, attempts: Int, _ exchange: Exchange) {
+    private func store(
+        _ hash: Text, token: String, hasSecondFactor: Bool, attempts: Int, _ exchange: Exchange
+    ) {
         guard !node.isRetired else { return refuse(exchange, .ending) }
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
         guard let link = link(of: token) else { return refuse(exchange, Self.invalidLink) }
@@ -153,8 +174,13 @@ extension APIServer {
                 }
                 let attempt = PasswordGate.Attempt(
                     login: login, network: ClientNetwork(exchange.clientAddress))
-                admit(agent, from: networkHash(of: attempt), exchange)
-            case .applied: store(hash, token: token, attempts: attempts - 1, exchange)
+                admit(
+                    agent, from: networkHash(of: attempt), hasSecondFactor: hasSecondFactor,
+                    exchange)
+            case .applied:
+                store(
+                    hash, token: token, hasSecondFactor: hasSecondFactor, attempts: attempts - 1,
+                    exchange)
             case .refused(.noRoom): refuse(exchange, .disksFull)
             case .unknown, .readable: refuse(exchange, .unknownOutcome)
             case .refused: refuse(exchange, .noQuorum)

@@ -37,13 +37,66 @@ extension APIServer {
             if case .failure(let problem) = result {
                 return refuse(exchange, node.refusalOfChanges ?? problem)
             }
-            queuePasswordCheck(body, exchange)
+            let claim = Claim(
+                login: body.login, account: account(typed: body.login), password: body.password,
+                refusal: APIServer.wrongPassword)
+            queuePasswordCheck(claim, exchange) { [self] agent, network in
+                verify(code: body.code, of: agent, exchange) { [self] in
+                    admit(agent, from: network, hasSecondFactor: $0, exchange)
+                }
+            }
         }
     }
 
-    private func queuePasswordCheck(_ body: API.SignIn, _ exchange: Exchange) {
-        let agent = account(typed: body.login)
-        let key = Login.key(body.login).prefix(bytes: APIServer.maxLoginBytes)
+    /// A password to check.
+    private struct Claim {
+        var login: String
+        var account: Agent?
+        var password: String
+        /// The response if it is wrong.
+        var refusal: Problem
+    }
+
+    /// Calls `proceed` if this is the caller's password. The limits on sign-ins apply, so a stolen
+    /// cookie does not help with guessing.
+    func verifyOwnPassword(
+        _ password: String, _ call: APICall, _ proceed: @escaping (Agent) -> Void
+    ) {
+        whenCurrent(call.exchange) { [self] result in
+            if case .failure(let problem) = result { return call.respond(problem) }
+            guard let agent = state.agent(call.caller.agent) else {
+                return call.respond(Problem.notSignedIn)
+            }
+            let claim = Claim(
+                login: agent.login.string, account: agent, password: password,
+                refusal: APIServer.wrongCurrentPassword)
+            queuePasswordCheck(claim, call.exchange) { agent, _ in proceed(agent) }
+        }
+    }
+
+    /// Calls `proceed` if the change of the caller's own password may go ahead. An account with a
+    /// second factor must give its current password.
+    func authorizePasswordChange(
+        current: String?, _ call: APICall, _ proceed: @escaping () -> Void
+    ) {
+        if let current { return verifyOwnPassword(current, call) { _ in proceed() } }
+        guard node.level >= .third else { return proceed() }
+        // The account may have enrolled at another node a moment ago.
+        whenCurrent(call.exchange) { [self] result in
+            if case .failure(let problem) = result { return call.respond(problem) }
+            guard state.twoFactor(of: call.caller.agent) == nil else {
+                return call.respond(APIServer.currentPasswordRequired)
+            }
+            proceed()
+        }
+    }
+
+    private func queuePasswordCheck(
+        _ claim: Claim, _ exchange: Exchange,
+        _ proceed: @escaping (Agent, _ network: UInt64) -> Void
+    ) {
+        let agent = claim.account
+        let key = Login.key(claim.login).prefix(bytes: APIServer.maxLoginBytes)
         // All spellings of a login share one limit, whether or not the account exists.
         var attempt = PasswordGate.Attempt(
             login: agent?.login ?? key,
@@ -64,7 +117,7 @@ extension APIServer {
             run: { [self, attempt] finished in
                 // Other attempts may have failed while this one waited.
                 guard passesGate(attempt, exchange) else { return finished() }
-                check(body, of: attempt, for: agent?.id, exchange, finished)
+                check(claim, of: attempt, exchange, finished) { proceed($0, hash) }
             })
         if !quotas.passwords.add(job, for: requester) { refuse(exchange, .overloaded) }
     }
@@ -87,12 +140,12 @@ extension APIServer {
     }
 
     private func check(
-        _ body: API.SignIn, of attempt: PasswordGate.Attempt, for account: AgentID?,
-        _ exchange: Exchange, _ finished: @escaping () -> Void
+        _ claim: Claim, of attempt: PasswordGate.Attempt, _ exchange: Exchange,
+        _ finished: @escaping () -> Void, _ proceed: @escaping (Agent) -> Void
     ) {
         passwordGate.begin(attempt)
-        let password = Array(body.password.utf8)
-        let agent = account.flatMap { state.agent($0) }
+        let password = Array(claim.password.utf8)
+        let agent = claim.account.flatMap { state.agent($0.id) }
         let first = configuration.bootstrap
         let isFirst = first.map { Login.key($0.login.string) } == Login.key(attempt.login.string)
         let passwordFile = isFirst ? first?.passwordFile : nil
@@ -118,13 +171,13 @@ extension APIServer {
                 log.info(
                     "sign-in rejected",
                     [
-                        "login": .text(body.login),
+                        "login": .text(claim.login),
                         "address": .text(exchange.clientAddress.string),
                     ])
-                return refuse(exchange, APIServer.wrongPassword)
+                return refuse(exchange, claim.refusal)
             }
             passwordGate.end(attempt, isRight: true, now: loop.now)
-            admit(agent, from: networkHash(of: attempt), exchange)
+            proceed(agent)
         }
         guard !started else { return }
         passwordGate.end(attempt, isRight: nil, now: loop.now)
@@ -132,17 +185,25 @@ extension APIServer {
         finished()
     }
 
-    func admit(_ agent: Agent, from network: UInt64, _ exchange: Exchange) {
+    func admit(_ agent: Agent, from network: UInt64, hasSecondFactor: Bool, _ exchange: Exchange) {
         if let refusal = node.refusalOfChanges { return refuse(exchange, refusal) }
+        // The password may have changed while the code was checked.
+        guard state.agent(agent.id)?.passwordHash == agent.passwordHash else {
+            return refuse(exchange, APIServer.wrongPassword)
+        }
         let isReplicated = node.level >= .third
         if !isReplicated { passwordGate.localNetworks[agent.id, default: .init()].add(network) }
         let token = SecureRandom.bytes(32)
+        let details = SignInDetails(
+            network: network, client: exchange.signInClient, hasSecondFactor: hasSecondFactor)
         let command = Command.signIn(
             agent.id, tokenHash: SHA256.hash(token), idleMilliseconds: APIServer.signInIdle,
-            absoluteMilliseconds: APIServer.signInAbsolute, network: isReplicated ? network : nil)
+            absoluteMilliseconds: APIServer.signInAbsolute, details: isReplicated ? details : nil)
         node.submit(command) { [self] answer in
             switch answer {
             case .applied(_, .done): respondSignedIn(agent.id, token, exchange)
+            // The account enrolled a second factor a moment ago.
+            case .applied(_, .refused(.wrongState)): refuse(exchange, .codeRequired)
             // The account was deactivated a moment ago.
             case .applied: refuse(exchange, APIServer.wrongPassword)
             case .refused(.noRoom): refuse(exchange, .disksFull)
@@ -217,6 +278,14 @@ extension APIServer {
     private static let wrongPassword = Problem(
         401, "wrong_password", "Sign-in failed", detail: "The login or password is incorrect.",
         hint: "Try again, or ask an administrator to reset the password.")
+    private static let wrongCurrentPassword = Problem(
+        403, "wrong_current_password", "Incorrect password",
+        detail: "The password is not this account's current password. Nothing was changed.",
+        hint: "Enter the password with which you sign in.")
+    private static let currentPasswordRequired = Problem(
+        403, "current_password_required", "Current password required",
+        detail: "An account with two-factor sign-in needs its current password to change it.",
+        hint: "Send the field currentPassword, or change the password on the Account page.")
     private static let tooManySignIns = Problem(
         429, "too_many_sign_ins", "Too many sign-in attempts",
         detail: "There were too many failed sign-ins for this account or from this address.",

@@ -45,12 +45,37 @@ extension APIServer {
     /// Who sent a request, by this node's state; nil without a good sign-in or API token.
     func caller(_ exchange: Exchange) -> Caller? { Credential(exchange).flatMap(caller) }
 
+    /// The routes that a sign-in may use while its account must enrol a second factor.
+    private static let enrolmentRoutes: Set<String> = [
+        "/api/v1/me/two-factor", "/api/v1/me/two-factor/secret", "/api/v1/sign-out",
+    ]
+
+    /// The sender of a request, if the credential is valid for the route.
+    func authorizedCaller(
+        _ exchange: Exchange, _ method: HTTPMethod, _ pattern: String
+    ) throws(Problem) -> Caller {
+        guard let caller = caller(exchange) else { throw .notSignedIn }
+        guard caller.mayAsk(method, pattern) else { throw .needsScope }
+        if caller.scopes == nil, state.mustEnrol(caller.agent),
+            !Self.enrolmentRoutes.contains(pattern)
+        {
+            throw Problem(
+                403, "enrolment_required", "Two-factor sign-in must be set up",
+                detail: "An administrator requires two-factor sign-in, and this account has not "
+                    + "set it up.",
+                hint: "Set it up in the console, or run `roundhouse two-factor enable`.")
+        }
+        return caller
+    }
+
     /// Goes on once a nil from `caller` can be believed. A credential that does not count here may
-    /// have been given out by another node a moment ago, so this one catches up first.
+    /// have been given out by another node a moment ago, so this one catches up first. So does a
+    /// sign-in that seems to lack a required second factor.
     func whenCallerIsCertain(
         _ exchange: Exchange, _ proceed: @escaping (Result<Void, Problem>) -> Void
     ) {
-        guard let credential = Credential(exchange), caller(credential) == nil else {
+        guard let credential = Credential(exchange) else { return proceed(.success(())) }
+        if let caller = caller(credential), caller.scopes != nil || !state.mustEnrol(caller.agent) {
             return proceed(.success(()))
         }
         whenCurrent(exchange, proceed)

@@ -1,4 +1,4 @@
-// The signed-in agent's own preferences, notifications and password.
+// The signed-in agent's own preferences, notifications, password and sign-ins.
 
 import { put } from '../lib/api.js';
 import { field, select } from '../lib/dialog.js';
@@ -12,6 +12,9 @@ import {
 import { isLanguageStale } from '../state/preferences.js';
 import { state, watch } from '../state/store.js';
 import { card, pageHead } from './page.js';
+import { ownPasswordInput } from './security/enrolment.js';
+import { signInCard } from './security/signins.js';
+import { twoFactorCard } from './security/twofactor.js';
 import { zoneField } from './zone.js';
 
 await loadStyles('/assets/admin/account.css');
@@ -23,10 +26,13 @@ const PASSWORD_BYTES = { least: 8, most: 1024 };
 export function openAccount(page, section) {
     const { name, login } = state.me.agent;
     const notifications = notificationCard();
+    const signIns = signInCard();
+    const password = passwordCard(signIns.load);
+    const twoFactor = twoFactorCard(password.askForCurrent, signIns.load);
     page.classList.add('account');
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
-        preferenceCard(), notifications.node, passwordCard());
+        preferenceCard(), notifications.node, password.node, twoFactor, signIns.node);
     const draw = () => {
         if (!state.me) return;
         // Another tab may have changed a preference.
@@ -105,13 +111,20 @@ function notificationCard() {
     };
 }
 
-function passwordCard() {
+function passwordCard(onChange) {
     const secret = () => h('input', {
         type: 'password', autocomplete: 'new-password', required: true,
     });
     const [first, second] = [secret(), secret()];
+    const current = ownPasswordInput();
+    const currentRow = h('div.accountfields', field(t('account.password.current'), current));
     const said = h('p.said', { role: 'alert' });
     const button = h('button.primary', { type: 'submit' }, t('account.password.submit'));
+
+    function askForCurrent(isNeeded) {
+        currentRow.hidden = !isNeeded;
+        current.disabled = !isNeeded;
+    }
 
     function objection() {
         const { length } = new TextEncoder().encode(first.value);
@@ -127,20 +140,28 @@ function passwordCard() {
         if (said.textContent) return;
         button.disabled = true;
         try {
-            await put(`/agents/${state.me.agent.id}`, { password: first.value });
-            [first.value, second.value] = ['', ''];
+            await put(`/agents/${state.me.agent.id}`, {
+                password: first.value,
+                currentPassword: current.disabled ? undefined : current.value,
+            });
+            [current.value, first.value, second.value] = ['', '', ''];
             tell(t('account.password.changed'));
+            onChange();
         } catch (problem) {
+            if (problem.code === 'current_password_required') askForCurrent(true);
             said.textContent = explain(problem);
         }
         button.disabled = false;
     }
 
-    return h('form.card', { onsubmit: submitted }, h('h2', t('signin.password')),
+    askForCurrent(false);
+    const node = h('form.card', { onsubmit: submitted }, h('h2', t('signin.password')),
         h('p.hint', t('account.password.intro')),
         // Password managers need to know the account.
         h('input', { autocomplete: 'username', value: state.me.agent.login, hidden: true }),
+        currentRow,
         h('div.accountfields', field(t('account.password.new'), first),
             field(t('account.password.repeat'), second)),
         said, h('footer', button));
+    return { node, askForCurrent };
 }

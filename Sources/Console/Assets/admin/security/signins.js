@@ -1,0 +1,72 @@
+// The Account page's list of the agent's own sign-ins.
+
+import { get, remove } from '../../lib/api.js';
+import { h, loadStyles } from '../../lib/dom.js';
+import { full } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { alertOf, tell, trouble } from '../../lib/notice.js';
+import { card, pill } from '../page.js';
+
+await loadStyles('/assets/admin/security/security.css');
+
+// The first match counts: Edge also claims to be Chrome, and Chrome to be Safari.
+const BROWSERS = [
+    [/Edg(A|iOS)?\//, 'Edge'], [/OPR\//, 'Opera'], [/Firefox\/|FxiOS\//, 'Firefox'],
+    [/Chrome\/|CriOS\//, 'Chrome'], [/Safari\//, 'Safari'],
+];
+const SYSTEMS = [
+    [/Android/, 'Android'], [/iPhone|iPad/, 'iOS'], [/Windows/, 'Windows'], [/CrOS/, 'ChromeOS'],
+    [/Macintosh/, 'macOS'], [/Linux/, 'Linux'],
+];
+
+function clientName(userAgent) {
+    if (!userAgent) return t('signIns.unknown');
+    const [browser, system] = [BROWSERS, SYSTEMS]
+        .map((names) => names.find(([pattern]) => pattern.test(userAgent))?.[1]);
+    return browser && system ? t('signIns.client', { browser, system }) : userAgent;
+}
+
+/** Returns the card as `node`, and `load`, which reads the list again. */
+export function signInCard() {
+    const body = h('div', h('p.hint', t('common.loading')));
+    const node = card(t('signIns.title'), h('p.hint', t('signIns.intro')), body);
+
+    async function end(path, message) {
+        try {
+            await remove(path);
+            tell(message);
+        } catch (problem) {
+            alertOf(problem, t('signIns.notEnded'));
+        }
+        await load();
+        body.querySelector('button')?.focus();
+    }
+
+    function row({ id, current, createdAt, expiresAt, userAgent, address }) {
+        const [name, time] = [clientName(userAgent), full(createdAt)];
+        return h('li',
+            h('div', h('p', h('strong', name), ' ', address),
+                h('p.hint', t('signIns.times', { time, expires: full(expiresAt) }))),
+            current ? pill(t('signIns.current'), 'good') : h('button', {
+                type: 'button', 'aria-label': t('signIns.endNamed', { name, time }),
+                onclick: () => end(`/me/sign-ins/${id}`, t('signIns.ended')),
+            }, t('signIns.end')));
+    }
+
+    async function load() {
+        try {
+            const { items } = (await get('/me/sign-ins')).data;
+            items.reverse().sort((a, b) => b.current - a.current);
+            body.replaceChildren(h('ul.security-signins', items.map(row)));
+            if (items.length < 2) return;
+            body.append(h('footer', h('button', {
+                type: 'button', onclick: () => end('/me/sign-ins', t('signIns.endedOthers')),
+            }, t('signIns.endOthers'))));
+        } catch (problem) {
+            body.replaceChildren(trouble(problem, load));
+        }
+    }
+
+    load();
+    return { node, load };
+}

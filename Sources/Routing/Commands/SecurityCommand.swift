@@ -1,0 +1,114 @@
+import Wire
+
+/// The commands for second factors and an account's own sign-ins, from level 3 on. A `tokenHash`
+/// is the SHA-256 of a sign-in's cookie.
+public enum SecurityCommand: Hashable, Sendable {
+    /// Enrols a second factor from a sign-in, and ends the account's other sign-ins. Refused as
+    /// `alreadyExists` if the account has one, unless it `replaces` that.
+    case enableTwoFactor(AgentID, TwoFactor, tokenHash: Text, replaces: Bool)
+    /// The owner turns the second factor off, or an administrator or operator (nil) resets it.
+    case removeTwoFactor(AgentID, by: AgentID?)
+    /// Replaces the hashes of the account's recovery codes.
+    case replaceRecoveryCodes(AgentID, [Text])
+    /// Records a code that a node has checked: the time step that it matches, or nil if it is
+    /// wrong. Refused as `forbidden` during a delay, and as `alreadyExists` if the step was used.
+    case tryCode(AgentID, step: Int64?)
+    /// Uses up the recovery code with this hash.
+    case useRecoveryCode(AgentID, Text)
+    /// Sets whether every account needs a second factor. Requiring one is refused as `wrongState`
+    /// if the administrator has none.
+    case requireTwoFactor(Bool, by: AgentID)
+    /// The owner ends a sign-in.
+    case endSignIn(AgentID, tokenHash: Text)
+    /// The owner ends all sign-ins except this one.
+    case endOtherSignIns(AgentID, tokenHash: Text)
+
+    /// The account that gave the command.
+    var actor: AgentID? {
+        if case .tryCode(let id, _) = self { id } else { audited?.by }
+    }
+
+    /// The command as the audit log sees it.
+    var audited: Audited? {
+        switch self {
+        case .enableTwoFactor(let id, _, _, _):
+            Audited(by: id, act: .enabledTwoFactor, subject: .agent(id))
+        case .removeTwoFactor(let id, let by):
+            Audited(by: by, act: .removedTwoFactor, subject: .agent(id))
+        case .replaceRecoveryCodes(let id, _):
+            Audited(by: id, act: .replacedRecoveryCodes, subject: .agent(id))
+        case .useRecoveryCode(let id, _):
+            Audited(by: id, act: .usedRecoveryCode, subject: .agent(id))
+        case .requireTwoFactor(_, let by):
+            Audited(by: by, act: .changedTwoFactorPolicy, subject: .cluster)
+        case .endSignIn(let id, _), .endOtherSignIns(let id, _):
+            Audited(by: id, act: .endedSignIns, subject: .agent(id))
+        case .tryCode: nil
+        }
+    }
+
+    /// The command without secrets. Sign-ins affect presence, so the routing journal keeps the
+    /// commands that decide which of them exist.
+    var forJournal: Command {
+        switch self {
+        case .enableTwoFactor(let id, let factor, let hash, let replaces):
+            factor.isWithinLimits
+                ? .security(
+                    .enableTwoFactor(
+                        id, .forJournal, tokenHash: Text(hash.utf8.maskedHash), replaces: replaces))
+                : .advance
+        case .removeTwoFactor, .requireTwoFactor: .security(self)
+        case .endSignIn(let id, let hash): .signOut(id, tokenHash: hash.utf8.maskedHash)
+        case .endOtherSignIns(let id, let hash):
+            .security(.endOtherSignIns(id, tokenHash: Text(hash.utf8.maskedHash)))
+        case .replaceRecoveryCodes, .tryCode, .useRecoveryCode: .advance
+        }
+    }
+}
+
+extension SecurityCommand: Coded {
+    private enum Tag: UInt8 {
+        case enableTwoFactor = 1
+        case removeTwoFactor = 2
+        case replaceRecoveryCodes = 3
+        case tryCode = 4
+        case useRecoveryCode = 5
+        case requireTwoFactor = 6
+        case endSignIn = 7
+        case endOtherSignIns = 8
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        func put<each Field: Coded>(_ tag: Tag, _ field: repeat each Field) {
+            writer.u8(tag.rawValue)
+            repeat writer.put(each field)
+        }
+        switch self {
+        case .enableTwoFactor(let id, let factor, let hash, let replaces):
+            put(.enableTwoFactor, id, factor, hash, replaces)
+        case .removeTwoFactor(let id, let by): put(.removeTwoFactor, id, by)
+        case .replaceRecoveryCodes(let id, let hashes): put(.replaceRecoveryCodes, id, hashes)
+        case .tryCode(let id, let step): put(.tryCode, id, step)
+        case .useRecoveryCode(let id, let hash): put(.useRecoveryCode, id, hash)
+        case .requireTwoFactor(let isRequired, let by): put(.requireTwoFactor, isRequired, by)
+        case .endSignIn(let id, let hash): put(.endSignIn, id, hash)
+        case .endOtherSignIns(let id, let hash): put(.endOtherSignIns, id, hash)
+        }
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        let tag: Tag = try r.takeCase()
+        switch tag {
+        case .enableTwoFactor:
+            self = .enableTwoFactor(
+                try r.take(), try r.take(), tokenHash: try r.take(), replaces: try r.take())
+        case .removeTwoFactor: self = .removeTwoFactor(try r.take(), by: try r.take())
+        case .replaceRecoveryCodes: self = .replaceRecoveryCodes(try r.take(), try r.take())
+        case .tryCode: self = .tryCode(try r.take(), step: try r.take())
+        case .useRecoveryCode: self = .useRecoveryCode(try r.take(), try r.take())
+        case .requireTwoFactor: self = .requireTwoFactor(try r.take(), by: try r.take())
+        case .endSignIn: self = .endSignIn(try r.take(), tokenHash: try r.take())
+        case .endOtherSignIns: self = .endOtherSignIns(try r.take(), tokenHash: try r.take())
+        }
+    }
+}
