@@ -41,7 +41,8 @@ paths:
       summary: Sign in
       description: >-
         Checks the password and sets the sign-in cookie. The sign-in is valid on every node. It expires after 12 hours
-        without use, and after 7 days at the latest.
+        without use, and after 7 days at the latest. If the password is correct and the account uses two-factor sign-in,
+        a request without `code` fails with 403 `code_required`.
       security: []
       requestBody:
         required: true
@@ -67,6 +68,7 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '429': {$ref: '#/components/responses/TooManySignIns'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/sign-in/move:
     post:
@@ -135,6 +137,7 @@ paths:
                 properties:
                   login: {type: string}
                   name: {type: string}
+                  hasTwoFactor: {type: boolean, description: Present and true if using the link needs a `code`.}
         '400': {$ref: '#/components/responses/Malformed'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '410': {$ref: '#/components/responses/InvalidLink'}
@@ -163,6 +166,7 @@ paths:
               properties:
                 token: {type: string, description: The part of the link after the last slash.}
                 password: {type: string, description: '8 to 1,024 bytes.'}
+                code: {$ref: '#/components/schemas/Code'}
       responses:
         '200':
           description: The password is set and the agent is signed in.
@@ -205,6 +209,298 @@ paths:
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/sign-ins:
+    get:
+      operationId: listSignIns
+      tags: [signing in]
+      summary: List the current agent's sign-ins
+      description: >-
+        An account has at most 32 sign-ins. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Things'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of sign-ins, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignIns'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: endOtherSignIns
+      tags: [signing in]
+      summary: End all other sign-ins
+      description: >-
+        Ends the account's sign-ins except the one that makes the request, and closes their consoles. Requires feature
+        level 3. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The other sign-ins have ended.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/sign-ins/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: endSignIn
+      tags: [signing in]
+      summary: End a sign-in
+      description: >-
+        Ends one of the account's sign-ins and closes its consoles on every node. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The sign-in has ended.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/two-factor:
+    get:
+      operationId: ownTwoFactor
+      tags: [signing in]
+      summary: Retrieve the current agent's two-factor status
+      description: >-
+        Requires feature level 3. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The status.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TwoFactorStatus'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: enableTwoFactor
+      tags: [signing in]
+      summary: Turn on two-factor sign-in
+      description: >-
+        Enrols an authenticator app, or replaces the current one, and ends the account's other sign-ins. Requires
+        feature level 3. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Enrolment'}}}
+      responses:
+        '200':
+          description: Two-factor sign-in is on.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RecoveryCodes'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/two-factor/secret:
+    post:
+      operationId: newTwoFactorSecret
+      tags: [signing in]
+      summary: Generate a two-factor secret
+      description: >-
+        Returns a random secret for `POST /api/v1/me/two-factor`. Nothing is stored. Requires feature level 3. Not
+        available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The secret.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TwoFactorSecret'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/two-factor/disable:
+    post:
+      operationId: disableTwoFactor
+      tags: [signing in]
+      summary: Turn off two-factor sign-in
+      description: >-
+        Fails with `two_factor_required` while it is required. Requires feature level 3. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Confirmation'}}}
+      responses:
+        '204':
+          description: Two-factor sign-in is off.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/recovery-codes:
+    post:
+      operationId: newRecoveryCodes
+      tags: [signing in]
+      summary: Replace the recovery codes
+      description: >-
+        The earlier codes stop working. Requires feature level 3. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Confirmation'}}}
+      responses:
+        '200':
+          description: The new codes.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RecoveryCodes'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TooManySignIns'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/two-factor:
+    get:
+      operationId: twoFactorPolicy
+      tags: [administration]
+      summary: Retrieve the two-factor policy
+      description: >-
+        Requires an administrator and feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The policy.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TwoFactorPolicy'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: setTwoFactorPolicy
+      tags: [administration]
+      summary: Require two-factor sign-in, or make it optional
+      description: >-
+        While it is required, a sign-in of an account without it gets `enrolment_required`, except from the operations
+        that enrol and sign out, and its WebSockets are closed with code 4403. API tokens are not affected. Requires an
+        administrator and feature level 3. To require it, the caller's account must have it.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TwoFactorPolicyChange'}}}
+      responses:
+        '200':
+          description: The policy.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TwoFactorPolicy'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/agents/{id}/two-factor:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: resetTwoFactor
+      tags: [administration]
+      summary: Reset another account's second factor
+      description: >-
+        Removes the account's second factor, if it has one, and then ends its sign-ins. Requires an administrator and
+        feature level 3.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The account has no second factor.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
@@ -3493,6 +3789,8 @@ components:
       description: >-
         The caller lacks a permission (`forbidden`), the API token is not allowed to make this request (`needs_scope`),
         the session is assigned to another agent (`owned`), or the request came from another site (`cross_site`).
+        Two-factor sign-in adds `enrolment_required`, `code_required`, `wrong_code`, `secret_unreadable`,
+        `current_password_required` and `wrong_current_password`.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotFound:
       description: The resource does not exist or is not visible to the caller (`not_found`).
@@ -3501,7 +3799,7 @@ components:
       description: >-
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
-        `foreign_webhook`).
+        `foreign_webhook`, `not_enrolled`, `two_factor_required`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -3539,7 +3837,7 @@ components:
       description: The account has reached a per-account limit (`account_limit`). See docs/reference/limits.md.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TooManySignIns:
-      description: There were too many failed sign-ins (`too_many_sign_ins`). Try again in a minute.
+      description: There were too many failed sign-ins (`too_many_sign_ins`) or wrong codes (`too_many_codes`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Storage:
       description: The node cannot read its database (`storage`). Try another node.
@@ -3590,10 +3888,13 @@ components:
             - account_limit
             - already_exists
             - behind
+            - code_required
             - confirm_text
             - cross_site
+            - current_password_required
             - disk_full
             - disks_full
+            - enrolment_required
             - file_too_large
             - forbidden
             - foreign_webhook
@@ -3612,6 +3913,7 @@ components:
             - needs_scope
             - no_candidate
             - no_quorum
+            - not_enrolled
             - not_found
             - not_head
             - not_json
@@ -3627,17 +3929,22 @@ components:
             - repairing
             - reports_building
             - search_fails
+            - secret_unreadable
             - storage
             - stretch_too_long
             - target_too_long
             - telegram
             - text_blocked
             - too_large
+            - too_many_codes
             - too_many_sign_ins
+            - two_factor_required
             - unknown_outcome
             - upgrade_required
             - version_conflict
             - version_missing
+            - wrong_code
+            - wrong_current_password
             - wrong_password
             - wrong_state
         detail: {type: string, description: A human-readable explanation of what failed.}
@@ -3653,6 +3960,7 @@ components:
           type: integer
           minimum: 0
           description: The current version of the resource. Present for `version_conflict`.
+        retryAfter: {type: integer, description: The seconds to wait. Present for `too_many_codes`.}
         changedBy:
           $ref: '#/components/schemas/Named'
           description: >-
@@ -3760,7 +4068,82 @@ components:
     SignIn:
       type: object
       required: [login, password]
-      properties: {login: {type: string}, password: {type: string}}
+      properties: {login: {type: string}, password: {type: string}, code: {$ref: '#/components/schemas/Code'}}
+    Code:
+      type: string
+      description: >-
+        A code from the authenticator app, or a recovery code, for an account with two-factor sign-in. Each works once.
+    SignIns:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items:
+          type: array
+          items:
+            type: object
+            required: [id, current, createdAt, expiresAt, userAgent, address]
+            properties:
+              id: {$ref: '#/components/schemas/ID'}
+              current: {type: boolean, description: Whether this sign-in made the request.}
+              createdAt: {$ref: '#/components/schemas/Time'}
+              expiresAt:
+                $ref: '#/components/schemas/Time'
+                description: An open console of the account extends it, up to 7 days after `createdAt`.
+              userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created below feature level 3.}
+              address: {type: [string, 'null'], description: The IP address at sign-in. Null like `userAgent`.}
+        next: {$ref: '#/components/schemas/Next'}
+    TwoFactorStatus:
+      type: object
+      required: [enabled, required, recoveryCodesLeft]
+      properties:
+        enabled: {type: boolean}
+        required: {type: boolean}
+        recoveryCodesLeft: {type: integer, minimum: 0}
+    TwoFactorSecret:
+      type: object
+      required: [secret, uri, qr]
+      properties:
+        secret: {type: string, description: 160 bits in Base32.}
+        uri: {type: string, description: The `otpauth://` URI for authenticator apps.}
+        qr:
+          type: array
+          description: The rows of the URI's QR code, without a margin. `1` is a dark module.
+          items: {type: string, pattern: '^[01]+$'}
+    Enrolment:
+      type: object
+      required: [password, secret, code]
+      properties:
+        password: {type: string}
+        secret: {type: string, description: 160 bits in Base32.}
+        code: {type: string, description: The current code for `secret`.}
+        currentCode:
+          $ref: '#/components/schemas/Code'
+          description: Needed to replace an authenticator app if the sign-in is more than 5 minutes old.
+    Confirmation:
+      type: object
+      required: [password]
+      properties:
+        password: {type: string}
+        code:
+          $ref: '#/components/schemas/Code'
+          description: Needed if the sign-in is more than 5 minutes old.
+    RecoveryCodes:
+      type: object
+      required: [recoveryCodes]
+      properties:
+        recoveryCodes: {type: array, items: {type: string}, description: They cannot be retrieved again.}
+    TwoFactorPolicyChange:
+      type: object
+      required: [required]
+      properties:
+        required: {type: boolean}
+    TwoFactorPolicy:
+      type: object
+      required: [required, notEnrolled]
+      properties:
+        required: {type: boolean}
+        notEnrolled: {type: integer, minimum: 0, description: The number of active accounts without a second factor.}
     Reply:
       type: object
       required: [text]
@@ -5248,6 +5631,9 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 100, description: 'The display name, 1 to 100 bytes.'}
         password: {type: string, minLength: 8, maxLength: 1024, description: 'The password, 8 to 1,024 bytes.'}
+        currentPassword:
+          type: string
+          description: Checked when an account changes its own password, and required if it uses two-factor sign-in.
         isAdmin: {type: boolean}
         isActive:
           type: boolean
@@ -5287,6 +5673,7 @@ components:
         name: {type: string}
         isAdmin: {type: boolean}
         isActive: {type: boolean}
+        hasTwoFactor: {type: boolean, description: Whether the account uses two-factor sign-in. Only for administrators.}
         hasChosenPassword:
           type: boolean
           description: False while the account waits for a one-time link to be used, or has the password that `serve` printed.
@@ -5754,6 +6141,8 @@ components:
         act:
           type: string
           enum: [createdAgent, changedAgent, forcedOffline, createdProject, changedProject, changedMembers,
+            enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
+            endedSignIns,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]

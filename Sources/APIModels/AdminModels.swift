@@ -171,6 +171,8 @@ extension API {
         package var login: String?
         package var name: String?
         package var password: String?
+        /// Checked when an account changes its own password.
+        package var currentPassword: String?
         package var isAdmin: Bool?
         package var isActive: Bool?
         package var openLimit: Int?
@@ -183,6 +185,7 @@ extension API {
             [
                 ("isActive", isActive == false), ("openLimit", openLimit != nil),
                 ("newPerMinute", newPerMinute != nil), ("handOver", handOver != nil),
+                ("currentPassword", currentPassword != nil),
             ].filter { $0.1 }.map { $0.0 }
         }
 

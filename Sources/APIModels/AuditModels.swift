@@ -78,6 +78,11 @@ extension API.AuditView.Subject {
         case .createdAgent, .changedAgent, .forcedOffline:
             kind = "agent"
             known = state.agent(AgentID(number))?.name.string
+        case .enabledTwoFactor, .removedTwoFactor, .replacedRecoveryCodes, .usedRecoveryCode,
+            .endedSignIns:
+            kind = "agent"
+            known = state.agent(AgentID(number))?.name.string
+        case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedModeration:
             kind = "project"
@@ -118,6 +123,12 @@ extension AuditLine.Act {
         case .createdAgent: "createdAgent"
         case .changedAgent: "changedAgent"
         case .forcedOffline: "forcedOffline"
+        case .enabledTwoFactor: "enabledTwoFactor"
+        case .removedTwoFactor: "removedTwoFactor"
+        case .replacedRecoveryCodes: "replacedRecoveryCodes"
+        case .usedRecoveryCode: "usedRecoveryCode"
+        case .changedTwoFactorPolicy: "changedTwoFactorPolicy"
+        case .endedSignIns: "endedSignIns"
         case .createdProject: "createdProject"
         case .changedProject: "changedProject"
         case .changedMembers: "changedMembers"

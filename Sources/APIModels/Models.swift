@@ -27,6 +27,8 @@ package enum API {
         var isAdmin: Bool
         var isActive: Bool
         var hasChosenPassword: Bool
+        /// Only administrators see it.
+        var hasTwoFactor: Bool?
         var away: Bool
         var presence: String
         var openSessions: Int
@@ -272,6 +274,8 @@ package enum API {
     package struct SignIn: Decodable {
         package var login: String
         package var password: String
+        /// A code of the authenticator app, or a recovery code.
+        package var code: String?
     }
     /// `POST .../reply`; a remark and a note have the text alone.
     package struct Reply: Decodable {

@@ -20,6 +20,8 @@ package struct Problem: Error, Encodable {
     /// Who changed a setting that is not as the request saw it, and when.
     package var changedBy: API.Named?
     package var changedAt: String?
+    /// The seconds until a request can succeed, if that is known.
+    package var retryAfter: Int64?
 
     package init(_ status: Int, _ code: String, _ title: String, detail: String, hint: String) {
         self.status = status
@@ -33,7 +35,9 @@ package struct Problem: Error, Encodable {
     package var response: HTTPResponse {
         var response = HTTPResponse(
             status: status, contentType: "application/problem+json", body: JSON.encode(self))
-        if status == 503 || status == 429 { response.headers.append("Retry-After", "1") }
+        if status == 503 || status == 429 {
+            response.headers.append("Retry-After", "\(retryAfter ?? 1)")
+        }
         if status == 401 { response.headers.append("WWW-Authenticate", challenge) }
         return response
     }

@@ -28,6 +28,10 @@ public struct AdminCommand {
         "export": "export [--to FILE]",
         "import": "import FILE [--dry-run]",
         "password": "password reset LOGIN [--new-password-file FILE]",
+        "two-factor":
+            "two-factor status | enable | disable | recovery-codes | policy | require | "
+            + "make-optional | reset AGENT",
+        "sign-in": "sign-in list | end ID | end-others",
     ]
     /// The options beside those of `AdminSettings`.
     public static let options: Set<String> = [
@@ -69,6 +73,8 @@ public struct AdminCommand {
         case "hook": try hook(words)
         case "session": try session(words)
         case "customer": try customer(words)
+        case "two-factor": try twoFactor(words)
+        case "sign-in": try signIn(words)
         case "decision": try decision(words)
         case "checkup" where words.count == 1: try checkup(words[0])
         case "whatif" where !words.isEmpty: try whatIf(words)

@@ -10,6 +10,8 @@ struct AdminFailure: Error, CustomStringConvertible {
     var code: Int32
     /// A node's own words, without the request; nil for other failures.
     var reason: String?
+    /// The API's error code; nil for other failures.
+    var errorCode: String?
 
     /// A failure in these words.
     init(_ description: String, code: Int32) {
@@ -27,6 +29,7 @@ struct AdminFailure: Error, CustomStringConvertible {
             ? "\(words[0]): \(words[1]) \(words[2])" : "HTTP status \(response.status)"
         self.init("\(request): \(said)\(name)", code: AdminFailure.code(of: response.status))
         reason = said + name
+        errorCode = problem?["code"]?.string
     }
 
     /// The exit code for a status.

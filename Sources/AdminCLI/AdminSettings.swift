@@ -15,7 +15,7 @@ public struct AdminSettings: Sendable {
 
     /// The options that every command with a node takes.
     public static let options: Set<String> = [
-        "url", "token-file", "login", "password-file", "ca-file", "token", "password",
+        "url", "token-file", "login", "password-file", "ca-file", "token", "password", "otp",
     ]
 
     /// A node's public URL, without a final slash.
@@ -26,6 +26,8 @@ public struct AdminSettings: Sendable {
     private(set) var otherPassword: String?
     /// A PEM file with authorities to trust beside the system's.
     let caFile: String?
+    /// A two-factor code. It works once, so it may be on the command line.
+    let code: String?
 
     /// Reads options and environment; throws a problem that names what is missing.
     public init(
@@ -44,6 +46,7 @@ public struct AdminSettings: Sendable {
         }
         self.url = url
         caFile = options["ca-file"] ?? environment["ROUNDHOUSE_CA_FILE"]
+        code = options["otp"] ?? environment["ROUNDHOUSE_OTP"]
         let login = options["login"] ?? environment["ROUNDHOUSE_LOGIN"]
         if let file = options["token-file"] {
             identity = try AdminSettings.token(AdminSettings.firstLine(of: file), from: file)

@@ -183,10 +183,13 @@ package struct LevelRequest: Codable {
 package struct PasswordRequest: Codable {
     package var login: String
     package var passwordHash: String
+    /// Whether the account's second factor is removed too.
+    package var resetTwoFactor: Bool?
 
-    package init(login: String, passwordHash: String) {
+    package init(login: String, passwordHash: String, resetTwoFactor: Bool? = nil) {
         self.login = login
         self.passwordHash = passwordHash
+        self.resetTwoFactor = resetTwoFactor
     }
 }
 
@@ -194,11 +197,14 @@ package struct PasswordRequest: Codable {
 package struct PasswordAnswer: Codable {
     package var login: String
     package var isAdmin: Bool
+    /// Whether the account still has a second factor; absent in release 0.1.0.
+    package var hasTwoFactor: Bool?
     package var index: UInt64
 
-    package init(login: String, isAdmin: Bool, index: UInt64) {
+    package init(login: String, isAdmin: Bool, hasTwoFactor: Bool, index: UInt64) {
         self.login = login
         self.isAdmin = isAdmin
+        self.hasTwoFactor = hasTwoFactor
         self.index = index
     }
 }

@@ -70,16 +70,16 @@ extension APIServer {
         routes.add(method, pattern) { [unowned self] exchange, parts in
             whenNewEnough(exchange, about: parts.first) { [unowned self] result in
                 if case .failure(let problem) = result { return refuse(exchange, problem) }
-                guard let caller = caller(exchange) else { return refuse(exchange, .notSignedIn) }
-                guard caller.mayAsk(method, pattern) else { return refuse(exchange, .needsScope) }
-                let call = APICall(server: self, exchange: exchange, caller: caller, parts: parts)
                 do throws(Problem) {
+                    let caller = try authorizedCaller(exchange, method, pattern)
+                    let call = APICall(
+                        server: self, exchange: exchange, caller: caller, parts: parts)
                     if method != .get { try refuseCrossSite(exchange, takes: type) }
                     try call.hold(quotas.requests)
                     exchange.charge(to: .account(caller.agent))
                     try body(self, call)
                 } catch {
-                    call.respond(error)
+                    refuse(exchange, error)
                 }
             }
         }
@@ -164,8 +164,11 @@ extension APIServer {
         }
         whenCallerIsCertain(exchange) { [self] result in
             if case .failure(let problem) = result { return refuse(exchange, problem) }
-            guard let caller = caller(exchange) else { return refuse(exchange, .notSignedIn) }
-            openLive(exchange, for: caller)
+            do throws(Problem) {
+                openLive(exchange, for: try authorizedCaller(exchange, .get, "/api/v1/live"))
+            } catch {
+                refuse(exchange, error)
+            }
         }
     }
 

@@ -58,15 +58,16 @@ extension Program {
 
     static func resetPassword(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(
-            words, options: ["config", "operations", "new-password-file"], flags: [])
+            words, options: ["config", "operations", "new-password-file"],
+            flags: ["reset-two-factor"])
         guard arguments.words.count == 1 else {
             throw Arguments.Problem(
                 description: "usage: roundhouse reset-password LOGIN --config FILE "
-                    + "[--new-password-file FILE]")
+                    + "[--new-password-file FILE] [--reset-two-factor]")
         }
         return try PasswordReset.run(
             arguments.words[0], passwordFile: arguments.options["new-password-file"],
-            try command(arguments))
+            resetTwoFactor: arguments.flags.contains("reset-two-factor"), try command(arguments))
     }
 
     static func join(_ words: ArraySlice<String>) throws -> Int32 {

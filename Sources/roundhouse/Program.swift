@@ -33,7 +33,7 @@ enum Program {
                                               last resort after quorum is permanently lost: make
                                               this node the only member; a dry run unless forced
         roundhouse project|agent|link|hook|session|customer|decision|
-                   checkup|whatif|export|import|password ...
+                   checkup|whatif|export|import|password|two-factor|sign-in ...
                    [--url URL] [--token-file FILE | --login NAME] [--json]
                                               administer through any node's API; all but export
                                               print their usage when run without arguments

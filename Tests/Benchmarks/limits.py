@@ -20,7 +20,14 @@ from driver.configuration import make_cluster
 from driver.processes import Cluster
 from driver.standin import StandIn
 from driver.waiting import free_ports
-from limit_cases import administration, intake, operations, reports, sessions  # noqa: F401
+from limit_cases import (  # noqa: F401
+    administration,
+    intake,
+    operations,
+    reports,
+    sessions,
+    two_factor,
+)
 from limit_cases.meter import MEMORY_CAP_MIB, Meter
 from limit_cases.operation import CASES, Operation, described, uncovered
 from limit_cases.world import World

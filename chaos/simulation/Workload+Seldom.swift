@@ -11,7 +11,7 @@ extension Workload {
     func seldom(_ project: ProjectID) throws {
         switch cluster.chance.number(0...9) {
         case 0: try reopen(project)
-        case 1: try signOutOrMove()
+        case 1: try cluster.chance.happens(permille: 500) ? signOutOrMove() : secure()
         case 2: try style()
         case 3: try judge(project)
         case 4, 5: try changeMessage()

@@ -34,7 +34,7 @@ final class Workload {
     private(set) var acknowledged = 0
     private var broken: Violation?
     /// What clients were told and must not have been.
-    private(set) var violation: Violation? {
+    var violation: Violation? {
         get { broken ?? keyed.violation }
         set { broken = newValue }
     }
@@ -50,6 +50,7 @@ final class Workload {
     private var signedIn = 0
     private var unlimited = 0
     private var hasMembers = false
+    var twoFactor = TwoFactorRecord()
     /// Requests with keys.
     let keyed: KeyedRequests
     private let agentCount: Int
@@ -109,7 +110,9 @@ final class Workload {
     func signIn(_ place: Int) -> Command {
         .signIn(
             agents[place], tokenHash: Array(repeating: UInt8(33 + place), count: 32),
-            idleMilliseconds: 1 << 40, absoluteMilliseconds: 1 << 40)
+            idleMilliseconds: 1 << 40, absoluteMilliseconds: 1 << 40,
+            details: twoFactor.enrolling.contains(agents[place])
+                ? SignInDetails(network: 1, hasSecondFactor: true) : nil)
     }
 
     /// What is still missing before the desk works, and what to do once it is there.

@@ -27,7 +27,10 @@ extension RoutingState {
         API.AgentDetail(
             id: "\(agent.id)", login: agent.login.string, name: agent.name.string,
             isAdmin: agent.isAdmin, isActive: agent.isActive,
-            hasChosenPassword: agent.hasChosenPassword, away: agent.isAway,
+            hasChosenPassword: agent.hasChosenPassword,
+            hasTwoFactor: self.agent(viewer)?.isAdmin == true
+                ? twoFactor(of: agent.id) != nil : nil,
+            away: agent.isAway,
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
             openSessions: openCount(of: agent.id, seenBy: viewer), openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),

@@ -135,9 +135,12 @@ extension AdminCommand {
     func resetPassword(of login: String) throws {
         let agent = try find(login, in: "/api/v1/agents", by: ["login"])
         let (password, isMade) = try newPassword()
+        var body: [JSONValue.Member] = [.init("password", .text(Text(password)))]
+        if client.hasSentCode, let current = client.password {
+            body.append(.init("currentPassword", .text(Text(current))))
+        }
         let changed = try client.send(
-            .put, "/api/v1/agents/\(agent["id"]?.string ?? "")",
-            ["password": .text(Text(password))])
+            .put, "/api/v1/agents/\(agent["id"]?.string ?? "")", .object(body))
         tellPassword("password of \(login) changed", isMade ? password : nil, changed)
     }
 

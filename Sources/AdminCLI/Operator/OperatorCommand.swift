@@ -20,7 +20,7 @@ public struct OperatorCommand {
         /// Log time is set to the time of a majority's wall clocks.
         case syncClock
         /// An account has another password, of which only the hash is sent.
-        case resetPassword(login: String, hash: String)
+        case resetPassword(login: String, hash: String, resetTwoFactor: Bool)
     }
     /// Between two looks while waiting for a new member's vote, in microseconds.
     private static let look: UInt32 = 200_000
@@ -163,10 +163,13 @@ public struct OperatorCommand {
         case .transfer(let node): ("/transfer", JSON.encode(TransferRequest(to: node)))
         case .raiseLevel(let level): ("/level", JSON.encode(LevelRequest(to: level)))
         case .syncClock: ("/clock", [])
-        case .resetPassword(let login, let hash):
+        case .resetPassword(let login, let hash, let resetTwoFactor):
             (
                 "/password",
-                JSON.encode(PasswordRequest(login: login, passwordHash: hash))
+                JSON.encode(
+                    PasswordRequest(
+                        login: login, passwordHash: hash,
+                        resetTwoFactor: resetTwoFactor ? true : nil))
             )
         }
     }
@@ -190,6 +193,9 @@ public struct OperatorCommand {
         {
             let kind = done.isAdmin ? "administrator" : "agent"
             print("password of \(kind) \(done.login) changed; the account is signed out")
+            if done.hasTwoFactor == true {
+                print("signing in still needs a two-factor code; --reset-two-factor turns that off")
+            }
             return 0
         }
         if answer.status == 200,

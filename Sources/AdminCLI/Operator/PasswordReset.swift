@@ -8,7 +8,7 @@ import Wire
 public enum PasswordReset {
     /// Resets it; one that is made here is told when it counts. Gives the exit code.
     public static func run(
-        _ login: String, passwordFile: String?, _ command: OperatorCommand
+        _ login: String, passwordFile: String?, resetTwoFactor: Bool, _ command: OperatorCommand
     ) throws -> Int32 {
         let password =
             try passwordFile.map { (file) throws(Arguments.Problem) in
@@ -19,7 +19,8 @@ public enum PasswordReset {
                 description: "the password must be 8 to \(Agreed.maxPasswordBytes) bytes long")
         }
         let hash = Scrypt().hash(password: Array(password.utf8))
-        let code = try command.run(.resetPassword(login: login, hash: hash))
+        let code = try command.run(
+            .resetPassword(login: login, hash: hash, resetTwoFactor: resetTwoFactor))
         if code == 0, passwordFile == nil { print("new password: \(password)") }
         return code
     }

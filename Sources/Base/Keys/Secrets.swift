@@ -47,6 +47,7 @@ package struct Secrets: Sendable {
         case botToken = "bot token"
         case webhookSecret = "webhook secret"
         case hookSecret = "hook secret"
+        case twoFactorSecret = "two-factor secret"
     }
 
     /// Encrypts a secret before it enters the log.

@@ -27,7 +27,7 @@ let isSigningOut = false;
 let notifications = null;
 
 guardComposition();
-whenSignedOut(() => leave(t('signin.expired')));
+whenSignedOut((mustEnrol) => leave(t('signin.expired'), mustEnrol));
 addEventListener('signedout', () => leave(t('signin.ended')));
 addEventListener('hashchange', route);
 addEventListener('hashchange', () => PASSWORD_LINK.test(location.hash) && location.reload());
@@ -43,8 +43,16 @@ async function start(isFresh = false, luggage = readLuggage()) {
     } catch (problem) {
         const onDone = () => start(true, luggage);
         if (problem.status === 401) return openSignIn(page, { onDone });
-        openSignIn(page, { onDone, problem, retry: () => start(false, luggage) });
+        const fail = (reason) => openSignIn(page,
+            { onDone, problem: reason, retry: () => start(false, luggage) });
+        if (problem.code === 'enrolment_required') await enrol(onDone).catch(fail);
+        else fail(problem);
     }
+}
+
+async function enrol(onDone) {
+    const { openEnrolment } = await import('./admin/security/enrolment.js');
+    await openEnrolment(page, { onDone, signOut: () => post('/sign-out').then(deleteDrafts) });
 }
 
 async function enter(luggage) {
@@ -81,7 +89,7 @@ function unpack({ talks, project = state.project, actions = [] }) {
     tell(t('outage.reconnected', { host: location.host }));
 }
 
-function leave(message) {
+function leave(message, mustEnrol = false) {
     if (!state.me) return;
     end();
     if (isSigningOut) deleteDrafts();
@@ -93,6 +101,10 @@ function leave(message) {
     clearNotices();
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
     changed();
+    if (mustEnrol) {
+        page.replaceChildren();
+        return start(true);
+    }
     openSignIn(page, {
         onDone: () => start(true), message: isSigningOut ? t('signin.signedOut') : message,
     });

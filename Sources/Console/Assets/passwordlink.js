@@ -1,10 +1,11 @@
 // The page of a one-time link, `#/welcome/<token>` or `#/invite/<token>`: choose a password.
 
 import { post } from './lib/api.js';
+import { codeField, explainCode } from './lib/code.js';
 import { field } from './lib/dialog.js';
 import { h, loadStyles } from './lib/dom.js';
 import { t } from './lib/i18n.js';
-import { explain, trouble } from './lib/notice.js';
+import { trouble } from './lib/notice.js';
 
 await loadStyles('/assets/passwordlink.css');
 
@@ -48,6 +49,7 @@ function showForm(page, kind, token, account) {
         type: 'password', required: true, minlength: 8, autocomplete: 'new-password',
     });
     const [password, repeated] = [secret(), secret()];
+    const code = account.hasTwoFactor ? codeField() : null;
     const said = h('p.said', { role: 'alert' });
     const button = h('button.primary', { type: 'submit' }, t('passwordLink.submit'));
 
@@ -61,11 +63,12 @@ function showForm(page, kind, token, account) {
         said.textContent = '';
         button.disabled = true;
         try {
-            await post('/sign-in/link', { token, password: password.value });
+            await post('/sign-in/link',
+                { token, password: password.value, code: code?.input.value });
             goTo('/');
         } catch (problem) {
             if (problem.code === 'invalid_link') showInvalid(page, kind);
-            said.textContent = explain(problem);
+            said.textContent = explainCode(problem);
             button.disabled = false;
         }
     }
@@ -76,6 +79,6 @@ function showForm(page, kind, token, account) {
         field(t('agents.login'),
             h('input', { value: account.login, readonly: true, autocomplete: 'username' })),
         field(t('agents.newPassword'), password, t('agents.passwordHint')),
-        field(t('passwordLink.repeat'), repeated), said, button);
+        field(t('passwordLink.repeat'), repeated), code?.node, said, button);
     password.focus();
 }

@@ -146,7 +146,7 @@ package final class LiveHub {
             guard let signIn = node.state.signIn(tokenHash: console.caller.tokenHash) else {
                 return true
             }
-            return signIn.expires <= node.logTime
+            return signIn.expires <= node.logTime || node.state.mustEnrol(signIn.agent)
         }
         for console in ended { endSignIn(console) }
         renew(consoles.keys.sorted().compactMap { consoles[$0] })
@@ -177,6 +177,11 @@ package final class LiveHub {
 
     private func endSignIn(_ console: LiveConsole) {
         feed.unsubscribe(console)
+        if let signIn = node.state.signIn(tokenHash: console.caller.tokenHash),
+            signIn.expires > node.logTime
+        {
+            return console.socket.close(code: 4403, reason: "two-factor sign-in required")
+        }
         pusher.send(LiveMessage.signedOut, to: console)
         console.socket.close(code: 4401, reason: "signed out")
     }

@@ -56,6 +56,8 @@ public struct SignIn: Hashable, Sendable {
     public let idleMilliseconds: Int64
     /// It ends here in any case.
     public let endsAt: LogTime
+    /// The browser or program; nil for a sign-in from before level 3.
+    public internal(set) var client: SignInClient?
 
     /// When it ends if nothing more happens.
     public var expires: LogTime {

@@ -60,6 +60,7 @@ extension Command {
             Audited(by: by, act: .changedAgent, subject: .agent(id))
         case .forceOffline(let id, let by):
             Audited(by: by, act: .forcedOffline, subject: .agent(id))
+        case .security(let command): command.audited
         case .createProject(let by, _):
             Audited(by: by, act: .createdProject, subject: .project(nil))
         case .updateProject(let id, let by, _):

@@ -39,6 +39,16 @@ extension RoutingState {
     func facts(of subject: AuditSubject, changedBy act: AuditLine.Act) -> [AuditFact] {
         var facts = Facts()
         switch subject {
+        case .agent(let id?) where act.isAboutSignIn:
+            let factor = twoFactor(of: id)
+            facts.add("twoFactor", factor != nil)
+            facts.add("authenticator", secret: factor?.sealedSecret ?? [])
+            if act == .replacedRecoveryCodes {
+                facts.add("recoveryCodes", secret: factor?.recoveryHashes.flatMap(\.utf8) ?? [])
+            }
+            factor.map { facts.add("recoveryCodesLeft", $0.recoveryHashes.count) }
+            facts.add("signIns", signIns(of: id).count)
+        case .cluster where act.isAboutSignIn: facts.add("twoFactorRequired", isTwoFactorRequired)
         case .agent(let id): id.flatMap { agent($0) }.map { add($0, to: &facts) }
         case .project(let id):
             id.flatMap { project($0) }.map { project in

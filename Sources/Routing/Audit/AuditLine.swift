@@ -11,6 +11,18 @@ public struct AuditLine: Hashable, Sendable {
         case changedAgent = 2
         /// An agent was signed out everywhere.
         case forcedOffline = 3
+        /// An account enrolled a second factor, or replaced it.
+        case enabledTwoFactor = 235
+        /// An account's second factor was turned off or reset.
+        case removedTwoFactor = 236
+        /// An account has new recovery codes.
+        case replacedRecoveryCodes = 237
+        /// An account used a recovery code.
+        case usedRecoveryCode = 238
+        /// A second factor became required, or optional.
+        case changedTwoFactorPolicy = 239
+        /// An account ended some of its own sign-ins.
+        case endedSignIns = 240
         /// A new project.
         case createdProject = 4
         /// A project's settings were changed.
@@ -210,12 +222,24 @@ struct AuditTrail: Equatable, Sendable {
     }
 }
 
+extension AuditLine.Act {
+    /// Whether a `SecurityCommand` did it.
+    var isAboutSignIn: Bool {
+        [
+            .enabledTwoFactor, .removedTwoFactor, .replacedRecoveryCodes, .usedRecoveryCode,
+            .changedTwoFactorPolicy, .endedSignIns,
+        ].contains(self)
+    }
+}
+
 extension AuditTrail.Mark {
     init(_ line: AuditLine, index: Int64) {
         self.init(index: index, at: line.at, actor: line.actor, project: line.project)
         if line.token != nil {
             kind = .throughToken
-        } else if line.act == .changedAgent, line.subject == line.actor?.rawValue {
+        } else if line.act == .changedAgent || line.act.isAboutSignIn,
+            line.subject == line.actor?.rawValue
+        {
             kind = .ownAccount
         }
     }

@@ -13,6 +13,7 @@ extension Command {
             .reviseQueued(_, let by, _, _), .replyWithFile(_, let by, _, _, _, _),
             .refuseReply(_, let by, _):
             by
+        case .security(let command): command.actor
         case .pingHook(_, let by), .passOverDelivery(_, _, let by): by
         case .through(_, let command), .ifUnchanged(_, let command): command.actor
         case .bootstrap, .createAgent, .updateAgent, .forceOffline, .createProject, .updateProject,

@@ -70,6 +70,7 @@ enum CommandTag: UInt8, CaseIterable {
     case moveSignIn = 131
     case setPreferences = 160
     case signInFromNetwork = 132
+    case security = 235
     case createAgentWithKey = 133
     case replyWithFile = 140
     case forgetFiles = 141
@@ -102,9 +103,10 @@ extension Command {
             writer.put(tag, by, login, name, hash, isAdmin)
             if let key { writer.put(key) }
         case .updateAgent(let id, let by, let change): writer.put(.updateAgent, id, by, change)
-        case .signIn(let id, let hash, let idle, let end, let network):
-            writer.put(network == nil ? .signIn : .signInFromNetwork, id, Text(hash), idle, end)
-            if let network { writer.put(network) }
+        case .signIn(let id, let hash, let idle, let end, let details):
+            writer.put(details == nil ? .signIn : .signInFromNetwork, id, Text(hash), idle, end)
+            if let details { writer.put(details) }
+        case .security(let command): writer.put(.security, command)
         case .signOut(let id, let hash): writer.put(.signOut, id, Text(hash))
         case .createProject(let by, let settings): writer.put(.createProject, by, settings)
         case .updateProject(let id, let by, let new): writer.put(.updateProject, id, by, new)
@@ -235,6 +237,7 @@ extension Command: Coded {
                 loginKey: tag == .createAgent ? nil : try UInt64(from: &r))
         case .updateAgent: self = .updateAgent(try r.take(), by: try r.take(), try r.take())
         case .signIn, .signInFromNetwork: self = try Command(signIn: tag, from: &r)
+        case .security: self = .security(try r.take())
         case .signOut: self = .signOut(try r.take(), tokenHash: try r.blob())
         case .createProject: self = .createProject(by: try r.take(), try r.take())
         case .updateProject: self = .updateProject(try r.take(), by: try r.take(), try r.take())
@@ -355,7 +358,7 @@ extension Command: Coded {
         self = .signIn(
             try r.take(), tokenHash: try r.blob(), idleMilliseconds: try r.take(),
             absoluteMilliseconds: try r.take(),
-            network: tag == .signInFromNetwork ? try UInt64(from: &r) : nil)
+            details: tag == .signInFromNetwork ? try SignInDetails(from: &r) : nil)
     }
 
     private init(fingerprintedClicksFrom r: inout ByteReader) throws(WireError) {

@@ -14,13 +14,14 @@ public enum Command: Hashable, Sendable {
         loginKey: UInt64? = nil)
     /// Changes the given fields of an agent; nil leaves a field.
     case updateAgent(AgentID, by: AgentID?, AgentChange)
-    /// A browser signed in: `tokenHash` is SHA-256 of its cookie. From level 3 on, `network` is a
-    /// keyed hash of the client's network.
+    /// A browser signed in: `tokenHash` is SHA-256 of its cookie. `details` need level 3.
     case signIn(
         AgentID, tokenHash: [UInt8], idleMilliseconds: Int64, absoluteMilliseconds: Int64,
-        network: UInt64? = nil)
+        details: SignInDetails? = nil)
     /// The browser signed out, or was signed out.
     case signOut(AgentID, tokenHash: [UInt8])
+    /// Level 3: changes a second factor, or ends some of an account's own sign-ins.
+    indirect case security(SecurityCommand)
 
     /// A new project; the outcome carries its id. `sealed` fields are encrypted by the ingress.
     case createProject(by: AgentID?, ProjectSettings)

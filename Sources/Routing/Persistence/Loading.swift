@@ -20,6 +20,7 @@ extension RoutingState {
         case .signIn:
             let signIn = try SignIn(agent: AgentID(major), id: minor, value: value)
             signIns[Text(signIn.tokenHash)] = signIn
+        case .twoFactor: twoFactors.ofAccount[AgentID(major)] = try TwoFactor(alone: value)
         case .apiToken:
             let token = try APIToken(id: APITokenID(major), value: value)
             tokens[Text(token.tokenHash)] = token
@@ -73,6 +74,7 @@ extension RoutingState {
         switch Scalar(rawValue: key) {
         case .epoch: epoch = try reader.varint()
         case .level: level = try reader.take()
+        case .twoFactorRequired: twoFactors.isRequired = try reader.bool()
         case .drainPending: isDrainPending = try reader.bool()
         case .leaving:
             for _ in 0..<(try reader.count(limit: reader.remaining)) {
@@ -179,7 +181,7 @@ extension RoutingState {
                 .presence, .request, .keyedRequest, .seenClicks, .apiToken, .note, .deskBook, .tags,
                 .waits, .webhookPoint, .nodeURL, .onlineSpan, .audit, .moderation, .hook,
                 .hookDelivery, .settingVersion, .erasure, .erasureMark, .erasureTold, .revision,
-                .preferences:
+                .preferences, .twoFactor:
                 preconditionFailure("a row that needs no placing")
             }
         }

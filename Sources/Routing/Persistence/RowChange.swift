@@ -98,6 +98,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case settingVersion = 112
     /// Console preferences: (agent).
     case preferences = 120
+    /// Second factors: (agent).
+    case twoFactor = 125
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
@@ -106,6 +108,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,
             .moderation, .audit, .hook, .erasure, .erasureMark, .erasureTold, .preferences:
             false
+        case .twoFactor: false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
             .settingVersion, .revision:
@@ -117,6 +120,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     public var isLoadedAtStart: Bool {
         switch self {
         case .history, .click, .note, .onlineSpan, .revision: false
+        case .twoFactor: true
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,

@@ -56,6 +56,7 @@ extension SignIn {
         writer.put(lastUsed)
         writer.put(idleMilliseconds)
         writer.put(endsAt)
+        if let client { writer.put(client) }
         return writer.bytes
     }
 
@@ -65,6 +66,7 @@ extension SignIn {
             id: id, agent: agent, tokenHash: try reader.blob(), at: try reader.take(),
             lastUsed: try reader.take(), idleMilliseconds: try reader.take(),
             endsAt: try reader.take())
+        if !reader.isAtEnd { client = try SignInClient(from: &reader) }
         try reader.expectEnd()
     }
 }

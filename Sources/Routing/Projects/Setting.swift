@@ -67,7 +67,7 @@ extension Command {
         // What makes a thing has nothing before it; the rest configures nothing.
         case .advance, .bootstrap, .createAgent, .signIn, .signOut, .createProject, .createPool,
             .createLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
-            .setPreferences, .reply,
+            .setPreferences, .security, .reply,
             .claim, .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen,
             .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel, .resetTime,
             .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
@@ -91,7 +91,7 @@ extension Command {
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
             .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
-            .setPreferences, .claim,
+            .setPreferences, .security, .claim,
             .transfer, .giveBack, .takeOver, .bar, .resolveHours, .complete, .reopen, .beginEpoch,
             .startSending, .finishSending, .resend, .raiseLevel, .resetTime, .forceOffline,
             .createToken, .revokeToken, .addNote, .addRemark, .setTags, .setDeskBook,

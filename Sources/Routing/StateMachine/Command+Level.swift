@@ -16,7 +16,8 @@ extension Command {
             .createToken, .revokeToken, .makeLink, .editLink:
             .second
         case .setPreferences: .third
-        case .signIn(_, _, _, _, let network): network == nil ? .first : .third
+        case .signIn(_, _, _, _, let details): details == nil ? .first : .third
+        case .security: .third
         case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first
         case .renewLeases(_, _, let leases): leases.tellHiddenTimes ? .second : .first

@@ -64,6 +64,8 @@ enum Scalar: Int64, CaseIterable, Sendable {
     case level = 4
     /// Those of `leaving` that the first level does not know.
     case leavingMore = 5
+    /// `isTwoFactorRequired`; no row means false.
+    case twoFactorRequired = 125
 }
 
 extension Leaving {
@@ -191,6 +193,9 @@ extension RoutingState {
         switch scalar {
         case .epoch: writer.varint(epoch)
         case .level: writer.put(level)
+        case .twoFactorRequired:
+            guard isTwoFactorRequired else { return nil }
+            writer.bool(true)
         case .drainPending:
             guard isDrainPending else { return nil }
             writer.bool(true)

@@ -31,6 +31,11 @@ extension RoutingState {
         for desk in desks { check(desk) }
         precondition(signIns.count == desks.reduce(0) { $0 + $1.signIns.count })
         precondition(tokens.values.allSatisfy { deskSlots[$0.agent] != nil })
+        precondition(level >= .third || twoFactors == TwoFactors())
+        for (agent, factor) in twoFactors.ofAccount {
+            precondition(deskSlots[agent] != nil && factor.isWithinLimits)
+            precondition((factor.failures == 0) == (factor.lastFailure == nil))
+        }
         precondition(connections.count == desks.reduce(0) { $0 + $1.connections.count })
         precondition(leaving == leaving.sorted())
     }

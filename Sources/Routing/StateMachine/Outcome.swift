@@ -98,6 +98,6 @@ public enum Event: Hashable, Sendable {
     case outboxChanged(OutboxID)
     /// A hook changed, or something waits for it.
     case hookChanged(HookID)
-    /// A browser was signed out.
+    /// A browser was signed out, or may now only enrol a second factor.
     case signedOut(AgentID, tokenHash: [UInt8])
 }

@@ -38,6 +38,7 @@ public struct RoutingState: Sendable {
     var started = ShardedDictionary<ClickKey, SessionID>(shards: 256)
     var seenClicks = SeenClicks()
     var signIns: [Text: SignIn] = [:]
+    var twoFactors = TwoFactors()
     /// By hash.
     var tokens: [Text: APIToken] = [:]
     var connections: [Connection.Key: Connection] = [:]
@@ -132,8 +133,9 @@ public struct RoutingState: Sendable {
         case .createAgent(let by, let login, let name, let hash, let isAdmin, let key):
             createAgent(by: by, login, name, hash, isAdmin: isAdmin, loginKey: key)
         case .updateAgent(let id, let by, let change): updateAgent(id, by: by, change)
-        case .signIn(let id, let hash, let idle, let absolute, let network):
-            signIn(id, Text(hash), idle: idle, absolute: absolute, network: network)
+        case .signIn(let id, let hash, let idle, let absolute, let details):
+            signIn(id, Text(hash), idle: idle, absolute: absolute, details: details)
+        case .security(let command): perform(security: command)
         case .signOut(let id, let hash): signOut(id, Text(hash))
         case .moveSignIn(let old, let new): moveSignIn(from: Text(old), to: Text(new))
         case .createProject(let by, let settings): createProject(by: by, settings)
@@ -234,7 +236,7 @@ extension RoutingState: Equatable {
             && a.linkSlots == b.linkSlots && a.logins == b.logins && a.codes == b.codes
             && a.sessions == b.sessions && a.latest == b.latest && a.started == b.started
             && a.seenClicks == b.seenClicks && a.signIns == b.signIns
-            && a.tokens == b.tokens
+            && a.tokens == b.tokens && a.twoFactors == b.twoFactors
             && a.connections == b.connections && a.outgoing == b.outgoing
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions

@@ -91,7 +91,7 @@ extension RoutingState {
                     id: signIn.id, agent: signIn.agent, tokenHash: signIn.tokenHash,
                     at: min(signIn.at, now.time), lastUsed: min(signIn.lastUsed, now.time),
                     idleMilliseconds: signIn.idleMilliseconds,
-                    endsAt: signIn.endsAt.adding(milliseconds: -ahead)))
+                    endsAt: signIn.endsAt.adding(milliseconds: -ahead), client: signIn.client))
         }
         if desks[desk].load.forget(after: now.time) { draft.loads.note(desk) }
         for place in desks[desk].watches.indices {

@@ -18,10 +18,11 @@ extension Command {
                 by: by, login: login.masked, name: "", passwordHash: "", isAdmin: isAdmin)
         case .updateAgent(let id, let by, let change):
             .updateAgent(id, by: by, change.forJournal)
-        case .signIn(let id, let hash, let idle, let absolute, _):
+        case .signIn(let id, let hash, let idle, let absolute, let details):
             .signIn(
                 id, tokenHash: hash.maskedHash, idleMilliseconds: idle,
-                absoluteMilliseconds: absolute)
+                absoluteMilliseconds: absolute, details: details?.forJournal)
+        case .security(let command): command.forJournal
         case .moveSignIn(let old, let new):
             .moveSignIn(from: old.maskedHash, to: new.maskedHash)
         case .signOut(let id, let hash): .signOut(id, tokenHash: hash.maskedHash)

@@ -100,7 +100,7 @@ extension Command {
         case .advance, .bootstrap, .createAgent, .updateAgent, .signIn, .signOut, .createProject,
             .updateProject, .setMembers, .createPool, .updatePool, .removePool, .createLink,
             .updateLink, .update, .clicks, .renewLeases, .closeConnections, .setAway,
-            .setPreferences, .bar,
+            .setPreferences, .security, .bar,
             .resolveHours, .beginEpoch, .startSending, .finishSending, .resend, .raiseLevel,
             .resetTime, .forceOffline, .createToken, .revokeToken, .addNote, .addRemark, .setTags,
             .setDeskBook, .setModeration, .moderatedReply, .formattedReply, .answer, .revise,

@@ -14,6 +14,7 @@ public struct JournalBase: Sendable {
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .deskBook, .waits, .settingVersion, .erasure:
             true
+        case .twoFactor: true
         }
     }
     /// A completed session is kept for as long as a message opens it again, and so long at least.
@@ -56,6 +57,7 @@ public struct JournalBase: Sendable {
                 at: known.at, lastUsed: known.lastUsed,
                 idleMilliseconds: known.idleMilliseconds, endsAt: known.endsAt
             ).encoded()
+        case .twoFactor: return TwoFactor.forJournal.encodedAlone()
         case .session: return try take(Session(id: SessionID(major), value: value))
         case .link:
             var link = try Link(id: LinkID(major), value: value)

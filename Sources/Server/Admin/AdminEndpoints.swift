@@ -254,10 +254,14 @@ extension APIServer {
                     + "times per minute. Nothing was changed.",
                 hint: "Wait a minute and try again.")
         }
-        hashPassword(password, call) { hash in
-            change.passwordHash = hash
-            send(change)
+        let proceed = { [self] in
+            hashPassword(password, call) { hash in
+                change.passwordHash = hash
+                send(change)
+            }
         }
+        guard isCounted else { return proceed() }
+        authorizePasswordChange(current: body.currentPassword, call, proceed)
     }
 
     /// Signs an agent out everywhere.

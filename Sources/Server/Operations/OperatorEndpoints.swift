@@ -134,12 +134,20 @@ extension APIServer {
         log.info("password reset requested by an operator", ["login": .text(body.login)])
         var change = AgentChange()
         change.passwordHash = Text(body.passwordHash)
-        node.submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in
+        let respond = { [self] (answer: Answer) in
             finish(exchange, answer) { index, _ in
                 JSON.encode(
                     PasswordAnswer(
-                        login: agent.login.string, isAdmin: agent.isAdmin, index: index))
+                        login: agent.login.string, isAdmin: agent.isAdmin,
+                        hasTwoFactor: state.twoFactor(of: agent.id) != nil, index: index))
             }
+        }
+        node.submit(.updateAgent(agent.id, by: nil, change)) { [self] answer in
+            // The password changes first, so that the old one never suffices by itself.
+            guard case .applied(_, .done) = answer, body.resetTwoFactor == true,
+                state.twoFactor(of: agent.id) != nil
+            else { return respond(answer) }
+            node.submit(.security(.removeTwoFactor(agent.id, by: nil)), completion: respond)
         }
     }
 

@@ -42,8 +42,7 @@ extension APIServer {
         whenNewEnough(body.head, about: segments[3]) { [self] result in
             do throws(Problem) {
                 try result.get()
-                guard let caller = caller(body.head) else { throw .notSignedIn }
-                guard caller.mayAsk(.post, APIServer.uploadPattern) else { throw .needsScope }
+                let caller = try authorizedCaller(body.head, .post, APIServer.uploadPattern)
                 try refuseCrossSite(body.head, takes: .anything)
                 let call = APICall(
                     server: self, exchange: body.head, caller: caller, parts: [segments[3]])

@@ -67,7 +67,7 @@ class Office:
             "sessions": self.sessions, "projects": [self.desk.id],
             "agents": list(self.desk.ids.values()), "outbox": ["1", "2", "3"],
             "links": [self.desk.seeded.links[0]["id"]], "tokens": self.tokens,
-            "pools": self.pools, "hooks": self.hooks,
+            "pools": self.pools, "hooks": self.hooks, "me": ["1"],
         }[path.split("/")[3]]
 
     def make_sensible(self, case):

@@ -181,7 +181,7 @@ def test_the_documented_commands_are_those_of_the_program():
         if command in actual and command != "version":
             actual[command].update(subcommands)
     usages = source("AdminCLI/AdminCommand.swift").split("let usages")[1].split("\n    ]")[0]
-    for command, text in re.findall(r'^ {8}"(\w+)":(.*?",)$', usages, re.MULTILINE | re.DOTALL):
+    for command, text in re.findall(r'(?ms)^ {8}"([\w-]+)":(.*?",)$', usages):
         actual[command] = set(command_words(text)) - {command}
     assert documented == actual
     assert set(actual) <= set(command_words(usage))

@@ -224,7 +224,7 @@ import Wire
         ]
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [
-            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey,
+            .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey, .security,
         ]
         let inTable = Set(Self.kinds.map(\.tag))
         #expect(others.isDisjoint(with: inTable))
@@ -233,9 +233,11 @@ import Wire
             var writer = ByteWriter()
             command.encode(into: &writer)
             let tag = CommandTag(rawValue: writer.bytes[0])!
+            if case .security(.tryCode) = command { continue }
             #expect((command.audited == nil) == others.contains(tag), "\(tag)")
         }
-        #expect(Set(Self.kinds.map(\.act)).union([.raisedLevel]) == Set(AuditLine.Act.allCases))
+        let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
+        #expect(Set(Self.kinds.map(\.act)).union([.raisedLevel]) == Set(acts))
     }
 
     @Test func `The first administrator and the level have no account behind them`() {

@@ -97,7 +97,8 @@ import Wire
         func signIn(from network: UInt64) -> Command {
             .signIn(
                 ana, tokenHash: Array(repeating: UInt8(network), count: 32),
-                idleMilliseconds: 1_000, absoluteMilliseconds: 9_000, network: network)
+                idleMilliseconds: 1_000, absoluteMilliseconds: 9_000,
+                details: SignInDetails(network: network))
         }
         #expect(world.apply(signIn(from: 20)) == .refused(.needsLevel(.third)))
         #expect(world.applied.rows.isEmpty)

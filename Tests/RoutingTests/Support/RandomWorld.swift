@@ -92,6 +92,7 @@ struct RandomWorld {
             .setPreferences(
                 dice.pick(agents),
                 [AccountPreference(name: "theme", value: dice.once(in: 2) ? "dark" : "")])
+        case 55 where isNewest: security()
         case 20: .setAway(dice.pick(agents), dice.once(in: 4))
         case 21...25: .renewLeases(node: 1, incarnation: 11, randomLeases())
         case 26:
@@ -247,7 +248,9 @@ struct RandomWorld {
     private func signIn(_ agent: AgentID) -> Command {
         .signIn(
             agent, tokenHash: world.cookie(agent), idleMilliseconds: 200_000,
-            absoluteMilliseconds: 900_000)
+            absoluteMilliseconds: 900_000,
+            details: world.state.twoFactor(of: agent) == nil || world.index % 4 == 0
+                ? nil : SignInDetails(network: 0, hasSecondFactor: true))
     }
 
     /// A browser signs out, or goes on at another address.

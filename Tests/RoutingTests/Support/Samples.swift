@@ -98,7 +98,7 @@ enum Samples {
             + frontDoor + moderation + throughTokens + hooks + conditional + privacy + formatted
             + files + unreachable + whole + seen + [
                 createAgentWithKey, signInFromNetwork, .resetTime,
-            ] + intake + [preferences]
+            ] + intake + [preferences] + security
     }
 
     private static let createAgentWithKey = Command.createAgent(
@@ -115,7 +115,20 @@ enum Samples {
 
     private static let signInFromNetwork = Command.signIn(
         AgentID(2), tokenHash: [9, 8, 7], idleMilliseconds: 1000, absoluteMilliseconds: 2000,
-        network: 5)
+        details: SignInDetails(
+            network: 5, client: SignInClient(userAgent: "a", address: "b"), hasSecondFactor: true))
+
+    private static let security: [Command] = {
+        let ana = AgentID(2)
+        let factor = TwoFactor(sealedSecret: [9], recoveryHashes: ["a"], step: 3)
+        let commands: [SecurityCommand] = [
+            .enableTwoFactor(ana, factor, tokenHash: "b", replaces: true),
+            .removeTwoFactor(ana, by: nil), .replaceRecoveryCodes(ana, ["a"]),
+            .tryCode(ana, step: 3), .useRecoveryCode(ana, "a"), .requireTwoFactor(true, by: ana),
+            .endSignIn(ana, tokenHash: "b"), .endOtherSignIns(ana, tokenHash: "b"),
+        ]
+        return commands.map { .security($0) }
+    }()
 
     private static var unreachable: [Command] {
         [.chatNotFound, .notAllowed].map { why in

@@ -4,6 +4,7 @@ import { listAll, matching, statusOf } from './agents/accounts.js';
 import { actionsFor, edit } from './agents/actions.js';
 import { invite } from './agents/invite.js';
 import { again, empty, pageHead, parameter, pill, setParameters } from './page.js';
+import { policyCard, twoFactorMark } from './security/policy.js';
 import { field, select } from '../lib/dialog.js';
 import { face, h, icon, loadStyles, reconcile, setText } from '../lib/dom.js';
 import { duration, number } from '../lib/format.js';
@@ -104,7 +105,7 @@ export async function openAgents(page) {
                 t('agents.invite'))),
         h('div.filters.agents-filters', field(t('agents.search'), search),
             field(t('common.status'), status), count),
-        box, nothing, more, menu);
+        box, nothing, more, policyCard(), menu);
     // A lost connection has its own banner, and the next reload catches up.
     const timer = setInterval(() => document.hidden || load().catch(() => {}), REFRESH);
     return () => clearInterval(timer);
@@ -134,7 +135,7 @@ function head() {
 function viewOf(agent, projects) {
     const { id, name, login, isAdmin, openSessions, openLimit, newPerMinute } = agent;
     return {
-        id, name, login, isAdmin, status: statusOf(agent),
+        id, name, login, isAdmin, status: statusOf(agent), hasTwoFactor: agent.hasTwoFactor,
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),
@@ -146,7 +147,8 @@ function row(view, { onEdit, onMore }) {
     const { name } = view;
     const login = view.isAdmin ? t('agents.adminLogin', { login: view.login }) : view.login;
     return h('tr',
-        h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login)))),
+        h('td', h('div.agents-who', face(name, view.id), h('div', name, h('p.hint', login),
+            view.hasTwoFactor && twoFactorMark()))),
         h('td', pill(...view.status)),
         h('td.agents-wide', view.projects || h('span.hint', t('agents.noProject'))),
         [view.open, view.rate, view.online].map((text) => h('td.numeric.agents-wide', text)),

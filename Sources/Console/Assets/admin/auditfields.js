@@ -34,7 +34,7 @@ function hours(value) {
 /** How to show the values of a field. The values of other fields are text that users wrote. */
 const FORMATS = new Map([
     [word, ['isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
-        'claim', 'open', 'addresses', 'holiday', 'closure']],
+        'claim', 'open', 'addresses', 'holiday', 'closure', 'twoFactor', 'twoFactorRequired']],
     [seconds, ['assignOffline', 'hiddenGraceSeconds', 'reopenSeconds', 'firstReplySeconds',
         'goneSeconds', 'autoCompleteSeconds', 'untilSeconds']],
     [moment, ['ends', 'expires']],

@@ -54,7 +54,7 @@ export function hasSeen(index) {
     seen = Math.max(seen, index);
 }
 
-/** Names who is told when the node no longer knows the browser. */
+/** Names who is told when the sign-in has ended, or (with true) may only enrol a second factor. */
 export function whenSignedOut(callback) {
     onSignedOut = callback;
 }
@@ -94,6 +94,7 @@ export async function call(method, path, body, { timeout = 20_000, etag, key } =
         // A node that can't get there in time may still be read, and the next call has no demand.
         if (data?.code === 'behind') seen = 0;
         if (response.status === 401 && !path.startsWith('/sign-in')) onSignedOut();
+        if (data?.code === 'enrolment_required') onSignedOut(true);
         throw new Problem(response.status, data ?? {});
     }
     return { data, index: Number(response.headers.get('Roundhouse-Index') ?? data?.index ?? 0) };

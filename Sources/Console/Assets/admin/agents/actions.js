@@ -1,6 +1,7 @@
 // What an administrator can do with an account. Each action calls `done` after a change.
 
 import { passwordInput, showNewLink } from './invite.js';
+import { twoFactorActions } from '../security/policy.js';
 import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -113,11 +114,13 @@ function deactivate(agent, done, agents) {
 /** The further actions that apply to an account, as [name, function (agent, done, all agents)]. */
 export function actionsFor(agent) {
     const password = [t('agents.password.action'), setPassword];
+    // Only the Account page asks for the current password.
+    if (isOwn(agent) && agent.hasTwoFactor) password[1] = () => location.assign('#/admin/account');
     if (isOwn(agent)) return [password];
     if (!agent.isActive) return [[t('agents.activate.action'), activate]];
     return [
         [agent.hasChosenPassword ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
-        password,
+        password, ...twoFactorActions(agent),
         [t('agents.signOut.action'), signOut],
         [t('agents.deactivate.action'), deactivate],
     ];
