@@ -32,6 +32,8 @@ package enum API {
         var isActive: Bool
         var status: String
         var hasChosenPassword: Bool
+        /// Only administrators see it.
+        var hasTwoFactor: Bool?
         var away: Bool
         var presence: String
         var openSessions: Int
@@ -280,6 +282,8 @@ package enum API {
     package struct SignIn: Decodable {
         package var login: String
         package var password: String
+        /// A code of the authenticator app, or a recovery code.
+        package var code: String?
     }
     /// `POST .../reply`; a remark and a note have the text alone.
     package struct Reply: Decodable {

@@ -22,7 +22,7 @@ public struct OperatorCommand {
         /// The new key in the key file becomes the active one.
         case rotateKey
         /// An account has another password, of which only the hash is sent.
-        case resetPassword(login: String, hash: String)
+        case resetPassword(login: String, hash: String, resetTwoFactor: Bool)
     }
     /// Between two looks while waiting for a new member's vote, in microseconds.
     private static let look: UInt32 = 200_000
@@ -180,10 +180,13 @@ public struct OperatorCommand {
                 JSON.encode(
                     KeyRotationRequest(fingerprints: keys.map { Hex.string($0.fingerprint) }))
             )
-        case .resetPassword(let login, let hash):
+        case .resetPassword(let login, let hash, let resetTwoFactor):
             (
                 "/password",
-                JSON.encode(PasswordRequest(login: login, passwordHash: hash))
+                JSON.encode(
+                    PasswordRequest(
+                        login: login, passwordHash: hash,
+                        resetTwoFactor: resetTwoFactor ? true : nil))
             )
         }
     }
@@ -218,6 +221,9 @@ public struct OperatorCommand {
         {
             let kind = done.isAdmin ? "administrator" : "agent"
             print("password of \(kind) \(done.login) changed; the account is signed out")
+            if done.hasTwoFactor == true {
+                print("signing in still needs a two-factor code; --reset-two-factor turns that off")
+            }
             return 0
         }
         if answer.status == 200,

@@ -15,6 +15,7 @@ extension Command {
             by
         case .setLifecycle(_, let by, _, _): by
         case .expireSessions, .purgeHistories: nil
+        case .security(let command): command.actor
         case .pingHook(_, let by), .passOverDelivery(_, _, let by): by
         case .through(_, let command), .ifUnchanged(_, let command): command.actor
         case .bootstrap, .createAgent, .updateAgent, .forceOffline, .createProject, .updateProject,

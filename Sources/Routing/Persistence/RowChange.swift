@@ -104,6 +104,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case tombstone = 121
     /// The log index of the last entry that deleted history items: (1).
     case purgeMark = 122
+    /// Second factors: (agent).
+    case twoFactor = 125
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
@@ -114,6 +116,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
             .keyRotation:
             false
         case .tombstone, .purgeMark: false
+        case .twoFactor: false
         case .signIn, .history, .click, .cursor, .seenUpdates, .presence, .request, .customer,
             .seenClicks, .keyedRequest, .replyWatch, .note, .onlineSpan, .hookDelivery,
             .settingVersion, .revision:
@@ -127,6 +130,7 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
         case .history, .click, .note, .onlineSpan, .revision: false
         case .purgeMark: false
         case .tombstone: true
+        case .twoFactor: true
         case .scalar, .project, .agent, .signIn, .session, .link, .cursor, .seenUpdates, .outbox,
             .presence, .request, .customer, .load, .seenClicks, .keyedRequest, .pool, .replyWatch,
             .goneWatch, .openTimes, .apiToken, .deskBook, .tags, .waits, .webhookPoint, .nodeURL,

@@ -21,7 +21,8 @@ extension Command {
         case .setPreferences: .third
         case .setLifecycle: .third
         case .expireSessions, .purgeHistories: .third
-        case .signIn(_, _, _, _, let network): network == nil ? .first : .third
+        case .signIn(_, _, _, _, let details): details == nil ? .first : .third
+        case .security: .third
         case .createAgent(_, _, _, _, _, let key): key == nil ? .first : .third
         case .clicks(let clicks): clicks.haveFingerprints ? .second : .first
         case .renewLeases(_, _, let leases): leases.tellHiddenTimes ? .second : .first

@@ -226,7 +226,7 @@ import Wire
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [
             .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey, .rotateKey,
-            .setLifecycle,
+            .setLifecycle, .security,
         ]
         let inTable = Set(Self.kinds.map(\.tag))
         #expect(others.isDisjoint(with: inTable))
@@ -235,10 +235,12 @@ import Wire
             var writer = ByteWriter()
             command.encode(into: &writer)
             let tag = CommandTag(rawValue: writer.bytes[0])!
+            if case .security(.tryCode) = command { continue }
             #expect((command.audited == nil) == others.contains(tag), "\(tag)")
         }
-        let acts = AuditLine.Act.ofLifecycle.union([.raisedLevel, .rotatedKey]).union(Self.kinds.map(\.act))
-        #expect(acts == Set(AuditLine.Act.allCases))
+        let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
+        let tested = AuditLine.Act.ofLifecycle.union([.raisedLevel, .rotatedKey]).union(Self.kinds.map(\.act))
+        #expect(tested == Set(acts))
     }
 
     @Test func `The first administrator and the level have no account behind them`() {

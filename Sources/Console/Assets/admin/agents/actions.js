@@ -2,6 +2,7 @@
 
 import { passwordInput, showNewLink } from './invite.js';
 import { confirmDeletion } from '../lifecycle.js';
+import { twoFactorActions } from '../security/policy.js';
 import { post, put } from '../../lib/api.js';
 import { ask, field, formDialog, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
@@ -114,6 +115,8 @@ function deactivate(agent, done, agents) {
 /** The further actions that apply to an account, as [name, function (agent, done, all agents)]. */
 export function actionsFor(agent) {
     const password = [t('agents.password.action'), setPassword];
+    // Only the Account page asks for the current password.
+    if (isOwn(agent) && agent.hasTwoFactor) password[1] = () => location.assign('#/admin/account');
     if (isOwn(agent)) return [password];
     if (!agent.isActive) {
         return [[t('agents.activate.action'), activate],
@@ -121,7 +124,7 @@ export function actionsFor(agent) {
     }
     return [
         [agent.hasChosenPassword ? t('agents.reset.action') : t('agents.reset.newLink'), newLink],
-        password,
+        password, ...twoFactorActions(agent),
         [t('agents.signOut.action'), signOut],
         [t('agents.deactivate.action'), deactivate],
     ];
