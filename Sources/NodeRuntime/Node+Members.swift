@@ -72,7 +72,7 @@ final class Joining {
     static let pause: Duration = .seconds(1)
 
     private unowned let node: Node
-    private var said = ""
+    private var said: [HostPort: String] = [:]
 
     init(node: Node) { self.node = node }
 
@@ -96,10 +96,11 @@ final class Joining {
 
     private func heard(
         _ result: Result<(node: NodeID, news: [UInt8]), PeerLinks.Failure>,
-        from address: SocketAddress
+        from address: HostPort
     ) {
         guard !node.isStopping, node.peers.reachable.isEmpty else { return }
         let own = node.configuration.node
+        func say(_ text: String) { report(text, from: address) }
         switch result {
         case .failure(let failure): say("\(address): \(failure)")
         case .success(let answer):
@@ -116,10 +117,9 @@ final class Joining {
         }
     }
 
-    /// Says how joining stands, once until it changes.
-    private func say(_ text: String) {
-        guard said != text else { return }
-        said = text
+    /// Says how joining stands, once for each address until it changes.
+    private func report(_ text: String, from address: HostPort) {
+        guard said.updateValue(text, forKey: address) != text else { return }
         node.log.info("joining", ["state": .text(text)])
     }
 }

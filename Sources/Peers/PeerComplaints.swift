@@ -51,6 +51,10 @@ final class PeerComplaints {
             return "the other node closed the connection during the TLS handshake; check that it "
                 + "also has `peer.tls` set"
         }
+        if case .notPermitted(let host) = error {
+            return "\(host) is not a loopback address; peer connections over a network require "
+                + "`peer.tls`"
+        }
         guard case .tls(let failure) = error else { return error.description }
         switch failure.kind {
         case .protocolError:

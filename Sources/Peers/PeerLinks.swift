@@ -48,6 +48,7 @@ package final class PeerLinks {
     private let loop: EventLoop
     private let ownIdentity: PeerLink.Identity
     private let certificates: PeerCertificates?
+    private let dialer: PeerDialer
     /// What is wrong with connections, as the log says it.
     let complaints: PeerComplaints
     private let log: Log
@@ -60,6 +61,8 @@ package final class PeerLinks {
     /// Nodes that are being dialled, or will be after a wait.
     private var dialling: Set<NodeID> = []
     private var waits: [NodeID: Duration] = [:]
+    /// Failed connections to each node, which select the next of its addresses.
+    private var failures: [NodeID: Int] = [:]
     private var listener: Listener?
     /// Since when there is no link, or when that was asked about last.
     private var lonelySince: Int64?
@@ -73,6 +76,7 @@ package final class PeerLinks {
         madeAt = loop.now
         ownIdentity = identity
         self.certificates = certificates
+        dialer = PeerDialer(loop: loop, certificates: certificates)
         self.log = log
         complaints = PeerComplaints(log: log)
         // Also where nobody can dial: what this node dials must hear that it lives.
@@ -116,6 +120,7 @@ package final class PeerLinks {
     /// those that are members no more, after they had time to hear of it.
     package func follow(_ plan: PeerPlan) {
         let gone = self.plan.members.filter { !plan.members.contains($0) }
+        if plan.addresses != self.plan.addresses { failures = [:] }
         self.plan = plan
         if !gone.isEmpty {
             _ = loop.schedule(after: Raft.Limits().farewell) { [weak self] in
@@ -158,6 +163,7 @@ package final class PeerLinks {
     package func close(afterFlush: Bool = false) {
         isClosing = true
         listener?.close()
+        dialer.releaseResolvers()
         for node in open.keys.sorted() {
             if afterFlush { open[node]?.finish() } else { open[node]?.close() }
         }
@@ -171,9 +177,19 @@ package final class PeerLinks {
         attempt(node)
     }
 
+    /// The wait before a fallback keeps both ends from dialling at once, again and again.
+    private func shouldDial(_ node: NodeID) -> Bool {
+        plan.dials.contains(node)
+            || plan.fallbackDials.contains(node)
+                && loop.now - downSince(node) >= PeerLinks.loneliness
+    }
+
+    private func address(of node: NodeID) -> HostPort? {
+        plan.addresses[node].map { $0[failures[node, default: 0] % $0.count] }
+    }
+
     private func attempt(_ node: NodeID) {
-        guard !isClosing, open[node] == nil, plan.dials.contains(node),
-            let address = plan.addresses[node]
+        guard !isClosing, open[node] == nil, shouldDial(node), let address = address(of: node)
         else {
             dialling.remove(node)
             return
@@ -186,6 +202,7 @@ package final class PeerLinks {
                 adopt(link, dialled: node)
             case .failure(let error):
                 complain(about: node, PeerComplaints.words(for: error))
+                failures[node, default: 0] += 1
                 attemptLater(node)
             }
         }
@@ -198,23 +215,16 @@ package final class PeerLinks {
     }
 
     private func connect(
-        to address: SocketAddress, _ peer: String,
+        to address: HostPort, _ peer: String,
         _ whenDone: @escaping (Result<Connection, TransportError>) -> Void
     ) {
-        let completion = { [weak self] (result: Result<Connection, TransportError>) in
+        dialer.connect(to: address, peer: peer) { [weak self] result in
             // What was dialled before the end must not become a link after it.
             guard let self, !isClosing else {
                 if case .success(let connection) = result { connection.close(afterFlush: false) }
                 return
             }
             whenDone(result)
-        }
-        if let certificates {
-            loop.connect(
-                to: address, as: certificates.context, peer: peer, timeout: PeerLinks.patience,
-                completion: completion)
-        } else {
-            loop.connect(to: address, timeout: PeerLinks.patience, completion: completion)
         }
     }
 
@@ -234,7 +244,9 @@ package final class PeerLinks {
         others[ObjectIdentifier(link)] = link
         link.onOpen = { [unowned self] link, node in
             switch link.purpose {
-            case .messages: opened(link, node)
+            case .messages:
+                if let dialled { dialling.remove(dialled) }
+                opened(link, node)
             case .snapshot: tookSnapshotLink(link, node)
             // The welcome said everything.
             case .introduction: link.finish()
@@ -245,7 +257,14 @@ package final class PeerLinks {
         link.onOutdated = { [unowned self] in onOutdated?($0) }
         link.onClosed = { [unowned self] link, node, reason in
             closed(link, node, reason)
-            if let dialled { isClosing ? () : attemptLater(dialled) }
+            guard !isClosing else { return }
+            if let node {
+                // The other end may have dialled this link, see `PeerPlan.fallbackDials`.
+                if shouldDial(node), dialling.insert(node).inserted { attemptLater(node) }
+            } else if let dialled {
+                failures[dialled, default: 0] += 1
+                attemptLater(dialled)
+            }
         }
     }
 
@@ -290,6 +309,7 @@ package final class PeerLinks {
             guard let self, !isClosing else { return }
             for node in open.keys.sorted() { open[node]?.ping() }
             for link in Array(others.values) { link.ping() }
+            for node in plan.fallbackDials { dial(node) }
             askWhenLonely()
             schedulePing()
         }
@@ -306,7 +326,7 @@ package final class PeerLinks {
         }
         lonelySince = loop.now
         for node in plan.members where !plan.dials.contains(node) {
-            guard let address = plan.addresses[node] else { continue }
+            guard let address = plan.addresses[node]?.first else { continue }
             // A removal is told through `onRemoved`; a member dials us by itself.
             askIntroduction(at: address) { _ in }
         }
@@ -325,18 +345,21 @@ package final class PeerLinks {
     package func openSnapshotLink(
         to node: NodeID, completion: @escaping (Result<PeerLink, Failure>) -> Void
     ) {
-        guard !isClosing, let address = plan.addresses[node] else {
+        guard !isClosing, let address = address(of: node) else {
             return loop.later { completion(.failure(.init(description: "no such peer"))) }
         }
         openLink(to: address, "node \(node)", .dials(node, .snapshot)) { [unowned self] result in
             completion(result)
-            if case .success(let link) = result { keepUntilClosed(link) }
+            switch result {
+            case .success(let link): keepUntilClosed(link)
+            case .failure: failures[node, default: 0] += 1
+            }
         }
     }
 
     /// Asks whoever is at an address who the members are; gives the node and its answer.
     package func askIntroduction(
-        at address: SocketAddress,
+        at address: HostPort,
         completion: @escaping (Result<(node: NodeID, news: [UInt8]), Failure>) -> Void
     ) {
         openLink(to: address, "the node at \(address)", .dials(nil, .introduction)) {
@@ -352,7 +375,7 @@ package final class PeerLinks {
     }
 
     private func openLink(
-        to address: SocketAddress, _ peer: String, _ side: PeerLink.Side,
+        to address: HostPort, _ peer: String, _ side: PeerLink.Side,
         _ completion: @escaping (Result<PeerLink, Failure>) -> Void
     ) {
         connect(to: address, peer) { [unowned self] result in

@@ -11,10 +11,13 @@ public struct Configuration: Hashable, Sendable {
         public var id: NodeID
         /// Opaque to Raft.
         public var bytes: [UInt8]
+        /// Whether `MembershipChange.update` set it, so that older records of it are stale.
+        public var isUpdated: Bool
         /// An address of these parts.
-        public init(id: NodeID, bytes: [UInt8]) {
+        public init(id: NodeID, bytes: [UInt8], isUpdated: Bool = false) {
             self.id = id
             self.bytes = bytes
+            self.isUpdated = isUpdated
         }
     }
     /// Members at most, voters and learners together.
@@ -49,6 +52,10 @@ public struct Configuration: Hashable, Sendable {
     public func contains(_ id: NodeID) -> Bool { voters.contains(id) || learners.contains(id) }
     /// Where a member is reached, if that is known here.
     public func address(of id: NodeID) -> [UInt8]? { addresses.first { $0.id == id }?.bytes }
+    /// Whether a member's address was set by `MembershipChange.update`.
+    public func hasUpdatedAddress(_ id: NodeID) -> Bool {
+        addresses.contains { $0.id == id && $0.isUpdated }
+    }
     /// Whether a node was a member before or could have been, and is none now: since ids ascend
     /// and are never given twice, it never will be one again.
     public func excludes(_ id: NodeID) -> Bool { id <= highestUsed && !contains(id) }
@@ -57,11 +64,14 @@ public struct Configuration: Hashable, Sendable {
 /// The bytes of a configuration, in log entries and in marks.
 extension Configuration {
     private static let version: UInt8 = 1
+    /// Adds `isUpdated` to each address. Written only if one is set: 0.1.0 cannot read it.
+    private static let versionWithUpdates: UInt8 = 2
 
     /// The bytes of this configuration.
     public var encoded: [UInt8] {
         var writer = ByteWriter(capacity: 128)
-        writer.u8(Self.version)
+        let hasUpdates = addresses.contains(where: \.isUpdated)
+        writer.u8(hasUpdates ? Self.versionWithUpdates : Self.version)
         for members in [voters, learners] {
             writer.varint(UInt64(members.count))
             for member in members { writer.varint(member.rawValue) }
@@ -70,6 +80,7 @@ extension Configuration {
         for address in addresses {
             writer.varint(address.id.rawValue)
             writer.blob(address.bytes)
+            if hasUpdates { writer.bool(address.isUpdated) }
         }
         writer.varint(highestUsed.rawValue)
         return writer.bytes
@@ -79,14 +90,16 @@ extension Configuration {
     public init?(encoded bytes: [UInt8]) {
         var reader = ByteReader(bytes)
         do throws(WireError) {
-            guard try reader.u8() == Self.version else { return nil }
+            let version = try reader.u8()
+            guard version == Self.version || version == Self.versionWithUpdates else { return nil }
             let voters = try Self.members(&reader)
             let learners = try Self.members(&reader)
             var addresses: [Address] = []
             for _ in 0..<(try reader.count(limit: Self.maxMembers)) {
                 let id = NodeID(try reader.varint())
-                addresses.append(
-                    Address(id: id, bytes: try reader.blob(limit: Self.maxAddressBytes)))
+                var address = Address(id: id, bytes: try reader.blob(limit: Self.maxAddressBytes))
+                if version == Self.versionWithUpdates { address.isUpdated = try reader.bool() }
+                addresses.append(address)
             }
             let highest = NodeID(try reader.varint())
             try reader.expectEnd()

@@ -3,6 +3,8 @@ public enum MembershipChange: Hashable, Sendable {
     /// A new member, as a learner at first; the leader itself promotes it near the tip. Its id is
     /// above all that were ever used.
     case add(NodeID, address: [UInt8])
+    /// A member has a new address. Voters and quorums stay as they are.
+    case update(NodeID, address: [UInt8])
     /// A member goes, for good; the leader may be it.
     case remove(NodeID)
 
@@ -10,6 +12,8 @@ public enum MembershipChange: Hashable, Sendable {
     public func isDone(in configuration: Configuration) -> Bool {
         switch self {
         case .add(let id, let address): configuration.address(of: id) == address
+        case .update(let id, let address):
+            configuration.addresses.contains(.init(id: id, bytes: address, isUpdated: true))
         case .remove(let id): configuration.excludes(id)
         }
     }
@@ -52,6 +56,12 @@ extension Configuration {
             next.learners.append(id)
             next.addresses.append(Address(id: id, bytes: address))
             next.highestUsed = id
+        case .update(let id, let address):
+            guard contains(id) else { throw .unknownMember }
+            guard (1...Self.maxAddressBytes).contains(address.count) else { throw .badAddress }
+            next.addresses.removeAll { $0.id == id }
+            next.addresses.append(Address(id: id, bytes: address, isUpdated: true))
+            next.addresses.sort { $0.id < $1.id }
         case .remove(let id):
             guard contains(id) else { throw .unknownMember }
             guard voters != [id] else { throw .lastVoter }

@@ -38,6 +38,9 @@ final class OSThread: @unchecked Sendable {
 
     /// Waits for its end; once.
     func join() { pthread_join(thread, nil) }
+
+    /// Lets the system free the thread when it ends; in place of `join`.
+    func detach() { pthread_detach(thread) }
 }
 
 /// A bounded queue of work between threads, waited on with a condition variable.

@@ -1,6 +1,5 @@
 /// Names to addresses on threads of its own, with a cache. Loop's thread only.
 public final class Resolver {
-    private static let threadCount = 2
     private static let maxWaiting = 256
     private static let maxCached = 1024
     /// How long a failed look-up is believed.
@@ -25,21 +24,24 @@ public final class Resolver {
     private let lookUpName: @Sendable (String) -> Result<[SocketAddress], TransportError>
     private var cache: [String: Cached] = [:]
     private var waiters: [String: [Waiter]] = [:]
+    private var timeouts: [String: LoopTimer] = [:]
     /// Look-ups on a thread; one may outlive the patience of its waiters.
     private var inFlight: Set<String> = []
 
     /// Look-ups of `loop`.
     public convenience init(
-        loop: EventLoop, timeToLive: Duration = .seconds(60), timeout: Duration = .seconds(5)
+        loop: EventLoop, timeToLive: Duration = .seconds(60), timeout: Duration = .seconds(5),
+        threads: Int = 2
     ) throws(TransportError) {
-        try self.init(loop: loop, timeToLive: timeToLive, timeout: timeout) { host in
+        try self.init(loop: loop, timeToLive: timeToLive, timeout: timeout, threads: threads) {
+            host in
             Result { () throws(TransportError) in try Transport.lookUp(host, 0) }
         }
     }
 
     /// With another source of addresses than the system, for tests.
     init(
-        loop: EventLoop, timeToLive: Duration, timeout: Duration,
+        loop: EventLoop, timeToLive: Duration, timeout: Duration, threads: Int = 2,
         lookUpName: @escaping @Sendable (String) -> Result<[SocketAddress], TransportError>
     ) throws(TransportError) {
         self.loop = loop
@@ -47,7 +49,7 @@ public final class Resolver {
         self.timeout = timeout
         self.lookUpName = lookUpName
         self.pool = try WorkerPool(
-            name: "resolver", threads: Self.threadCount, queueLimit: Self.maxWaiting)
+            name: "resolver", threads: threads, queueLimit: Self.maxWaiting)
     }
 
     /// The addresses of `host`, told on a later turn. Literals need no look-up; concurrent
@@ -71,7 +73,7 @@ public final class Resolver {
         }
         waiters[host, default: []].append(Waiter(port: port, completion: completion))
         if waiters[host]?.count == 1 {
-            loop.schedule(after: timeout) { [weak self] in
+            timeouts[host] = loop.schedule(after: timeout) { [weak self] in
                 // Later waiters of the same name share the fate of the first: the name is slow.
                 self?.tell(host, .failure(.timedOut(what: "looking up \(host)")))
             }
@@ -103,6 +105,7 @@ public final class Resolver {
     }
 
     private func tell(_ host: String, _ outcome: Outcome) {
+        timeouts.removeValue(forKey: host)?.cancel()
         guard let told = waiters.removeValue(forKey: host) else { return }
         for waiter in told {
             waiter.completion(outcome.map { $0.map { $0.withPort(waiter.port) } })

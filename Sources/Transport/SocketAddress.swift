@@ -166,6 +166,12 @@ public struct SocketAddress: Hashable, Sendable, CustomStringConvertible {
         return isIPv6 ? all + withUnsafeBytes(of: words.1) { Array($0) } : Array(all.prefix(4))
     }
 
+    /// The address as one number, for masking.
+    var number: UInt128 {
+        guard isIPv6 else { return UInt128(UInt32(bigEndian: UInt32(words.0))) }
+        return UInt128(UInt64(bigEndian: words.0)) << 64 | UInt128(UInt64(bigEndian: words.1))
+    }
+
     /// The address as text, without the port.
     public var ip: String {
         var buffer = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))

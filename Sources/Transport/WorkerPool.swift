@@ -19,7 +19,10 @@ public final class WorkerPool: Sendable {
         }
     }
 
-    deinit { queue.close() }
+    deinit {
+        queue.close()
+        threads.withLock { for thread in $0 { thread.detach() } }
+    }
 
     /// How much work waits for a thread.
     public var waitingCount: Int { queue.count }

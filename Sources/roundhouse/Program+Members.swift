@@ -20,10 +20,13 @@ extension Program {
             let code = try command.run(.add(node: node, peer: words[2]))
             guard code == 0, arguments.flags.contains("wait") else { return code }
             return command.waitForVote(of: node, seconds: waitSeconds)
+        case ("update", 3):
+            return try command.run(.update(node: try number(words[1]), peer: words[2]))
         case ("remove", 2): return try command.run(.remove(node: try number(words[1])))
         default:
             throw arguments.misuse(
-                "members list | add N ADDRESS | remove N", subcommands: ["list", "add", "remove"])
+                "members list | add N ADDRESS | update N ADDRESS | remove N",
+                subcommands: ["list", "add", "update", "remove"])
         }
     }
 
@@ -70,35 +73,34 @@ extension Program {
     }
 
     static func join(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config"], flags: [])
-        guard let file = arguments.options["config"], !arguments.words.isEmpty else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse join --config FILE PEER_ADDRESS...")
-        }
+        let arguments = try Arguments(words, options: nodeOptions, flags: [])
         Allocator.tune()
-        let configuration = try NodeConfiguration.read(file).joining(arguments.words)
-        return try Roundhouse.serve(
-            configuration, configurationFile: file, makeDelegate: APIServer.init)
+        var source = source(file: arguments.options["config"], options: arguments.options)
+        let usage = Arguments.Problem(
+            description: "usage: roundhouse join [--config FILE] PEER_ADDRESS...")
+        guard !source.isEmpty else { throw usage }
+        if !arguments.words.isEmpty {
+            source.set("join", arguments.words.joined(separator: ","), origin: "PEER_ADDRESS")
+        }
+        let configuration = try source.read()
+        guard !configuration.join.isEmpty else { throw usage }
+        return try Roundhouse.serve(configuration, source: source, makeDelegate: APIServer.init)
     }
 
     static func recover(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config"], flags: ["force-new-cluster"])
-        guard let file = arguments.options["config"], arguments.words.isEmpty else {
+        guard arguments.words.isEmpty else {
             throw Arguments.Problem(
                 description: "usage: roundhouse recover --config FILE [--force-new-cluster]")
         }
         return try ForcedRecovery.run(
-            try NodeConfiguration.read(file),
+            try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"))
     }
 
     private static func command(_ arguments: Arguments) throws -> OperatorCommand {
-        guard let file = arguments.options["config"] else {
-            throw Arguments.Problem(
-                description: "--config FILE is required; its cluster key authenticates the request")
-        }
-        return try OperatorCommand(
-            try NodeConfiguration.read(file), operations: arguments.options["operations"])
+        try OperatorCommand(
+            try configuration(arguments), operations: arguments.options["operations"])
     }
 
     private static func number(_ word: String) throws -> UInt64 {

@@ -1,12 +1,23 @@
+import Base
 import HTTP
 import Transport
 
 /// One request to a node's operations listener, for the command line. Blocks until it is over.
 struct OperationsClient {
     /// Where the listener is.
-    let address: SocketAddress
+    let target: HostPort
     /// How long an answer may take.
     let patience: Duration
+
+    init(address: String, patience: Duration) throws(ConfigurationError) {
+        guard let target = HostPort(address.unpadded) else {
+            throw ConfigurationError(
+                file: address, path: "",
+                detail: "is not a valid address; use HOST:PORT, such as 127.0.0.1:9080")
+        }
+        self.target = target
+        self.patience = patience
+    }
 
     /// Why there is no answer, in words.
     struct Failure: Error, CustomStringConvertible {
@@ -22,14 +33,33 @@ struct OperationsClient {
         init(_ failure: Failure) { result = .failure(failure) }
     }
 
-    /// Sends a request and waits for its answer.
+    /// Sends a request to the first of the host's addresses that connects, and waits for its
+    /// answer.
     func exchange(_ request: HTTPRequest) throws -> HTTPResponse {
+        let addresses: [SocketAddress]
+        do {
+            addresses = try target.resolve()
+        } catch {
+            throw Failure(description: "\(error)", wasSent: false)
+        }
+        for address in addresses.dropLast() {
+            do {
+                return try exchange(request, at: address)
+            } catch let failure as Failure where !failure.wasSent {
+                continue
+            }
+        }
+        return try exchange(request, at: addresses[addresses.count - 1])
+    }
+
+    private func exchange(_ request: HTTPRequest, at address: SocketAddress) throws -> HTTPResponse
+    {
         let loop = try EventLoop()
         defer { loop.shutDown() }
         let outcome = Outcome(
             Failure(description: "\(address): no response within \(patience)", wasSent: true))
         let timer = loop.schedule(after: patience) { loop.stop() }
-        loop.connect(to: address, timeout: patience) { [address] result in
+        loop.connect(to: address, timeout: patience / 2) { result in
             switch result {
             case .failure(let error):
                 outcome.result = .failure(Failure(description: "\(error)", wasSent: false))

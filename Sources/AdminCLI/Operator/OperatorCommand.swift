@@ -11,6 +11,8 @@ public struct OperatorCommand {
     public enum Request {
         /// A node becomes a member, a learner at first, where it is reached by the others.
         case add(node: UInt64, peer: String)
+        /// A member has a new peer address.
+        case update(node: UInt64, peer: String)
         /// A member goes, for good.
         case remove(node: UInt64)
         /// This member leads from now on; nil: the one that is furthest.
@@ -34,14 +36,9 @@ public struct OperatorCommand {
         _ configuration: NodeConfiguration, operations: String?
     ) throws(ConfigurationError) {
         self.configuration = configuration
-        let text = operations ?? "\(configuration.operationsListen)"
-        guard let address = SocketAddress(text) else {
-            throw ConfigurationError(
-                file: text, path: "",
-                detail: "is not a valid address; use IP:PORT, such as 127.0.0.1:9080")
-        }
-        host = text
-        client = OperationsClient(address: address, patience: .seconds(15))
+        client = try OperationsClient(
+            address: operations ?? "\(configuration.operationsListen)", patience: .seconds(15))
+        host = "\(client.target)"
     }
 
     /// Carries the request out; gives the exit code: 0 done, 69 not reached, 75 refused or not
@@ -108,6 +105,11 @@ public struct OperatorCommand {
                 ]
                 print(cells.joined())
             }
+            if let next = view.nextNode {
+                // Not on standard output, where scripts count rows. A failure loses only a hint.
+                try? FileHandle.standardError.write(
+                    contentsOf: Data("next unused node ID: \(next)\n".utf8))
+            }
             if !view.isMembershipCommitted {
                 print("the latest membership change is not committed yet")
             }
@@ -159,6 +161,8 @@ public struct OperatorCommand {
         switch request {
         case .add(let node, let peer):
             ("/members", JSON.encode(MembersRequest(add: .init(node: node, peer: peer))))
+        case .update(let node, let peer):
+            ("/members", JSON.encode(MembersRequest(update: .init(node: node, peer: peer))))
         case .remove(let node): ("/members", JSON.encode(MembersRequest(remove: node)))
         case .transfer(let node): ("/transfer", JSON.encode(TransferRequest(to: node)))
         case .raiseLevel(let level): ("/level", JSON.encode(LevelRequest(to: level)))
@@ -197,6 +201,7 @@ public struct OperatorCommand {
         {
             switch request {
             case .add: print("node \(done.node) added; it becomes a voter when it has caught up")
+            case .update(_, let peer): print("node \(done.node) now has the address \(peer)")
             case .remove: print("node \(done.node) removed; its ID cannot be reused")
             case .transfer: print("node \(done.node) is the leader")
             case .raiseLevel, .syncClock, .resetPassword:

@@ -1,7 +1,6 @@
 import Base
 import Foundation
 import HTTP
-import Transport
 import Wire
 
 /// `roundhouse status`: asks nodes for `/status` and prints a table or JSON lines.
@@ -17,17 +16,8 @@ public enum StatusReport {
 
     /// Asks every address; 0 when all answered and agree on a leader, 69 otherwise.
     public static func run(addresses: [String], asJSON: Bool) throws -> Int32 {
-        let loop = try EventLoop()
-        var rows: [Row] = []
-        for text in addresses {
-            guard let address = SocketAddress(text) else {
-                throw ConfigurationError(
-                    file: text, path: "",
-                    detail: "is not a valid address; use IP:PORT, such as 127.0.0.1:9080")
-            }
-            rows.append(ask(address, text, loop))
-        }
-        loop.shutDown()
+        let rows = try addresses.map { try OperationsClient(address: $0, patience: patience) }
+            .map(ask)
         let views = rows.map { row in
             row.body.flatMap {
                 try? JSONDecoder().decode(StatusView.self, from: Data($0))
@@ -54,35 +44,18 @@ public enum StatusReport {
             ? EX_UNAVAILABLE : 0
     }
 
-    private static func ask(_ address: SocketAddress, _ text: String, _ loop: EventLoop) -> Row {
-        var row = Row(address: text, body: nil, problem: "no response within \(patience)")
-        let timer = loop.schedule(after: patience) { loop.stop() }
-        loop.connect(to: address, timeout: patience) { result in
-            switch result {
-            case .failure(let error):
-                row.problem = "\(error)"
-                loop.stop()
-            case .success(let connection):
-                var machine = HTTPClientConnection()
-                connection.onReceive = { bytes in
-                    machine.receive(bytes)
-                    guard let response = try? machine.nextResponse() else { return }
-                    if response.status == 200 {
-                        row.body = response.body
-                    } else {
-                        row.problem = "HTTP status \(response.status)"
-                    }
-                    loop.stop()
-                }
-                connection.onClosed = { _ in loop.stop() }
-                let request = HTTPRequest(
-                    method: .get, target: "/status", headers: ["Host": text])
-                connection.write { machine.send(request, into: &$0) }
+    private static func ask(_ client: OperationsClient) -> Row {
+        let address = "\(client.target)"
+        do {
+            let response = try client.exchange(
+                HTTPRequest(method: .get, target: "/status", headers: ["Host": address]))
+            guard response.status == 200 else {
+                return Row(address: address, problem: "HTTP status \(response.status)")
             }
+            return Row(address: address, body: response.body)
+        } catch {
+            return Row(address: address, problem: "\(error)")
         }
-        loop.run()
-        timer.cancel()
-        return row
     }
 
     /// The feature level in force and the highest that the node applies; a node that says neither

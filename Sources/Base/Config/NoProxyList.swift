@@ -20,13 +20,7 @@ package struct NoProxyList {
     private static func entry(_ entry: String, covers server: ServiceURL) -> Bool {
         if entry == "*" { return true }
         let address = SocketAddress(ip: server.host, port: 0)
-        if let slash = entry.firstIndex(of: "/") {
-            guard let address, let network = SocketAddress(ip: String(entry[..<slash]), port: 0),
-                let bits = Int(entry[slash...].dropFirst())
-            else { return false }
-            return hasPrefix(address.addressBytes, network.addressBytes, bits: bits)
-        }
-        if let literal = SocketAddress(ip: entry, port: 0) { return literal == address }
+        if let range = IPRange(entry) { return address.map(range.contains) ?? false }
         guard let named = ServiceURL("http://\(entry)") else { return false }
         let hasPort = entry.reversed().prefix { $0 != "]" }.contains(":")
         guard !hasPort || named.port == server.port else { return false }
@@ -34,15 +28,5 @@ package struct NoProxyList {
         let domain = named.host.trimmingCharacters(in: CharacterSet(charactersIn: "*."))
         let host = server.host.lowercased().trimmingCharacters(in: CharacterSet(charactersIn: "."))
         return host == domain || host.hasSuffix("." + domain)
-    }
-
-    private static func hasPrefix(_ address: [UInt8], _ network: [UInt8], bits: Int) -> Bool {
-        guard address.count == network.count, (0...address.count * 8).contains(bits) else {
-            return false
-        }
-        return (0..<bits).allSatisfy { bit in
-            let difference: UInt8 = address[bit / 8] ^ network[bit / 8]
-            return difference & (0x80 >> UInt8(bit % 8)) == 0
-        }
     }
 }

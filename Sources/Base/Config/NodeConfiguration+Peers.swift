@@ -14,7 +14,7 @@ extension NodeConfiguration {
             try readProtection(&peer, absolute)
             try peer.finish()
         }
-        for var member in try top.objects("members") ?? [] {
+        for var member in try top.objects("members", fields: ("node", "peer")) ?? [] {
             let number = try member.required(try member.number("node", in: 1...65_535), "node")
             let address = try member.required(try member.address("peer"), "peer")
             try refuseBeyondLoopback(address, "peer", member)
@@ -24,9 +24,10 @@ extension NodeConfiguration {
             }
         }
         for (place, text) in (try top.texts("join") ?? []).enumerated() {
-            guard let address = SocketAddress(text) else {
+            guard let address = HostPort(text) else {
                 throw top.problem(
-                    "join[\(place)]", "must be an IP address and a port such as 10.0.0.1:7081")
+                    "join[\(place)]",
+                    "must be \(HostPort.expectation) such as 10.0.0.1:7081, not \"\(text)\"")
             }
             if peerListen != nil { try refuseBeyondLoopback(address, "join[\(place)]", top) }
             join.append(address)
@@ -43,26 +44,6 @@ extension NodeConfiguration {
         if members.count > 1 && peerListen == nil {
             throw top.missing("peer", advice: "other nodes need an address to connect to")
         }
-    }
-
-    /// This configuration for a node that joins through these addresses.
-    public func joining(_ addresses: [String]) throws(ConfigurationError) -> NodeConfiguration {
-        var result = self
-        result.join = []
-        for text in addresses {
-            guard let address = SocketAddress(text.unpadded) else {
-                throw ConfigurationError(
-                    file: text, path: "",
-                    detail: "is not a valid address; use IP:PORT, such as 10.0.0.1:7081")
-            }
-            result.join.append(address)
-        }
-        guard peerListen != nil else {
-            throw ConfigurationError(
-                file: "the configuration", path: "$.peer",
-                detail: "is missing; other nodes need an address to connect to")
-        }
-        return result
     }
 
     /// Certificates, or the explicit wish to do without them.
@@ -90,11 +71,11 @@ extension NodeConfiguration {
         if let peerListen { try refuseBeyondLoopback(peerListen, "listen", peer) }
     }
 
-    /// Connections in clear stay on one machine.
+    /// Connections in clear stay on one machine. A name is checked when it is resolved.
     private func refuseBeyondLoopback(
-        _ address: SocketAddress, _ key: String, _ reader: SettingsReader
+        _ address: HostPort, _ key: String, _ reader: SettingsReader
     ) throws(ConfigurationError) {
-        guard peerTLS == nil, !address.isLoopback else { return }
+        guard peerTLS == nil, address.literal?.isLoopback == false else { return }
         throw reader.problem(
             key,
             "\(address) is not a loopback address; peer connections over a network require TLS, so "

@@ -4,34 +4,27 @@ import Transport
 import Wire
 
 extension NodeConfiguration {
-    /// Reads and checks a file. Relative paths in it are relative to the file's directory.
+    /// Reads and checks a file, with the overrides of this process's environment.
     public static func read(_ file: String) throws(ConfigurationError) -> NodeConfiguration {
-        let document: JSONFile
-        do {
-            document = try JSONFile(TextFile(file))
-        } catch {
-            throw ConfigurationError(error)
-        }
-        let directory = URL(fileURLWithPath: file).deletingLastPathComponent().path
-        do {
-            return try NodeConfiguration(document.value, file: file, directory: directory)
-        } catch {
-            throw ConfigurationError(
-                file: document.place(of: error.path), path: error.path, detail: error.detail)
-        }
+        try ConfigurationSource(file: file).read()
     }
 
-    /// Checks a configuration that was parsed already.
-    init(_ value: JSONValue, file: String, directory: String) throws(ConfigurationError) {
+    /// Checks a configuration that was parsed already. Relative paths start at `directory`, or
+    /// else at the working directory.
+    init(
+        _ value: JSONValue, file: String, directory: String?,
+        overrides: SettingOverrides = SettingOverrides()
+    ) throws(ConfigurationError) {
         func resolved(_ path: String) -> String {
-            path.hasPrefix("/") ? path : directory + "/" + path
+            guard let directory, !path.hasPrefix("/") else { return path }
+            return directory + "/" + path
         }
         func absolute(_ path: String) -> String {
             let (exact, trimmed) = (resolved(path), resolved(path.unpadded))
             // Whitespace around a path is a slip, unless a file of that very name exists.
             return path.unpadded.isEmpty || access(exact, F_OK) == 0 ? exact : trimmed
         }
-        var top = try SettingsReader(value, path: "$", file: file)
+        var top = try SettingsReader(value, path: "$", file: file, overrides: overrides)
         clusterKeyFile = absolute(
             try top.required(try top.text("clusterKeyFile"), "clusterKeyFile"))
         dataDirectory = absolute(try top.required(try top.text("dataDirectory"), "dataDirectory"))
@@ -79,10 +72,12 @@ extension NodeConfiguration {
             try section.finish()
         }
         for (place, proxy) in (try top.texts("trustedProxies") ?? []).enumerated() {
-            guard let address = SocketAddress(ip: proxy, port: 1) else {
-                throw top.problem("trustedProxies[\(place)]", "must be an IP address")
+            guard let range = IPRange(proxy) else {
+                throw top.problem(
+                    "trustedProxies[\(place)]",
+                    "must be an IP address or a CIDR range such as 10.0.0.0/8, not \"\(proxy)\"")
             }
-            trustedProxies.insert(address.ip)
+            trustedProxies.append(range)
         }
         if let name = try top.word("logLevel") {
             guard let level = LogLevel(name: name.lowercased()) else {

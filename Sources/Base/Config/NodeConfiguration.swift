@@ -17,21 +17,21 @@ public struct NodeConfiguration: Sendable {
     /// Where browsers and Telegram connect.
     public var publicListener: PublicListener
     /// Where operators' tools connect.
-    public var operationsListen: SocketAddress
+    public var operationsListen: HostPort
     /// Where other nodes connect; nil in a cluster of one.
-    public var peerListen: SocketAddress?
+    public var peerListen: HostPort?
     /// What protects the connections between nodes; nil only on loopback, and only when asked.
     public var peerTLS: TLSPeerContext.Files?
     /// Where to ask for the members, for a node that joins a cluster; empty for one that founds it.
-    public var join: [SocketAddress] = []
+    public var join: [HostPort] = []
     /// Every node of the cluster at its first start, this one included.
-    public var members: [NodeID: SocketAddress]
+    public var members: [NodeID: HostPort]
     /// The Bot API.
     public var telegram = TelegramSettings()
     /// Where events are posted to hooks.
     public var hooks = HookSettings()
     /// Addresses of reverse proxies whose `X-Forwarded-For` is believed.
-    public var trustedProxies: Set<String> = []
+    public var trustedProxies: [IPRange] = []
     /// How much is logged.
     public var logLevel = LogLevel.info
     /// The first administrator, made once when there is no agent.
@@ -45,7 +45,7 @@ public struct NodeConfiguration: Sendable {
     /// The public listener.
     public struct PublicListener: Sendable {
         /// Address and port.
-        public var listen: SocketAddress
+        public var listen: HostPort
         /// How browsers reach this node, without a final slash; nil: the address as it is.
         public var url: String?
         /// PEM certificate chain; with `keyFile` the listener speaks HTTPS.
@@ -55,7 +55,10 @@ public struct NodeConfiguration: Sendable {
 
         /// The base of links to this node.
         public var baseURL: String {
-            url ?? (certificateFile == nil ? "http" : "https") + "://\(listen)"
+            if let url { return url }
+            // Browsers cannot open a wildcard address.
+            let authority = listen.isWildcard ? "127.0.0.1:\(listen.port)" : "\(listen)"
+            return (certificateFile == nil ? "http" : "https") + "://\(authority)"
         }
     }
     /// The Bot API.
@@ -94,17 +97,6 @@ public struct NodeConfiguration: Sendable {
         public var login: Text
         /// A file whose first line is the password; nil: one is made and printed once.
         public var passwordFile: String?
-    }
-
-    /// A cluster of one with everything beside the data: what `roundhouse serve` alone runs.
-    public static func alone() -> NodeConfiguration {
-        NodeConfiguration(
-            clusterKeyFile: "roundhouse-data/cluster.key",
-            publicListener: PublicListener(
-                listen: SocketAddress(ip: "127.0.0.1", port: 8080)!, url: nil,
-                certificateFile: nil, keyFile: nil),
-            operationsListen: SocketAddress(ip: "127.0.0.1", port: 9080)!, peerListen: nil,
-            members: [:], bootstrap: Bootstrap(login: "admin", passwordFile: nil))
     }
 }
 

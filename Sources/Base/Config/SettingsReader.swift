@@ -2,21 +2,25 @@ import Transport
 import Wire
 
 /// Walks a configuration file's JSON: takes settings by key, checks each, and at the end names
-/// every key that nobody took.
+/// every key that nobody took. A setting in `overrides` replaces the file's value.
 struct SettingsReader {
     private let file: String
     private let path: String
     private let members: [JSONValue.Member]
+    private let overrides: SettingOverrides
     private var taken: Set<Text> = []
 
     /// A reader of an object at a path.
-    init(_ value: JSONValue, path: String, file: String) throws(ConfigurationError) {
+    init(
+        _ value: JSONValue, path: String, file: String, overrides: SettingOverrides
+    ) throws(ConfigurationError) {
         guard let members = value.members else {
             throw ConfigurationError(file: file, path: path, detail: "must be an object")
         }
         self.file = file
         self.path = path
         self.members = members
+        self.overrides = overrides
         for (place, member) in members.enumerated()
         where members[..<place].contains(where: { $0.name == member.name }) {
             throw ConfigurationError(
@@ -39,8 +43,34 @@ struct SettingsReader {
         return problem(typed, "is not a known setting; did you mean \(key)?")
     }
 
-    /// The value of a key, unless it is missing or null.
-    mutating func value(_ key: String) -> JSONValue? {
+    /// The value of a key, unless it is missing or null. `parse` converts an override's text.
+    mutating func value(
+        _ key: String, parse: (String) -> JSONValue = { .text(Text($0)) }
+    ) -> JSONValue? {
+        let written = fileValue(key)
+        return overrides.text(of: setting(key)).map(parse) ?? written
+    }
+
+    /// The path of a key without the leading `$.`.
+    private func setting(_ key: String) -> String { String("\(path).\(key)".dropFirst(2)) }
+
+    private static func parseNumber(_ text: String) -> JSONValue {
+        Int64(text.unpadded).map(JSONValue.int) ?? .text(Text(text))
+    }
+
+    private static func parseFlag(_ text: String) -> JSONValue {
+        switch text.unpadded.lowercased() {
+        case "true", "1": .bool(true)
+        case "false", "0": .bool(false)
+        default: .text(Text(text))
+        }
+    }
+
+    private static func split(_ list: String) -> [String] {
+        list.split(separator: ",").map(\.unpadded).filter { !$0.isEmpty }
+    }
+
+    private mutating func fileValue(_ key: String) -> JSONValue? {
         taken.insert(Text(key))
         guard let value = members.first(where: { $0.name == Text(key) })?.value, !value.isNull
         else { return nil }
@@ -49,18 +79,41 @@ struct SettingsReader {
 
     /// A nested object.
     mutating func object(_ key: String) throws(ConfigurationError) -> SettingsReader? {
-        guard let value = value(key) else { return nil }
-        return try SettingsReader(value, path: "\(path).\(key)", file: file)
+        let implied: JSONValue? = overrides.hasSection(setting(key)) ? .object([]) : nil
+        guard let value = fileValue(key) ?? implied else { return nil }
+        return try SettingsReader(value, path: "\(path).\(key)", file: file, overrides: overrides)
     }
 
-    /// A list of objects.
-    mutating func objects(_ key: String) throws(ConfigurationError) -> [SettingsReader]? {
-        guard let value = value(key) else { return nil }
+    /// A list of objects. An override lists them as `NUMBER=TEXT`, which set the two `fields`.
+    mutating func objects(
+        _ key: String, fields: (number: Text, text: Text)
+    ) throws(ConfigurationError) -> [SettingsReader]? {
+        var malformed: String?
+        let found = value(key) { list in
+            .array(
+                Self.split(list).map { pair in
+                    let parts = pair.split(separator: "=").map(\.unpadded)
+                    guard parts.count == 2 else {
+                        malformed = malformed ?? pair
+                        return .null
+                    }
+                    return .object([
+                        .init(fields.number, Self.parseNumber(parts[0])),
+                        .init(fields.text, .text(Text(parts[1]))),
+                    ])
+                })
+        }
+        if let malformed {
+            let form = "\(fields.number)=\(fields.text)".uppercased()
+            throw problem(key, "must be a comma-separated list of \(form), not \"\(malformed)\"")
+        }
+        guard let value = found else { return nil }
         guard let elements = value.elements else { throw problem(key, "must be an array") }
         var readers: [SettingsReader] = []
         for (place, element) in elements.enumerated() {
             readers.append(
-                try SettingsReader(element, path: "\(path).\(key)[\(place)]", file: file))
+                try SettingsReader(
+                    element, path: "\(path).\(key)[\(place)]", file: file, overrides: overrides))
         }
         return readers
     }
@@ -92,7 +145,8 @@ struct SettingsReader {
 
     /// A list of texts.
     mutating func texts(_ key: String) throws(ConfigurationError) -> [String]? {
-        guard let value = value(key) else { return nil }
+        let found = value(key) { .array(Self.split($0).map { .text(Text($0)) }) }
+        guard let value = found else { return nil }
         guard let elements = value.elements else { throw problem(key, "must be an array") }
         var texts: [String] = []
         for (place, element) in elements.enumerated() {
@@ -108,7 +162,7 @@ struct SettingsReader {
     mutating func number(_ key: String, in range: ClosedRange<Int>) throws(ConfigurationError)
         -> Int?
     {
-        guard let value = value(key) else { return nil }
+        guard let value = value(key, parse: Self.parseNumber) else { return nil }
         if let digits = value.string?.unpadded, Int(digits) != nil {
             throw problem(key, "must be an integer; write \(digits) without quotes")
         }
@@ -121,17 +175,17 @@ struct SettingsReader {
 
     /// A truth value.
     mutating func flag(_ key: String) throws(ConfigurationError) -> Bool? {
-        guard let value = value(key) else { return nil }
+        guard let value = value(key, parse: Self.parseFlag) else { return nil }
         guard let flag = value.bool else { throw problem(key, "must be true or false") }
         return flag
     }
 
-    /// An address and port such as `127.0.0.1:8081`.
-    mutating func address(_ key: String) throws(ConfigurationError) -> SocketAddress? {
+    /// A host and port such as `127.0.0.1:8081`.
+    mutating func address(_ key: String) throws(ConfigurationError) -> HostPort? {
         guard let text = try word(key) else { return nil }
-        guard let address = SocketAddress(text) else {
+        guard let address = HostPort(text) else {
             throw problem(
-                key, "must be an IP address and a port such as 127.0.0.1:8081, not \"\(text)\"")
+                key, "must be \(HostPort.expectation) such as 127.0.0.1:8081, not \"\(text)\"")
         }
         return address
     }
