@@ -66,6 +66,8 @@ package struct StatusView: Codable {
     package var members: [Member]
     package var membership: [Membership]
     package var isMembershipCommitted: Bool
+    /// The lowest ID that a new member may have. Nil from release 0.1.0.
+    package var nextNode: UInt64?
     /// The room of the disk: ok, low or full. Nil from a release that does not watch it.
     package var disk: String?
     package var diskFreeBytes: UInt64?
@@ -142,7 +144,7 @@ package struct StatusView: Codable {
 
 /// The body of `POST /members`.
 package struct MembersRequest: Codable {
-    /// A new member.
+    /// A member and its peer address.
     package struct Addition: Codable {
         package var node: UInt64
         package var peer: String
@@ -153,10 +155,12 @@ package struct MembersRequest: Codable {
         }
     }
     package var add: Addition?
+    package var update: Addition?
     package var remove: UInt64?
 
-    package init(add: Addition? = nil, remove: UInt64? = nil) {
+    package init(add: Addition? = nil, update: Addition? = nil, remove: UInt64? = nil) {
         self.add = add
+        self.update = update
         self.remove = remove
     }
 }

@@ -8,16 +8,18 @@ enum ForwardedFor {
     /// line or in one of its own, so only what a trusted one added counts: the first address that
     /// is not trusted itself is the client, and nothing left of it is looked at. What is no address
     /// ends the walk: then the client is the last one that was told, the proxy itself if none was.
-    static func client(_ lines: [[UInt8]], peer: Text, trusted: Set<String>) -> Text {
-        guard !lines.isEmpty, trusted.contains(peer.string) else { return peer }
+    static func client(_ lines: [[UInt8]], peer: Text, trusted: [IPRange]) -> Text {
+        guard !lines.isEmpty, let proxy = SocketAddress(ip: peer.string, port: 0),
+            trusted.covers(proxy)
+        else { return peer }
         var client = peer
         for line in lines.reversed() {
             for hop in line.split(separator: UInt8(ascii: ",")).reversed() {
                 guard let last = hop.lastIndex(where: { !isBlank($0) }) else { continue }
                 let text = String(decoding: hop[...last].drop(while: isBlank), as: UTF8.self)
                 guard let address = address(text) else { return client }
-                client = Text(address)
-                guard trusted.contains(address) else { return client }
+                client = Text(address.ip)
+                guard trusted.covers(address) else { return client }
             }
         }
         return client
@@ -26,13 +28,12 @@ enum ForwardedFor {
     private static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
 
     /// An address as proxies write it, with or without a port: `192.0.2.1`, `192.0.2.1:80`,
-    /// `2001:db8::1`, `[2001:db8::1]`, `[2001:db8::1]:80`. In the one form that texts of addresses
-    /// have here.
-    private static func address(_ text: String) -> String? {
+    /// `2001:db8::1`, `[2001:db8::1]`, `[2001:db8::1]:80`.
+    private static func address(_ text: String) -> SocketAddress? {
         if text.hasPrefix("["), text.hasSuffix("]") {
             let inner = text.dropFirst().dropLast()
-            return inner.contains(":") ? SocketAddress(ip: String(inner), port: 0)?.ip : nil
+            return inner.contains(":") ? SocketAddress(ip: String(inner), port: 0) : nil
         }
-        return SocketAddress(ip: text, port: 0)?.ip ?? SocketAddress(text)?.ip
+        return SocketAddress(ip: text, port: 0) ?? SocketAddress(text)
     }
 }

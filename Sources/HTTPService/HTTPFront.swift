@@ -35,7 +35,7 @@ package final class HTTPFront {
     fileprivate let limits: HTTPLimits
     fileprivate let requestTime: Duration
     fileprivate let idleTime: Duration
-    fileprivate let trustedProxies: Set<String>
+    fileprivate let trustedProxies: [IPRange]
     fileprivate var date = Text("")
     /// The memory that unfinished responses hold.
     fileprivate private(set) var heldBytes = 0
@@ -51,7 +51,7 @@ package final class HTTPFront {
     /// A front on this address; `tls` makes it HTTPS.
     package init(
         loop: EventLoop, listen: SocketAddress, tls: TLSServerContext?, bounds: NodeLimits,
-        trustedProxies: Set<String>
+        trustedProxies: [IPRange]
     ) throws(TransportError) {
         self.loop = loop
         limits = HTTPFront.limits(bounds)
@@ -70,7 +70,7 @@ package final class HTTPFront {
             // set explicitly, any private address may be a proxy.
             let ip = address.ip
             let isProxy =
-                trustedProxies.contains(ip)
+                trustedProxies.covers(address)
                 || (bounds.connectionsPerAddress == nil && !address.isPublic)
             return quota.take(isProxy ? 0 : 1, for: .client(at: Text(ip)))
         }
@@ -251,7 +251,7 @@ private final class HTTPSession {
         self.front = front
         let peer = connection.remoteAddress.ip
         peerAddress = Text(peer)
-        isPeerTrusted = front.trustedProxies.contains(peer)
+        isPeerTrusted = front.trustedProxies.covers(connection.remoteAddress)
         core = HTTPServerConnection(limits: front.limits)
     }
 

@@ -154,7 +154,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         }
         snapshots.taker.onFailed = { [unowned self] _ in repair.transferFailed() }
         loop.onTurnEnd = { [unowned self] in carryOut() }
-        if let listen = configuration.peerListen {
+        if let listen = host.listenAddresses.peer {
             try peers.start(listen: listen)
             joining.start()
         }

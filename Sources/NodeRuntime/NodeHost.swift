@@ -40,6 +40,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     let publicTLS: TLSServerContext?
     /// What this node shows to other nodes; nil in clear.
     let certificates: PeerCertificates?
+    let listenAddresses: ListenAddresses
     let directory: DataDirectory
     let makeDelegate: NodeDelegateMaker
     /// A hash to check when a login is unknown, so that both cost the same time.
@@ -78,6 +79,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         self.log = log
         decoyHash = configuration.limits.scrypt.decoy()
         let checked = try Preflight(configuration, log)
+        listenAddresses = try ListenAddresses(configuration, waitingWith: log)
         // Locked before anything is written: a second process must not change anything in it.
         directory = try DataDirectory.open(configuration.dataDirectory)
         secrets = try checked.commitKey(in: directory)
@@ -110,11 +112,11 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         var bounds = configuration.limits
         bounds.connections = descriptors.publicConnections
         publicFront = try HTTPFront(
-            loop: loop, listen: configuration.publicListener.listen, tls: publicTLS,
+            loop: loop, listen: listenAddresses.public, tls: publicTLS,
             bounds: bounds, trustedProxies: configuration.trustedProxies)
         bounds.connections = descriptors.operations
         operationsFront = try HTTPFront(
-            loop: loop, listen: configuration.operationsListen, tls: nil, bounds: bounds,
+            loop: loop, listen: listenAddresses.operations, tls: nil, bounds: bounds,
             trustedProxies: [])
         connectionWatch = ConnectionWatch(
             loop: loop, log: log, budget: descriptors, publicFront: publicFront,

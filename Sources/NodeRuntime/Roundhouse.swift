@@ -9,10 +9,10 @@ import Transport
 extension Roundhouse {
     /// Runs a node until it is told to stop; gives the process's exit code.
     ///
-    /// `configurationFile` is read again on SIGHUP, for the log level; nil for a node that runs
-    /// alone. `makeDelegate` is called for each node that the process makes.
+    /// `source` is read again on SIGHUP, for the log level. `makeDelegate` is called for each
+    /// node that the process makes.
     package static func serve(
-        _ configuration: NodeConfiguration, configurationFile: String?,
+        _ configuration: NodeConfiguration, source: ConfigurationSource,
         makeDelegate: @escaping NodeDelegateMaker
     ) throws(StartFailure) -> Int32 {
         // Every file that the node makes, SQLite's included, is its owner's alone.
@@ -21,7 +21,7 @@ extension Roundhouse {
         defer { log.flush() }
         do {
             let host = try NodeHost(configuration, log, makeDelegate: makeDelegate)
-            try watchSignals(host, configurationFile)
+            try watchSignals(host, source)
             host.start()
             host.loop.run()
             host.close()
@@ -45,18 +45,18 @@ extension Roundhouse {
     }
 
     private static func watchSignals(
-        _ host: NodeHost, _ configurationFile: String?
+        _ host: NodeHost, _ source: ConfigurationSource
     ) throws(TransportError) {
         for signal in [SIGTERM, SIGINT] {
             try SignalWatch.watch(signal, on: host.loop) { [unowned host] in host.leave() }
         }
         try SignalWatch.watch(SIGHUP, on: host.loop) { [unowned host] in
-            reload(host, configurationFile)
+            reload(host, source)
         }
     }
 
     /// Certificates and log level are read again; everything else needs a restart.
-    private static func reload(_ host: NodeHost, _ configurationFile: String?) {
+    private static func reload(_ host: NodeHost, _ source: ConfigurationSource) {
         var isComplete = true
         // Each part is reloaded by itself: a bad file must not hold back the others' renewal.
         func attempt(_ part: String, _ body: () throws -> Void) {
@@ -69,11 +69,7 @@ extension Roundhouse {
                     ["part": .text(part), "reason": .text("\(error)")])
             }
         }
-        if let configurationFile {
-            attempt("log level") {
-                host.log.setLevel(try NodeConfiguration.read(configurationFile).logLevel)
-            }
-        }
+        attempt("log level") { host.log.setLevel(try source.read().logLevel) }
         attempt("public certificate") { try host.publicTLS?.reload() }
         attempt("peer certificate") { try host.certificates?.reload() }
         if isComplete { host.log.info("reloaded log level and certificates") }

@@ -19,6 +19,10 @@ enum Errand: Hashable, Sendable {
             writer.u8(1)
             writer.varint(id.rawValue)
             writer.blob(address)
+        case .membership(.update(let id, let address)):
+            writer.u8(6)
+            writer.varint(id.rawValue)
+            writer.blob(address)
         case .membership(.remove(let id)):
             writer.u8(2)
             writer.varint(id.rawValue)
@@ -48,6 +52,9 @@ enum Errand: Hashable, Sendable {
         case 3: self = .transfer(to: id == NodeID(0) ? nil : id)
         case 4: self = .raise(to: FeatureLevel(UInt32(clamping: number)))
         case 5: self = .syncClock
+        case 6:
+            let address = try reader.blob(limit: Configuration.maxAddressBytes)
+            self = .membership(.update(id, address: address))
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

@@ -46,7 +46,10 @@ extension Replica {
             errands.all[at].asks += 1
             errands.all[at].notBefore = now.advanced(by: limits.errandResend + commitLatency)
             if errands.all[at].office == nil { errands.all[at].office = office }
-            if leader == self.id {
+            if case .membership(.update) = errand, state.routing.level < .third {
+                // Release 0.1.0 can read neither the request nor the resulting entry.
+                errandRefused(id, .needsLevel)
+            } else if leader == self.id {
                 if case .refused(let why) = begin(errand) { errandRefused(id, why) }
             } else if case .raise = errand, newestLevels[leader] == .first {
                 // Its release does not even know the question.
@@ -93,7 +96,7 @@ extension Replica {
                 return nil
             }
             switch change {
-            case .add(let id, _), .remove(let id): return id.rawValue
+            case .add(let id, _), .update(let id, _), .remove(let id): return id.rawValue
             }
         case .transfer(let target):
             guard let leader = raft.leader else { return nil }

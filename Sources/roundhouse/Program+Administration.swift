@@ -14,27 +14,25 @@ extension Program {
 
     static func backup(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config", "to"], flags: ["json"])
-        guard let config = arguments.options["config"], let file = arguments.options["to"],
-            arguments.words.isEmpty
-        else {
+        guard let file = arguments.options["to"], arguments.words.isEmpty else {
             throw Arguments.Problem(
                 description: "usage: roundhouse backup --config FILE --to BACKUP")
         }
         return try Backup.make(
-            try NodeConfiguration.read(config), to: file,
+            try configuration(arguments), to: file,
             asJSON: arguments.flags.contains("json"))
     }
 
     static func restore(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(
             words, options: ["config"], flags: ["force-new-cluster", "adopt-key"])
-        guard let config = arguments.options["config"], arguments.words.count == 1 else {
+        guard arguments.words.count == 1 else {
             throw Arguments.Problem(
                 description: "usage: roundhouse restore BACKUP --config FILE [--force-new-cluster] "
                     + "[--adopt-key]")
         }
         return try Backup.restore(
-            arguments.words[0], try NodeConfiguration.read(config),
+            arguments.words[0], try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"),
             adoptsKey: arguments.flags.contains("adopt-key"))
     }

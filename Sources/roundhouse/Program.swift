@@ -14,7 +14,7 @@ enum Program {
                                               127.0.0.1:8080
         roundhouse status [--config FILE]... [--operations ADDRESS]... [--json]
                                               show each node's role, term, log indexes and lag
-        roundhouse members list|add N ADDRESS [--wait]|remove N
+        roundhouse members list|add N ADDRESS [--wait]|update N ADDRESS|remove N
                    --config FILE [--operations ADDRESS]
                                               show or change the cluster membership; add takes
                                               the new node's ID and peer address
@@ -110,15 +110,13 @@ enum Program {
     }
 
     private static func serve(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config"], flags: [])
+        let arguments = try Arguments(words, options: nodeOptions, flags: [])
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "serve takes no positional arguments")
         }
         Allocator.tune()
-        let file = arguments.options["config"]
-        let configuration = try file.map(NodeConfiguration.read) ?? NodeConfiguration.alone()
-        return try Roundhouse.serve(
-            configuration, configurationFile: file, makeDelegate: APIServer.init)
+        let source = source(file: arguments.options["config"], options: arguments.options)
+        return try Roundhouse.serve(try source.read(), source: source, makeDelegate: APIServer.init)
     }
 
     private static func status(_ words: ArraySlice<String>) throws -> Int32 {
@@ -131,35 +129,42 @@ enum Program {
         for text in arguments.all["operations"] ?? [] {
             addresses += text.split(separator: ",").map(String.init)
         }
-        for file in arguments.all["config"] ?? [] {
-            addresses.append("\(try NodeConfiguration.read(file).operationsListen)")
-        }
-        if addresses.isEmpty {
-            addresses = ["\(NodeConfiguration.alone().operationsListen)"]
+        let files = arguments.all["config"] ?? []
+        if files.count > 1 {
+            // Variables describe one node, so they do not apply to the files of several.
+            for file in files {
+                let source = ConfigurationSource(file: file, environment: [:])
+                addresses.append("\(try source.read().operationsListen)")
+            }
+        } else if addresses.isEmpty || files.count == 1 {
+            addresses.append("\(try source(file: files.first).read().operationsListen)")
         }
         return try StatusReport.run(addresses: addresses, asJSON: arguments.flags.contains("json"))
     }
 
     private static func config(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: [], flags: [])
-        guard arguments.words.count == 2, arguments.words[0] == "check" else {
+        let arguments = try Arguments(words, options: nodeOptions, flags: [])
+        let source = source(
+            file: arguments.words.dropFirst().first ?? arguments.options["config"],
+            options: arguments.options)
+        guard arguments.words.count <= 2, arguments.words.first == "check", !source.isEmpty else {
             throw arguments.misuse("config check FILE", subcommands: ["check"])
         }
-        let configuration = try NodeConfiguration.read(arguments.words[1])
+        let configuration = try source.read()
         for note in try ConfigurationCheck.run(configuration) {
             complain("roundhouse: note: \(note)\n")
         }
         print(
-            "\(arguments.words[1]): valid; node \(configuration.node) of cluster "
+            "\(source.file ?? "configuration"): valid; node \(configuration.node) of cluster "
                 + "\(configuration.cluster), \(max(1, configuration.members.count)) members")
         return 0
     }
 
     private static func key(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config"], flags: ["force"])
-        if arguments.words == ["adopt"], let file = arguments.options["config"] {
+        if arguments.words == ["adopt"] {
             return try KeyAdoption.run(
-                try NodeConfiguration.read(file), isForced: arguments.flags.contains("force"))
+                try configuration(arguments), isForced: arguments.flags.contains("force"))
         }
         guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
             throw arguments.misuse(

@@ -15,6 +15,12 @@ import Testing
                     .init(id: NodeID(200), bytes: Array("desk-b:7101".utf8)),
                     .init(id: NodeID(1), bytes: []),
                 ], highestUsed: NodeID(300)),
+            Configuration(
+                voters: ids(1, 2),
+                addresses: [
+                    .init(id: NodeID(1), bytes: [1]),
+                    .init(id: NodeID(2), bytes: [2], isUpdated: true),
+                ]),
         ])
     func `A configuration comes back as it was, and no part of it does`(
         configuration: Configuration

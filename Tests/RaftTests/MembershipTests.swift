@@ -12,6 +12,20 @@ import Testing
         return limits
     }
 
+    @Test func `An update changes one address and no voter`() throws {
+        var net = Network([1, 2, 4], limits: manual())
+        net.elect(1)
+        for id in [2, 1] as [UInt64] {
+            try net.change(.update(NodeID(id), address: [7]), at: 1)
+            net.run(.milliseconds(100))
+        }
+        let moved = [1, 2].map {
+            Configuration.Address(id: NodeID($0), bytes: [7], isUpdated: true)
+        }
+        #expect(net[4].committedConfiguration.addresses == moved)
+        #expect(voters(net[4]) == [1, 2, 4])
+    }
+
     @Test func `From one to three to five and back, with traffic`() throws {
         var net = Network([1])
         net.settle()
@@ -121,6 +135,8 @@ import Testing
             (.add(NodeID(6), address: []), .badAddress),
             (.add(NodeID(6), address: [UInt8](repeating: 1, count: 256)), .badAddress),
             (.remove(NodeID(9)), .unknownMember),
+            (.update(NodeID(3), address: [1]), .unknownMember),
+            (.update(NodeID(2), address: []), .badAddress),
         ] as [(MembershipChange, MembershipRefused)])
     func `A change that makes no sense is refused`(
         change: MembershipChange, why: MembershipRefused

@@ -78,6 +78,10 @@ import Wire
             .ask(client: 1, id: 9, .membership(.remove(NodeID(300)))),
             "0108 0100000000000000 09 02 ac02"
         ),
+        (
+            .ask(client: 1, id: 9, .membership(.update(NodeID(4), address: [0xaa, 0xbb]))),
+            "0108 0100000000000000 09 06 04 02aabb"
+        ),
         (.ask(client: 1, id: 9, .transfer(to: NodeID(2))), "0108 0100000000000000 09 03 02"),
         (.ask(client: 1, id: 9, .transfer(to: nil)), "0108 0100000000000000 09 03 00"),
         (

@@ -1,7 +1,7 @@
 import Raft
 import Replica
 
-/// Operators who add, remove and replace nodes, and hand the leadership over.
+/// Operators who add, move, remove and replace nodes, and hand the leadership over.
 extension SimulatedCluster {
     /// Members at most, and at least, that operators go for.
     private static let wanted = 1...6
@@ -13,6 +13,7 @@ extension SimulatedCluster {
 
     /// An operator at some node asks for something about members.
     func changeMembers() throws {
+        if fate.happens(permille: 200) { try move(fate.pick(ids), at: fate.pick(ids)) }
         let grows = fate.happens(permille: ids.count < 4 ? 700 : 300)
         if grows, ids.count < Self.wanted.upperBound {
             try addNode()
@@ -38,6 +39,13 @@ extension SimulatedCluster {
             note { "adding node \(id): \(answer)" }
             // It is in no log and never will be by this request: the operator gives up.
             if case .refused = answer { schedule(.retire(id), after: 1) }
+        }
+    }
+
+    private func move(_ id: NodeID, at asked: NodeID) throws {
+        let address = [UInt8(truncatingIfNeeded: id.rawValue), UInt8(truncatingIfNeeded: now)]
+        try ask(.update(id, address: address), at: asked) { [self] answer in
+            note { "moving node \(id): \(answer)" }
         }
     }
 
@@ -97,6 +105,7 @@ extension SimulatedCluster {
         return ids.allSatisfy { id in
             guard let raft = self.members[id]?.process?.replica.raft else { return false }
             return raft.configuration.voters == ids && raft.configurationIndex <= raft.commit
+                && raft.configuration.addresses == members.addresses
         }
     }
 }

@@ -55,7 +55,7 @@ final class Recovery: CustomStringConvertible {
         taker.onReady = { [unowned self] header in host.install(header) }
         taker.onFailed = { [unowned self] _ in askLater() }
         (self.pool, self.taker) = (pool, taker)
-        if let listen = host.configuration.peerListen { try peers.start(listen: listen) }
+        if let listen = host.listenAddresses.peer { try peers.start(listen: listen) }
         peers.follow(plan)
         ask()
     }

@@ -43,7 +43,7 @@ extension Node {
         let status = replica.status
         let reason = whyNotReady
         let report = replica.clockReport
-        return StatusView(
+        var view = StatusView(
             cluster: configuration.cluster.string, node: configuration.node.rawValue,
             version: Roundhouse.version, role: "\(status.role)", leader: status.leader?.rawValue,
             term: status.term.rawValue, commit: status.commit.rawValue,
@@ -73,6 +73,10 @@ extension Node {
                 StatusView.Clock(node: $0.node.rawValue, skewMilliseconds: $0.skewMilliseconds)
             }, logTimeSkewMilliseconds: report.logSkewMilliseconds,
             clockNotes: ClockFinding.all(in: report).map { "\($0.text) \($0.fix)" })
+        if !view.membership.isEmpty {
+            view.nextNode = status.configuration.highestUsed.rawValue + 1
+        }
+        return view
     }
 
     private func membership(_ status: Replica.Status) -> [StatusView.Membership] {

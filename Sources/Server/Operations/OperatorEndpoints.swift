@@ -53,22 +53,23 @@ extension APIServer {
     private func changeMembers(_ exchange: Exchange) throws(Problem) {
         let body = try JSON.decode(MembersRequest.self, from: exchange.request.body)
         let change: MembershipChange
-        if let add = body.add, body.remove == nil {
-            guard (1...65_535).contains(add.node) else {
-                throw .invalid("The node ID must be from 1 to 65535.")
-            }
-            guard let address = SocketAddress(add.peer), address.port > 0 else {
-                throw .invalid(
-                    "The address must be an IP address and a port such as 10.0.0.4:7081.")
-            }
-            guard configuration.peerTLS != nil || address.isLoopback else {
-                throw .invalid("Without `peer.tls`, the peer address must be a loopback address.")
+        switch (body.add, body.update, body.remove) {
+        case (let add?, nil, nil):
+            let address = try peerAddress(of: add)
+            // Any member, the new one included, may run release 0.1.0, which never dials a name.
+            let all = node.statusView.membership.compactMap(\.peer) + ["\(address)"]
+            if node.level < .third, let name = all.last(where: { SocketAddress($0) == nil }) {
+                throw .needsLevel(forName: name)
             }
             change = .add(NodeID(add.node), address: Array("\(address)".utf8))
-        } else if let remove = body.remove, body.add == nil {
-            change = .remove(NodeID(remove))
-        } else {
-            throw .invalid("Specify exactly one of `add` and `remove`.")
+        case (nil, let update?, nil):
+            let address = try peerAddress(of: update)
+            guard !address.isWildcard else {
+                throw .invalid("Other nodes cannot connect to \(address). Use the node's address.")
+            }
+            change = .update(NodeID(update.node), address: Array("\(address)".utf8))
+        case (nil, nil, let remove?): change = .remove(NodeID(remove))
+        default: throw .invalid("Specify exactly one of `add`, `update` and `remove`.")
         }
         log.info("membership change requested", ["change": .text("\(change)")])
         let proceed = { [self] in
@@ -80,6 +81,19 @@ extension APIServer {
         passOnClicks(until: loop.now + APIServer.drainPatience) { isDone in
             if isDone { proceed() } else { exchange.respond(Problem.clicksWaiting.response) }
         }
+    }
+
+    private func peerAddress(of member: MembersRequest.Addition) throws(Problem) -> HostPort {
+        guard (1...65_535).contains(member.node) else {
+            throw .invalid("The node ID must be from 1 to 65535.")
+        }
+        guard let address = HostPort(member.peer), address.port > 0 else {
+            throw .invalid("The address must be \(HostPort.expectation) such as 10.0.0.4:7081.")
+        }
+        guard configuration.peerTLS != nil || address.literal?.isLoopback != false else {
+            throw .invalid("Without `peer.tls`, the peer address must be a loopback address.")
+        }
+        return address
     }
 
     /// Waits until no click is in this node's spool alone: once it is removed nobody takes them.
@@ -174,6 +188,13 @@ extension Problem {
             + "would lose them.",
         hint: "Try again in a moment. To discard the clicks, send the removal request to another "
             + "node.")
+    fileprivate static func needsLevel(forName name: String) -> Problem {
+        Problem(
+            409, "needs_level", "Feature level too low",
+            detail: "Below feature level 3, adding a member requires an IP address for every "
+                + "member, because release 0.1.0 cannot resolve \(name).",
+            hint: "Use IP addresses, or upgrade every node and run `roundhouse level raise`.")
+    }
     fileprivate static let unknownLogin = Problem(
         404, "unknown_login", "Account not found", detail: "No account has this login.",
         hint: "Logins are case-sensitive. The audit log lists account names.")
@@ -224,7 +245,8 @@ extension Problem {
             self.init(
                 409, "already_member", "Already a member",
                 detail: "A member with this node ID already exists at another address.",
-                hint: "Remove that member, then add the machine with a new node ID.")
+                hint: "To move that member, run `roundhouse members update`. A new machine needs a "
+                    + "new node ID.")
         case .idWasUsed:
             self.init(
                 409, "id_was_used", "Node ID not available",

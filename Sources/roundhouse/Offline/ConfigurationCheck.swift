@@ -48,11 +48,10 @@ public enum ConfigurationCheck {
     }
 
     private static func checkAddresses(_ configuration: NodeConfiguration) throws {
+        let resolved = try ListenAddresses(configuration)
         let listeners =
-            [
-                ("public", configuration.publicListener.listen),
-                ("operations", configuration.operationsListen),
-            ] + (configuration.peerListen.map { [("peer", $0)] } ?? [])
+            [("public", resolved.public), ("operations", resolved.operations)]
+            + (resolved.peer.map { [("peer", $0)] } ?? [])
         for (place, (name, address)) in listeners.enumerated() {
             if let (other, _) = listeners[..<place].first(where: { overlap($0.1, address) }) {
                 throw ConfigurationError(

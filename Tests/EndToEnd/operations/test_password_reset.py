@@ -77,7 +77,9 @@ def test_who_does_not_have_the_key_changes_nothing(cluster, tmp_path):
     assert bare.status == 401
 
 
-def test_what_makes_no_sense_is_said(cluster, tmp_path):
+def test_what_makes_no_sense_is_said(cluster, tmp_path, monkeypatch):
+    # Without --config, the command would find a node's data in the working directory.
+    monkeypatch.chdir(tmp_path)
     config = ("--config", cluster[1].path)
     assert "No account has this login" in reset("nobody", *config, code=EX_NOINPUT)
     short = tmp_path / "short"

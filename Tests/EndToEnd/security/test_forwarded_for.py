@@ -12,8 +12,9 @@ OTHER_PROXY = "10.0.0.2"
 
 @pytest.fixture(scope="module")
 def behind(module_cluster):
-    """A node that trusts this machine as a proxy, and another one."""
-    return module_cluster(nodes=1, changes={"trustedProxies": [PROXY, OTHER_PROXY]})[1]
+    """A node that trusts this machine as a proxy, and others."""
+    trusted = ["127.0.0.0/31", OTHER_PROXY, "::ffff:172.16.0.0/108", "fd00::/8"]
+    return module_cluster(nodes=1, changes={"trustedProxies": trusted})[1]
 
 
 @pytest.fixture(scope="module")
@@ -58,6 +59,8 @@ def address_seen(node, lines, login):
     (5, ["6.6.6.6", f"203.0.113.10, {OTHER_PROXY}"], "203.0.113.10"),
     (6, ["6.6.6.6", "[2001:db8::5]:4711"], "2001:db8::5"),
     (7, ["6.6.6.6", "unknown"], PROXY),
+    (20, ["6.6.6.6, 172.32.0.0, 172.31.255.255, ::ffff:172.16.0.1, fdff::1"], "172.32.0.0"),
+    (21, ["6.6.6.6, fe00::1, fd00::1"], "fe00::1"),
 ])
 def test_the_address_is_what_the_nearest_trusted_proxy_saw(behind, number, lines, address):
     assert address_seen(behind, lines, f"nobody{number}") == address

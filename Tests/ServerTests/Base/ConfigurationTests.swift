@@ -55,7 +55,7 @@ private func pathOfProblem(_ changes: (inout [String: Any]) -> Void) -> String? 
         #expect(read.limits.scrypt.cost == 131_072)
         #expect(read.telegram.apiURL == "http://127.0.0.1:8443")
         #expect(read.logLevel == .warning)
-        #expect(read.trustedProxies == ["::1"])
+        #expect(read.trustedProxies == [IPRange("::1")!])
     }
 
     @Test func `hooks stay outside private networks unless the file says otherwise`() throws {
@@ -194,9 +194,9 @@ private func pathOfProblem(_ changes: (inout [String: Any]) -> Void) -> String? 
         var settings = try configuration()
         settings.dataDirectory = directory
         for member in members {
-            settings.members[member] = SocketAddress(ip: "127.0.0.1", port: UInt16(member.rawValue))
+            settings.members[member] = HostPort("127.0.0.1:\(member.rawValue)")
         }
-        settings.join = join.compactMap { SocketAddress($0) }
+        settings.join = join.compactMap { HostPort($0) }
         return settings
     }
 
@@ -213,7 +213,7 @@ private func pathOfProblem(_ changes: (inout [String: Any]) -> Void) -> String? 
         try withDirectory { directory in
             let first = try FoundingMembers.configuration(
                 of: settings([2, 1], in: directory), isPinned: true)
-            #expect(first.voters == [1, 2] && first.socketAddress(of: 2)?.port == 2)
+            #expect(first.voters == [1, 2] && first.hostPort(of: 2)?.port == 2)
             _ = try FoundingMembers.configuration(
                 of: settings([1, 2], in: directory), isPinned: true)
             #expect(throws: ConfigurationError.self) {

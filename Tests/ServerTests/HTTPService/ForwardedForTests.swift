@@ -1,10 +1,11 @@
 import Testing
+import Transport
 import Wire
 
 @testable import HTTPService
 
 @Suite struct ForwardedForTests {
-    private static let trusted: Set<String> = ["10.0.0.1", "10.0.0.2", "2001:db8::9"]
+    private static let trusted = ["10.0.0.1", "10.0.0.2", "2001:db8::9"].compactMap { IPRange($0) }
 
     private func client(_ lines: [String], peer: Text = "10.0.0.1") -> String {
         ForwardedFor.client(lines.map { Array($0.utf8) }, peer: peer, trusted: Self.trusted)

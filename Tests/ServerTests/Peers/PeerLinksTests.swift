@@ -47,13 +47,15 @@ final class LinkedNodes {
     }
 
     /// Whom a node connects to when these are the members.
-    func plan(of node: NodeID, _ members: [NodeID: SocketAddress]) -> PeerPlan {
+    func plan(of node: NodeID, _ members: [NodeID: HostPort]) -> PeerPlan {
         let configuration = Configuration(founding: members.keys.sorted(), at: members)
         return PeerPlan(of: node, in: configuration)
     }
 
     /// Where everybody listens.
-    var members: [NodeID: SocketAddress] { links.compactMapValues(\.listenAddress) }
+    var members: [NodeID: HostPort] {
+        links.compactMapValues { $0.listenAddress.map { HostPort($0) } }
+    }
 
     /// Tries to open a link for a snapshot; what came of it becomes news.
     func tryLink(_ node: NodeID, to other: NodeID) {
@@ -91,7 +93,7 @@ extension NodeID: ExpressibleByIntegerLiteral {
 }
 
 @Suite struct PeerPlanTests {
-    private let address = SocketAddress(ip: "10.0.0.1", port: 7081)!
+    private let address = HostPort("10.0.0.1:7081")!
 
     @Test func `the higher number dials, and of each pair one`() {
         let known = Configuration(founding: [1, 2, 5], at: [1: address, 2: address, 5: address])
@@ -111,9 +113,22 @@ extension NodeID: ExpressibleByIntegerLiteral {
 
     @Test func `a node's own file knows better where a member is`() {
         let known = Configuration(founding: [1, 2], at: [1: address, 2: address])
-        let moved = SocketAddress(ip: "10.0.0.9", port: 1)!
+        let moved = HostPort("10.0.0.9:1")!
         let plan = PeerPlan(of: 2, in: known, overrides: [1: moved, 3: moved])
-        #expect(plan.addresses == [1: moved] && plan.members == [1])
+        #expect(plan.addresses == [1: [moved]] && plan.members == [1])
+    }
+
+    @Test func `an updated address comes before the file's, and its member dials too`() {
+        let moved = HostPort("moved.test:1")!
+        let known = Configuration(
+            voters: [1, 2],
+            addresses: [
+                .init(id: 1, bytes: Array("\(moved)".utf8), isUpdated: true),
+                .init(id: 2, bytes: Array("\(address)".utf8)),
+            ])
+        let plan = PeerPlan(of: 2, in: known, overrides: [1: address])
+        #expect(plan.addresses == [1: [moved, address]] && plan.fallbackDials.isEmpty)
+        #expect(PeerPlan(of: 1, in: known).fallbackDials == [2])
     }
 }
 
@@ -252,7 +267,7 @@ extension NodeID: ExpressibleByIntegerLiteral {
         let two = try nodes.start(LinkedNodes.identity(2), isMember: false)
         let three = try nodes.start(LinkedNodes.identity(3), isMember: false)
         nodes.run { !two.isUp(1) && !three.isUp(1) }
-        func follow(_ members: [NodeID: SocketAddress], _ some: NodeID...) {
+        func follow(_ members: [NodeID: HostPort], _ some: NodeID...) {
             for node in some { nodes.links[node]?.follow(nodes.plan(of: node, members)) }
         }
         follow(nodes.members, 1, 2, 3)
@@ -293,7 +308,7 @@ extension NodeID: ExpressibleByIntegerLiteral {
         let one = try nodes.start(LinkedNodes.identity(1))
         one.introduction = { [1, 2, 3] }
         let two = try nodes.start(LinkedNodes.identity(2), isMember: false)
-        two.askIntroduction(at: try #require(one.listenAddress)) { result in
+        two.askIntroduction(at: HostPort(try #require(one.listenAddress))) { result in
             if case .success(let answer) = result {
                 nodes.news.append("\(answer.node) says \(answer.news)")
             }
