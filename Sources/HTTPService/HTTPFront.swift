@@ -47,6 +47,12 @@ package final class HTTPFront {
     fileprivate static let bodyUnit = 16 << 10
     private let listener: Listener
     private var isClosing = false
+    /// When false, every response carries `Connection: close`.
+    package var allowsKeepAlive = true
+    /// Connections with a request that is being received or a response that is being sent.
+    fileprivate var busyConnections = 0
+    /// When a connection last became idle, on the loop's clock.
+    fileprivate var lastIdleAt: Int64 = 0
 
     /// A front on this address; `tls` makes it HTTPS.
     package init(
@@ -82,8 +88,19 @@ package final class HTTPFront {
 
     /// Accepts no more; open connections finish what they do.
     package func close() {
-        isClosing = true
-        listener.close()
+        guard !isClosing else { return }
+        (isClosing, allowsKeepAlive, lastIdleAt) = (true, false, loop.now)
+        listener.finish()
+    }
+
+    /// While this is false, new connections wait in the kernel's queue.
+    package func setAccepting(_ isAccepting: Bool) { listener.setAccepting(isAccepting) }
+
+    /// Whether no request is in progress, and every open connection has been idle for this long.
+    /// A connection that was upgraded to a WebSocket counts as idle.
+    package func isQuiet(for time: Duration) -> Bool {
+        openConnections == 0
+            || (busyConnections == 0 && .nanoseconds(loop.now - lastIdleAt) >= time)
     }
 
     private static func limits(_ bounds: NodeLimits) -> HTTPLimits {
@@ -234,6 +251,13 @@ private final class HTTPSession {
     var account: Requester?
     private var core: HTTPServerConnection
     private var isPumping = false
+    /// This connection's share of `HTTPFront.busyConnections`.
+    private var isBusy = false {
+        didSet {
+            guard isBusy != oldValue else { return }
+            front.busyConnections += isBusy ? 1 : -1
+        }
+    }
     private var hasDeadline = false
     private var isPaused = false
     /// Whether somebody was asked about a large body.
@@ -255,7 +279,10 @@ private final class HTTPSession {
         core = HTTPServerConnection(limits: front.limits)
     }
 
-    deinit { front.changeHeldBytes(by: -heldBytes, of: account) }
+    deinit {
+        front.changeHeldBytes(by: -heldBytes, of: account)
+        if isBusy { front.busyConnections -= 1 }
+    }
 
     /// The connection's callbacks keep this object alive until it closes.
     func start() {
@@ -351,7 +378,10 @@ private final class HTTPSession {
 
     /// After every step: the deadline of a half-read request, backpressure, and the end.
     private func settle() {
-        switch machine.phase {
+        let phase = machine.phase
+        isBusy = phase != .idle && phase != .upgraded
+        if phase == .idle { front.lastIdleAt = front.loop.now }
+        switch phase {
         case .readingHead, .readingBody:
             if !hasDeadline { connection.setDeadline(after: front.requestTime) }
             hasDeadline = true
@@ -382,6 +412,7 @@ private final class HTTPSession {
         guard connection.isOpen else { return }
         guard !machine.isStreaming else { return connection.close(afterFlush: false) }
         guard response.body.count <= HTTPFront.partBytes else { return begin(response, then: nil) }
+        machine.allowsKeepAlive = front.allowsKeepAlive
         connection.write { machine.respond(response, date: front.date, into: &$0) }
         finishResponse()
     }
@@ -391,6 +422,7 @@ private final class HTTPSession {
         guard connection.isOpen else { return }
         let count = response.body.count
         heldBytes = next == nil ? count : heldBytes + count + HTTPFront.partBytes
+        machine.allowsKeepAlive = front.allowsKeepAlive
         connection.write {
             machine.beginResponse(
                 response, byteCount: next == nil ? count : byteCount, date: front.date, into: &$0)
@@ -427,6 +459,7 @@ private final class HTTPSession {
 
     func respond(_ response: PreparedResponse, ending: [UInt8]) {
         guard connection.isOpen else { return }
+        machine.allowsKeepAlive = front.allowsKeepAlive
         connection.write {
             machine.respond(response, ending: ending, date: front.date, into: &$0)
         }
@@ -442,6 +475,7 @@ private final class HTTPSession {
         liftDeadline()
         connection.write { machine.respond(response, date: front.date, into: &$0) }
         connection.onPeerFinished = nil
+        isBusy = false
         return (connection, machine.takeUpgradedBytes())
     }
 }

@@ -47,6 +47,10 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     /// The process's exit code, and what to say, once it is to end.
     private(set) var ending: (code: Int32, error: (any Error)?)?
     private(set) var stage = Stage.loading("starting")
+    let serviceManager: ServiceManager
+    private(set) lazy var startup = StartupWatch(host: self)
+    /// Set from the first SIGTERM or SIGINT on.
+    private(set) var shutdown: Shutdown?
     let worker: WorkerPool
     /// Timers and answers under way may still name them; they hold next to nothing.
     private var retired: [Node] = []
@@ -76,6 +80,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         self.makeDelegate = makeDelegate
         self.configuration = configuration
         self.log = log
+        serviceManager = ServiceManager(log: log)
         decoyHash = configuration.limits.scrypt.decoy()
         let checked = try Preflight(configuration, log)
         // Locked before anything is written: a second process must not change anything in it.
@@ -112,6 +117,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         publicFront = try HTTPFront(
             loop: loop, listen: configuration.publicListener.listen, tls: publicTLS,
             bounds: bounds, trustedProxies: configuration.trustedProxies)
+        publicFront.setAccepting(false)
         bounds.connections = descriptors.operations
         operationsFront = try HTTPFront(
             loop: loop, listen: configuration.operationsListen, tls: nil, bounds: bounds,
@@ -133,9 +139,11 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         run { () throws -> Loaded in try Loaded.load(from: directory, configuration) }
     }
 
-    /// Begins an orderly shutdown.
-    func leave() {
-        if let node { node.leave() } else { end(code: 0) }
+    /// Begins an orderly shutdown with this drain time, or hurries the one in progress.
+    func leave(drainTime: Duration) {
+        if let shutdown { return shutdown.hurry() }
+        shutdown = Shutdown(host: self, drainTime: drainTime)
+        shutdown?.start()
     }
 
     /// Ends the process.
@@ -345,13 +353,18 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         exchange.respond(notReady(exchange.request))
     }
 
+    /// Why the process is not ready; nil if it is.
+    var whyNotReady: String? {
+        switch stage {
+        case .loading(let what): what
+        case .recovering(let recovery): recovery.description
+        case .serving(let node): node.whyNotReady
+        case .ended: "shutting down"
+        }
+    }
+
     private func notReady(_ request: HTTPRequest) -> HTTPResponse {
-        let reason =
-            switch stage {
-            case .loading(let what): what
-            case .recovering(let recovery): recovery.description
-            case .serving, .ended: "starting"
-            }
+        let reason = whyNotReady ?? "starting"
         if request.hasPathPrefix(NodeHost.apiPrefix) {
             return Problem(
                 503, "not_ready", "Node not ready",

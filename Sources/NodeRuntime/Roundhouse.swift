@@ -23,6 +23,7 @@ extension Roundhouse {
             let host = try NodeHost(configuration, log, makeDelegate: makeDelegate)
             try watchSignals(host, configurationFile)
             host.start()
+            host.startup.start()
             host.loop.run()
             host.close()
             if let error = host.ending?.error { throw error }
@@ -47,11 +48,14 @@ extension Roundhouse {
     private static func watchSignals(
         _ host: NodeHost, _ configurationFile: String?
     ) throws(TransportError) {
-        for signal in [SIGTERM, SIGINT] {
-            try SignalWatch.watch(signal, on: host.loop) { [unowned host] in host.leave() }
+        try SignalWatch.watch(SIGTERM, on: host.loop) { [unowned host] in
+            host.leave(drainTime: .seconds(host.configuration.drainSeconds))
+        }
+        try SignalWatch.watch(SIGINT, on: host.loop) { [unowned host] in
+            host.leave(drainTime: .zero)
         }
         try SignalWatch.watch(SIGHUP, on: host.loop) { [unowned host] in
-            reload(host, configurationFile)
+            host.serviceManager.reloading { reload(host, configurationFile) }
         }
     }
 

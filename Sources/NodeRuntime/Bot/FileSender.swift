@@ -67,14 +67,20 @@ package final class FileSender {
     private lazy var calls = ConnectionShares<ProjectID>(
         total: client.maxConnections, perBot: Limits.callsPerBot)
     private var isForgetting = false
+    /// Results that were submitted and are not committed yet.
+    private var unrecorded = 0
     private lazy var client = node.delivery.client.sibling(
         maxConnections: Limits.callsPerBot, answerBytes: Limits.answerBytes, answer: Limits.answer,
         stall: .seconds(node.configuration.limits.transferStallSeconds))
 
     init(node: Node) { self.node = node }
 
-    /// Whether no turn waits for its call, and no call is under way.
-    var isIdle: Bool { calls.used == 0 && waiting.isEmpty }
+    /// Whether no turn waits for its call, no call is under way, and every result is committed.
+    var isIdle: Bool { calls.used == 0 && waiting.isEmpty && unrecorded == 0 }
+    /// Whether an agent is uploading a file.
+    var isReceiving: Bool { room.files > held.count }
+    /// The files whose messages are queued or being sent. They are lost if the node exits.
+    var undelivered: Int { keys.keys.count { node.state.outbox($0)?.isHeld == true } }
 
     /// Begins to look after what is kept.
     func start() {
@@ -304,13 +310,14 @@ package final class FileSender {
         // Begun anew meanwhile: the result of that one counts.
         guard isOpen(turn) else { return }
         let command = Command.finishSending(turn.id, epoch: turn.epoch, result)
+        unrecorded += 1
         node.submit(command) { [weak self] answer in
             guard let self else { return }
-            if case .applied = answer { return }
-            guard isOpen(turn), !node.isStopping else { return }
+            if case .applied = answer { return unrecorded -= 1 }
             _ = node.loop.schedule(after: Limits.again) { [weak self] in
-                guard let self, !node.isStopping else { return }
-                record(turn, result)
+                guard let self else { return }
+                unrecorded -= 1
+                if !node.isStopping { record(turn, result) }
             }
         }
     }

@@ -21,6 +21,8 @@ package final class LiveHub {
     private let pusher: Pusher
     private var consoles: [UInt64: LiveConsole] = [:]
     private var nextNumber: UInt64 = 1
+    /// Whether the consoles were asked to move to another node.
+    private var isEvacuating = false
 
     init(node: Node) {
         self.node = node
@@ -68,6 +70,14 @@ package final class LiveHub {
             LiveMessage.hello(index: node.appliedIndex, node: node.configuration.node), to: console)
         if let after, after < node.appliedIndex { catchUp(console, after: after) }
         renew([console])
+        if isEvacuating { pusher.send(LiveMessage.draining, to: console) }
+    }
+
+    /// Asks every console, and each that connects later, to move to another node. Refusing new
+    /// consoles instead would fail them behind a proxy that does not retry.
+    func evacuate() {
+        isEvacuating = true
+        for console in consoles.values { pusher.send(LiveMessage.draining, to: console) }
     }
 
     /// Closes every console's connection, for a node that gives way; they come back by themselves.
@@ -91,6 +101,8 @@ package final class LiveHub {
         consoles[console.number] = nil
         feed.unsubscribe(console)
         console.pause?.cancel()
+        // The lease keeps the agent online until the console has connected to another node.
+        guard !isEvacuating else { return }
         node.submit(
             .closeConnections(
                 node: node.configuration.node.rawValue, incarnation: node.incarnation,

@@ -16,6 +16,9 @@ import Wire
 /// leader alone acts. Telegram is asked about a project once for each node that goes, and again
 /// after a failure, with pauses that double. A move that was begun is brought to an end, whoever
 /// leads by then and though the node is back: Telegram may have taken the old webhook away.
+///
+/// A draining node counts as gone and moves its own webhooks, so this also works under a leader
+/// of an older release.
 package final class FrontDoorWatch {
     /// Bounds of the watch.
     enum Limits {
@@ -45,11 +48,20 @@ package final class FrontDoorWatch {
     private var office: UInt64?
     /// The nodes that were gone at the last look.
     private var gone: Set<NodeID> = []
-    /// Projects still to be looked at, ascending.
+    /// Projects still to be looked at.
     private var due: [ProjectID] = []
     private var underWay: Set<ProjectID> = []
     private var troubles: [ProjectID: Trouble] = [:]
     private var toldAt: Int64?
+    /// Whether a link to a peer has closed since the leader's last look.
+    var hasPeerLeft = false
+    /// While draining: the recorded webhooks at this node that were already examined.
+    private var examinedPoints: [ProjectID: WebhookPoint] = [:]
+
+    /// Stands for a leader's epoch while the node drains, whether or not it leads.
+    private static let drainingMandate = UInt64.max
+    /// Why this node may move webhooks; nil if it may not. Work ends when the value changes.
+    private var mandate: UInt64? { node.isDraining ? Self.drainingMandate : node.officeEpoch }
 
     /// A watch of this node's cluster.
     init(node: Node) { self.node = node }
@@ -65,14 +77,37 @@ package final class FrontDoorWatch {
 
     /// Who has which public URL, and who is there, as far as this node can tell.
     package var view: FrontDoorView {
-        let configuration = node.replica.status.configuration
-        let own = node.configuration.node
-        let others = configuration.voters.filter { $0 != own && node.peers.isUp($0) }
+        let own = node.isDraining ? [] : [node.configuration.node]
         let entrances = node.state.nodeURLs.map {
             FrontDoorView.Entrance(node: NodeID($0.node), url: $0.url)
         }
+        let nodes = entrances.map(\.node)
         return FrontDoorView(
-            entrances: entrances, gone: goneNodes(entrances.map(\.node)), living: [own] + others)
+            entrances: entrances, gone: goneNodes(nodes).union(nodes.filter(node.drains)),
+            living: own + node.successors)
+    }
+
+    /// Starts to move the webhooks away from this node, which is draining.
+    func evacuate() { look() }
+
+    /// Whether a draining node still has webhooks to move. With `onlyRecorded`, only those count
+    /// that the cluster has recorded at this node or is moving; others get one attempt.
+    func isEvacuating(onlyRecorded: Bool) -> Bool {
+        canEvacuate
+            && due.contains { isRecordedHere($0) || (!onlyRecorded && troubles[$0] == nil) }
+    }
+
+    /// Whether another node could take over. A URL that a successor shares is a load balancer's.
+    private var canEvacuate: Bool {
+        guard let own = node.configuration.publicListener.url else { return false }
+        let successors = node.successors
+        let urls = node.state.nodeURLs.filter { successors.contains(NodeID($0.node)) }.map(\.url)
+        return !urls.isEmpty && !urls.contains(Text(own))
+    }
+
+    private func isRecordedHere(_ id: ProjectID) -> Bool {
+        guard let point = node.state.webhookPoint(of: id) else { return false }
+        return point.isBegun || point.node == node.configuration.node.rawValue
     }
 
     /// Whose webhook a URL is.
@@ -102,18 +137,37 @@ package final class FrontDoorWatch {
             awaySince[each] = isHere ? nil : awaySince[each] ?? now
         }
         tellOwnURL(now)
-        guard let epoch = node.officeEpoch, node.state.level >= .second else {
+        guard let epoch = mandate, node.state.level >= .second else {
             (office, gone, due, troubles) = (nil, [], [], [:])
             return
         }
+        if node.isDraining { return lookWhileDraining(now) }
         if office != epoch {
             (office, gone, due, troubles) = (epoch, [], bots.filter(isBegun), [:])
         }
         let goneNow = goneNodes(node.state.nodeURLs.map { NodeID($0.node) })
         if !goneNow.isSubset(of: gone) { (due, troubles) = (bots, [:]) }
+        // A node that drained may have left a move unfinished.
+        if hasPeerLeft { due = Set(due + bots.filter(isBegun)).sorted() }
+        hasPeerLeft = false
         if goneNow.isEmpty { due = due.filter(isBegun) }
         gone = goneNow
         work(now, epoch)
+    }
+
+    private func lookWhileDraining(_ now: Int64) {
+        guard canEvacuate else { return }
+        if office != Self.drainingMandate {
+            (office, troubles) = (Self.drainingMandate, [:])
+            due = bots.filter(isRecordedHere) + bots.filter { !isRecordedHere($0) }
+        }
+        // A peer that has not heard of the drain yet may move a webhook here.
+        for id in bots where isRecordedHere(id) && !isBegun(id) {
+            let point = node.state.webhookPoint(of: id)
+            if examinedPoints[id] != point, !due.contains(id) { due.append(id) }
+            examinedPoints[id] = point
+        }
+        work(now, Self.drainingMandate)
     }
 
     /// The projects that have a bot and do not poll it, ascending.
@@ -157,7 +211,7 @@ package final class FrontDoorWatch {
         node.webhooks.askWebhookInfo(project) { [weak self] result in
             guard let self else { return }
             underWay.remove(id)
-            guard node.officeEpoch == epoch else { return }
+            guard mandate == epoch else { return }
             switch result {
             case .failure(let error): failed(id, error.failure.reason.string)
             case .success(let info): judge(id, at: info.url)
@@ -199,7 +253,7 @@ package final class FrontDoorWatch {
     }
 
     private func register(_ id: ProjectID, _ point: WebhookPoint) {
-        guard node.officeEpoch != nil, let project = node.state.project(id) else { return }
+        guard mandate != nil, let project = node.state.project(id) else { return }
         guard !project.isPolled else { return settled(id) }
         underWay.insert(id)
         node.webhooks.register(project, at: point.url) { [weak self] result in
@@ -239,6 +293,12 @@ package final class FrontDoorWatch {
     private func settled(_ id: ProjectID) {
         due.removeAll { $0 == id }
         troubles[id] = nil
+        // A draining node has little time, so it does not wait for the next look.
+        guard node.isDraining else { return }
+        node.loop.later { [weak self] in
+            guard let self, !node.isStopping, canEvacuate else { return }
+            work(node.loop.now, Self.drainingMandate)
+        }
     }
 
     /// Tries again after a pause; the log hears of each reason once.

@@ -5,6 +5,8 @@ import { state } from './store.js';
 
 const FIRST_PAUSE = 400;
 const LONGEST_PAUSE = 15_000;
+/** The consoles of a draining node reconnect at random moments within this time. */
+const RECONNECT_WITHIN = 500;
 const PROBE_EVERY = 20_000;
 const SHOWN_EVERY = 5_000;
 /** Silence is counted in ticks of a timer, so that a busy or suspended page blames no node. */
@@ -32,6 +34,13 @@ export function hiddenSeconds() {
 /** The page goes on for one at another node, which had been hidden for so long. */
 export function wasHidden(seconds) {
     if (hiddenAt !== null && seconds > 0) hiddenAt = Date.now() - seconds * 1000;
+}
+
+let leavesNode = async () => false;
+
+/** Names who is asked when the node drains; it resolves to true if the page leaves this origin. */
+export function whenDraining(callback) {
+    leavesNode = callback;
 }
 
 /** One page's live connection. */
@@ -160,6 +169,7 @@ export class Live {
             this.on.state('live');
             this.report();
         }
+        if (message.type === 'draining') this.leaveNode();
         this.on.message(message);
         if (message.type !== 'hello' && message.index !== undefined) {
             const index = Number(message.index);
@@ -167,6 +177,17 @@ export class Live {
             if (index > this.newest) [this.after, this.newest] = [this.newest, index];
             this.didShow(index);
         }
+    }
+
+    /** Behind a load balancer, a new connection reaches another node. No outage is shown. */
+    async leaveNode() {
+        const { socket } = this;
+        if (await leavesNode()) return;
+        setTimeout(() => {
+            if (this.socket !== socket) return;
+            this.drop();
+            this.open();
+        }, RECONNECT_WITHIN * Math.random());
     }
 
     retry() {

@@ -7,7 +7,7 @@ import { withLuggage } from '../lib/luggage.js';
 import { choices } from '../lib/theme.js';
 import { unsentActions } from './deferred.js';
 import { drafts, releaseDrafts } from './drafts.js';
-import { hiddenSeconds, isSilent, wasHidden } from './live.js';
+import { hiddenSeconds, isSilent, wasHidden, whenDraining } from './live.js';
 import { unsaved } from './preferences.js';
 import { isWritable, state, watch } from './store.js';
 
@@ -75,6 +75,27 @@ async function check() {
     await pause(url ? UNUSABLE_AFTER : PROBE_PAUSE);
     isChecking = false;
 }
+
+/** Whether a reply or a file is on its way. Leaving the page would abort it. */
+const isSending = () => [...state.talks.values()].some(({ files, pending }) => (
+    files.some((file) => file.isSending) || pending.some((each) => each.state === 'posting')));
+
+/** Moves to another node before this one stops. False behind a load balancer. */
+async function leaveDrainingNode() {
+    ticketDueAt = 0;
+    await renewTicket();
+    if (!otherNodes(nodes).length) return false;
+    while (state.me && state.link === 'live') {
+        const url = isSending() ? null : await firstReady();
+        if (url && state.me && !isSending()) {
+            leaveFor(url);
+            break;
+        }
+        await pause(PROBE_PAUSE);
+    }
+    return true;
+}
+whenDraining(leaveDrainingNode);
 
 /** The node to move to now, or null to stay. */
 async function destination() {

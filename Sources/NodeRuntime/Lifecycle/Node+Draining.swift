@@ -1,0 +1,28 @@
+import Base
+import Peers
+import Raft
+import Replica
+
+/// Which nodes are draining, and which can take over their work.
+extension Node {
+    /// Whether a shutdown has begun. The node reports that it is not ready, but still serves.
+    var isDraining: Bool { host.shutdown != nil }
+
+    /// Whether a member is known to be draining. Peers learn of it within a probe interval.
+    func drains(_ member: NodeID) -> Bool {
+        member == configuration.node
+            ? isDraining : clusterWatch.status(of: member)?.isDraining == true
+    }
+
+    /// The other voters that are connected and not draining; those that are not ready come last.
+    var successors: [NodeID] {
+        let able = replica.status.configuration.voters.filter {
+            $0 != configuration.node && peers.isUp($0) && !drains($0)
+        }
+        let unready = able.filter { clusterWatch.status(of: $0)?.isReady == false }
+        return able.filter { !unready.contains($0) } + unready
+    }
+
+    /// Lets the peers' next probes see a change of readiness.
+    func shareStatusNow() { share(status: clusterWatch.ownStatus.encoded) }
+}

@@ -1,0 +1,148 @@
+"""nginx and HAProxy with the files from cluster/proxies, in front of a local cluster."""
+
+import contextlib
+import json
+import pathlib
+import re
+import signal
+import socket
+import ssl
+import subprocess
+from collections.abc import Callable, Iterator
+
+from driver.api import request
+from driver.processes import ROOT, Cluster, Node, bound_to_parent
+from driver.waiting import free_ports, wait_until
+
+SHIPPED = ROOT / "cluster" / "proxies"
+# The parts of Debian's nginx.conf and haproxy.cfg into which the shipped files are installed.
+NGINX_MAIN = """
+daemon off; worker_processes 2; pid {folder}/nginx.pid; error_log stderr;
+user {user};
+events {{}}
+http {{
+    access_log off;
+    client_body_temp_path {folder}/body; proxy_temp_path {folder}/proxy;
+    fastcgi_temp_path {folder}/fastcgi; scgi_temp_path {folder}/scgi;
+    uwsgi_temp_path {folder}/uwsgi;
+    include {folder}/shipped;
+}}
+"""
+HAPROXY_MAIN = """
+global
+    maxconn 256
+    stats socket ipv4@127.0.0.1:{admin_port} level admin
+"""
+
+
+def issue_certificate(folder: pathlib.Path, name: str, subject: str, host: str) -> None:
+    """Writes NAME.pem and NAME.key, signed by the folder's CA, which the first call creates."""
+    def new_certificate(stem: str, common_name: str, *options: str) -> None:
+        subprocess.run(
+            ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+             "-nodes", "-days", "2", "-subj", f"/CN={common_name}", "-keyout", f"{stem}.key",
+             "-out", f"{stem}.pem", *options], cwd=folder, check=True, capture_output=True)
+
+    if not (folder / "ca.pem").exists():
+        new_certificate("ca", "Test CA", "-addext", "keyUsage=keyCertSign")
+    new_certificate(
+        name, subject, "-CA", "ca.pem", "-CAkey", "ca.key",
+        "-addext", "basicConstraints=CA:FALSE", "-addext", f"subjectAltName={host}")
+
+
+def configure(node: Node, **settings: object) -> None:
+    """Changes top-level settings of a node for its next start."""
+    node.configuration.update(settings)
+    node.path.write_text(json.dumps(node.configuration))
+    node.url = node.configuration["public"]["url"]
+
+
+class LoadBalancer:
+    """One URL for a cluster. Configures the nodes, which must not be running yet."""
+
+    shipped_file: str
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster = cluster
+        self.folder = cluster.directory / "balancer"
+        self.folder.mkdir()
+        self.log = self.folder / "log"
+        self.port, self.admin_port = free_ports(2)
+        self.url = f"https://127.0.0.1:{self.port}"
+        issue_certificate(self.folder, "public", "Proxy", "IP:127.0.0.1")
+        self.tls = ssl.create_default_context(cafile=self.folder / "ca.pem")
+        for node in cluster.nodes:
+            name = f"node{node.number}"
+            # As `roundhouse init` certifies a host name and, for node 3, an IP address.
+            host = "IP:127.0.0.1" if node.number == 3 else f"DNS:{name}.example.com"
+            issue_certificate(self.folder, name, f"Roundhouse node {node.number} of local", host)
+            configure(node, trustedProxies=["127.0.0.1"], public={
+                "listen": node.public, "url": self.url,
+                "certificateFile": str(self.folder / f"{name}.pem"),
+                "keyFile": str(self.folder / f"{name}.key")})
+        text = (SHIPPED / self.shipped_file).read_text()
+        text = re.sub(r"/etc/\w+/roundhouse/", f"{self.folder}/", text)
+        text = re.sub(r"10\.0\.0\.(\d):8443", lambda match: cluster[int(match[1])].public, text)
+        text = text.replace("node3.example.com", '"Roundhouse node 3 of local"')
+        self.configuration = self.folder / "shipped"
+        self.configuration.write_text(text.replace("0.0.0.0:443", f"127.0.0.1:{self.port}"))
+
+    def command(self) -> list[str]:
+        raise NotImplementedError
+
+    def set_in_service(self, node: Node, is_in_service: bool) -> None:
+        """Takes a node out, or puts it back, as docs/operating/upgrades.md describes."""
+        raise NotImplementedError
+
+    @contextlib.contextmanager
+    def running(self) -> Iterator[None]:
+        with self.log.open("ab") as log:
+            self.process = subprocess.Popen(
+                bound_to_parent(self.command()), stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        try:
+            wait_until("the load balancer serves", self._serves)
+            yield
+        finally:
+            self.process.terminate()
+            self.process.wait(15)
+
+    def _serves(self) -> bool:
+        assert self.process.poll() is None, self.log.read_text()
+        return request(self.url, "GET", "/readyz", tls=self.tls).status == 200
+
+
+class Nginx(LoadBalancer):
+    shipped_file = "nginx.conf"
+
+    def command(self) -> list[str]:
+        main = self.folder / "main"
+        # Under root, the workers would run as nobody and could not write to the folder.
+        main.write_text(NGINX_MAIN.format(folder=self.folder, user=self.folder.owner()))
+        return ["/usr/sbin/nginx", "-e", "stderr", "-p", str(self.folder), "-c", str(main)]
+
+    def set_in_service(self, node: Node, is_in_service: bool) -> None:
+        up, down = f"server {node.public} ", f"server {node.public} down "
+        text = self.configuration.read_text()
+        self.configuration.write_text(
+            text.replace(down, up) if is_in_service else text.replace(up, down))
+        self.process.send_signal(signal.SIGHUP)
+
+
+class HAProxy(LoadBalancer):
+    shipped_file = "haproxy.cfg"
+
+    def command(self) -> list[str]:
+        chain, main = self.folder / "public.pem", self.folder / "main"
+        chain.write_text(chain.read_text() + (self.folder / "public.key").read_text())
+        main.write_text(
+            HAPROXY_MAIN.format(admin_port=self.admin_port) + self.configuration.read_text())
+        return ["/usr/sbin/haproxy", "-db", "-f", str(main)]
+
+    def set_in_service(self, node: Node, is_in_service: bool) -> None:
+        state = "ready" if is_in_service else "maint"
+        with socket.create_connection(("127.0.0.1", self.admin_port), 10) as admin:
+            admin.sendall(f"set server roundhouse/node{node.number} state {state}\n".encode())
+            assert admin.makefile().read().strip() == ""
+
+
+KINDS: dict[str, Callable[[Cluster], LoadBalancer]] = {"nginx": Nginx, "haproxy": HAProxy}
