@@ -14,7 +14,7 @@ PROBES := swift build -q -c release --static-swift-stdlib --product
 SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
-.PHONY: bench-console bench-desk bench-reports limits fuzz lint format clean venv
+.PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
 
 help:
 	@echo 'make run            run a three-node demo with simulated customers; stop it with Ctrl-C'
@@ -23,6 +23,7 @@ help:
 	@echo 'make test           run all tests; the last line gives the totals'
 	@echo 'make lagging        run the end-to-end tests three times, with each node lagging in turn'
 	@echo 'make failover       kill the leader KILLS=5 times under load and verify the results'
+	@echo 'make upgrade-test   upgrade a 0.1.0 cluster node by node behind nginx and HAProxy, under traffic'
 	@echo 'make chaos          inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md'
 	@echo 'make bench          compare with etcd, nginx and a small bot; see docs/internals/benchmarks.md'
 	@echo 'make bench-desk     measure replies and live updates with 20 bots and 200 agents'
@@ -76,6 +77,12 @@ lagging: build venv
 
 failover: build
 	@python3 chaos/failover/failover.py --kills $(KILLS)
+
+upgrade-test: build venv
+	@cluster/prepare test
+	@previous=$${ROUNDHOUSE_PREVIOUS_BIN:-$$(cluster/build-previous)} && \
+	    ROUNDHOUSE_PREVIOUS_BIN=$$previous ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
+	    $(PYTHON) -m pytest -q Tests/EndToEnd/cluster/upgrade_from_release.py
 
 chaos: build
 	@cluster/prepare chaos

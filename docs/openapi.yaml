@@ -235,6 +235,8 @@ paths:
           permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when
           more than 20,000 changes are waiting for this connection.
         - `signedOut`: The sign-in has ended. The node then closes the connection.
+        - `draining`: The node is about to stop. Connect again, through the load balancer or to another node. The agent
+          stays online meanwhile.
         - `pong`: The response to a `ping`.
 
         The client can send these types:

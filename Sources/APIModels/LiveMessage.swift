@@ -32,6 +32,7 @@ package enum LiveMessage {
     }
 
     package static let refresh = JSON.encode(Message(type: "refresh"))
+    package static let draining = JSON.encode(Message(type: "draining"))
     package static let pong = JSON.encode(Message(type: "pong"))
     package static let signedOut = JSON.encode(Message(type: "signedOut"))
 

@@ -40,6 +40,8 @@ public struct HTTPServerConnection: Sendable {
 
     /// The bounds of this connection.
     public let limits: HTTPLimits
+    /// When false, the next response carries `Connection: close` and ends the connection.
+    public var allowsKeepAlive = true
     private var state = State.head
     private var parser = RequestHeadParser()
     private var buffer = ReceiveBuffer()
@@ -236,7 +238,8 @@ public struct HTTPServerConnection: Sendable {
         guard case .answering(let isHead, let minorVersion, let keepAlive) = state else {
             preconditionFailure("a response answers the request given out last, once")
         }
-        return (isHead, minorVersion, keepAlive && !(hasPeerClosed && buffer.isEmpty))
+        let isLast = hasPeerClosed && buffer.isEmpty
+        return (isHead, minorVersion, keepAlive && allowsKeepAlive && !isLast)
     }
 
     private mutating func answered(keepAlive: Bool) {

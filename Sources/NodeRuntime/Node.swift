@@ -127,7 +127,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 $0.linkOpened(to: peer, newest: levels.newest, answersProbes: levels.answersProbes)
             }
         }
-        peers.onDown = { [unowned self] peer in input { $0.linkClosed(to: peer) } }
+        peers.onDown = { [unowned self] peer in
+            frontDoor.hasPeerLeft = true
+            input { $0.linkClosed(to: peer) }
+        }
         peers.onFrame = { [unowned self] peer, frame in
             input { $0.received(frame, from: peer) }
         }

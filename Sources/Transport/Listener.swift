@@ -120,6 +120,21 @@ public final class Listener {
         onHandshakeFailed = nil
     }
 
+    /// Stops listening without dropping a client: queued connections are accepted first, and TLS
+    /// handshakes in progress still reach `onAccept`.
+    public func finish() {
+        for _ in 0...Int(limits.backlog) / limits.acceptsPerTurn { ready() }
+        let accept = onAccept
+        close()
+        onAccept = accept
+    }
+
+    /// While this is false, new connections wait in the kernel's queue.
+    public func setAccepting(_ isAccepting: Bool) {
+        loop.checkThread()
+        if !isClosed { loop.change(fd, interest: isAccepting ? readable : 0) }
+    }
+
     func ready() {
         for _ in 0..<limits.acceptsPerTurn {
             guard !isClosed else { return }

@@ -84,6 +84,7 @@ extension NodeConfiguration {
             }
             trustedProxies.insert(address.ip)
         }
+        drainSeconds = try top.number("drainSeconds", in: 0...3600) ?? drainSeconds
         if let name = try top.word("logLevel") {
             guard let level = LogLevel(name: name.lowercased()) else {
                 throw top.problem(

@@ -32,6 +32,8 @@ public struct NodeConfiguration: Sendable {
     public var hooks = HookSettings()
     /// Addresses of reverse proxies whose `X-Forwarded-For` is believed.
     public var trustedProxies: Set<String> = []
+    /// How long the node keeps serving after SIGTERM while it reports that it is not ready.
+    public var drainSeconds = 0
     /// How much is logged.
     public var logLevel = LogLevel.info
     /// The first administrator, made once when there is no agent.

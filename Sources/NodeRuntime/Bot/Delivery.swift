@@ -40,6 +40,8 @@ final class Delivery {
     /// Messages whose topic Telegram refused; their next call names none.
     private var topicless: Set<OutboxID> = []
     private var isPoked = false
+    /// Set before a planned change of leader, which would make calls in progress `uncertain`.
+    var isPaused = false { didSet { poke() } }
     private lazy var scheduler = DeliveryScheduler(
         node: node, connections: client.maxConnections, onDue: { [weak self] in self?.poke() })
 
@@ -76,7 +78,7 @@ final class Delivery {
 
     private func look() {
         // One that leaves takes no turn: it could not commit what became of it.
-        guard !node.isStopping, let epoch = node.officeEpoch else { return }
+        guard !node.isStopping, !isPaused, let epoch = node.officeEpoch else { return }
         let plan = scheduler.plan(epoch: epoch)
         for message in plan.resume { call(message, epoch: epoch) }
         for first in stride(from: 0, to: plan.start.count, by: Limits.batch) {

@@ -51,13 +51,13 @@ final class ClusterWatch {
             })
     }
 
-    private var ownStatus: SharedStatus {
+    var ownStatus: SharedStatus {
         SharedStatus(
             version: Roundhouse.version, room: node.disk.room, freeBytes: node.disk.free,
-            isReady: node.whyNotReady == nil, elections: elections)
+            isReady: node.whyNotReady == nil, elections: elections, isDraining: node.isDraining)
     }
 
-    private func status(of peer: NodeID) -> SharedStatus? {
+    func status(of peer: NodeID) -> SharedStatus? {
         node.replica.status(of: peer).flatMap { SharedStatus($0.bytes) }
     }
 

@@ -17,6 +17,7 @@ extension Node {
     var whyNotReady: String? {
         let status = replica.status
         if isStopping { return "shutting down" }
+        if isDraining { return "draining" }
         if disk.room == .full { return disk.text }
         if status.lacksRoom { return "a majority of the nodes have a full disk" }
         guard status.configuration.contains(configuration.node) else {

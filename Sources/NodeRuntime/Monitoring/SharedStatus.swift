@@ -18,6 +18,7 @@ struct SharedStatus {
     var isReady: Bool
     /// Newest first.
     var elections: [Election]
+    var isDraining = false
 }
 
 extension SharedStatus {
@@ -34,6 +35,7 @@ extension SharedStatus {
             writer.varint(election.leader)
             writer.zigzag(election.milliseconds)
         }
+        writer.bool(isDraining)
         return writer.bytes
     }
 
@@ -53,6 +55,7 @@ extension SharedStatus {
                         term: try reader.varint(), leader: try reader.varint(),
                         milliseconds: try reader.zigzag()))
             }
+            if !reader.isAtEnd { isDraining = try reader.bool() }
         } catch {
             return nil
         }

@@ -64,6 +64,36 @@ def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, se
     assert took < seconds, f"left after {left:.1f} s, usable after {took:.1f} s"
 
 
+def test_the_page_leaves_a_draining_node_after_its_upload(new_office):
+    office = new_office(3, drainSeconds=600)
+    page = console(office)
+    node, uploads = office.cluster[1], []
+    page.route("**/files?*", lambda route: uploads.append(route))
+    page.get_by_label("Files to send").set_input_files(
+        {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
+    page.get_by_role("button", name="Send", exact=True).click()
+    until(page, "the upload begins", lambda: uploads)
+
+    node.signal(signal.SIGTERM)
+    until(page, "the node drains", lambda: not node.is_ready())
+    with page.expect_response(f"{office.url}/readyz"):
+        page.evaluate("dispatchEvent(new Event('online'))")
+    reply_box(page).fill("half a sentence")
+    expect(page.locator(".belief")).to_have_text("Online")
+
+    # The second signal ends the drain time, so the node asks its consoles to move.
+    with page.expect_response("**/api/v1/me/move"):
+        node.signal(signal.SIGTERM)
+    with page.expect_response("**/files?*") as upload:
+        uploads[0].continue_()
+    assert upload.value.status == 201
+    expect_moved(page, office)
+    expect(reply_box(page)).to_have_value("half a sentence")
+    assert node.child.wait(30) == 0
+    [(_, user)] = office.chats
+    assert [each["kind"] for each in office.chat(user) if each["from"] == "bot"] == ["document"]
+
+
 def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(new_office):
     office = new_office(3, newestLevel=2)
     page = console(office)

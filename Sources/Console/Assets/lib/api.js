@@ -131,7 +131,9 @@ export async function probe() {
     try {
         const options = { cache: 'no-store', signal: AbortSignal.timeout(6_000) };
         const response = await fetch('/readyz', options);
-        return response.status === 503 ? 'readOnly' : 'ready';
+        // A draining node is not ready for load balancers, but still accepts changes.
+        const isReadOnly = response.status === 503 && await response.text() !== 'draining\n';
+        return isReadOnly ? 'readOnly' : 'ready';
     } catch {
         return 'unreachable';
     }

@@ -165,6 +165,10 @@ function received(message) {
         if (wasLost) catchUp();
         wasLost = false;
         break;
+    case 'draining':
+        // The next node replays no history items.
+        wasLost = true;
+        break;
     case 'session':
         sessionChanged(message.session, Number(message.index));
         break;
