@@ -51,11 +51,12 @@ final class ClusterWatch {
             })
     }
 
-    private var ownStatus: SharedStatus {
+    var ownStatus: SharedStatus {
         SharedStatus(
             version: Roundhouse.version, room: node.disk.room, freeBytes: node.disk.free,
             isReady: node.whyNotReady == nil, elections: elections,
-            keys: ([node.secrets.active] + node.secrets.listed).map(\.fingerprint))
+            keys: ([node.secrets.active] + node.secrets.listed).map(\.fingerprint),
+ isDraining: node.isDraining)
     }
 
     /// The fingerprints of a reachable member's keys, the active one first.
@@ -64,7 +65,7 @@ final class ClusterWatch {
         return node.peers.isUp(id) ? status(of: id)?.keys ?? [] : []
     }
 
-    private func status(of peer: NodeID) -> SharedStatus? {
+    func status(of peer: NodeID) -> SharedStatus? {
         node.replica.status(of: peer).flatMap { SharedStatus($0.bytes) }
     }
 

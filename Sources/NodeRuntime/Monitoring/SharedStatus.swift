@@ -20,6 +20,7 @@ struct SharedStatus {
     var elections: [Election]
     /// The fingerprints of the keys in the key file, the active one first.
     var keys: [[UInt8]] = []
+    var isDraining = false
 }
 
 extension SharedStatus {
@@ -38,6 +39,7 @@ extension SharedStatus {
         }
         writer.varint(UInt64(keys.count))
         for key in keys { writer.blob(key) }
+        writer.bool(isDraining)
         return writer.bytes
     }
 
@@ -58,6 +60,7 @@ extension SharedStatus {
                         milliseconds: try reader.zigzag()))
             }
             for _ in 0..<(try reader.count()) { keys.append(try reader.blob()) }
+            if !reader.isAtEnd { isDraining = try reader.bool() }
         } catch {
             return nil
         }
