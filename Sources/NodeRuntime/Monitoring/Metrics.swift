@@ -1,12 +1,26 @@
-/// Counts and gauges of one node, as Prometheus reads them (text format 0.0.4). Confined to the
-/// loop's thread.
+import Base
+import Raft
+import Routing
+
+/// The counters and histograms of one process. Confined to the loop's thread.
 package struct Metrics {
+    /// When the process started, in Unix time.
+    let startMilliseconds = WallClock.now()
     /// Requests answered, by route and status.
     private var requests: [RequestKey: Int] = [:]
     /// The same for webhooks, by status: counted for each, so without a look-up.
     private var webhooks = [Int](repeating: 0, count: 600)
     /// How long webhooks took from the whole request to the answer.
     private var webhookSeconds = Histogram()
+    /// Response times of the API.
+    private var apiSeconds: [Operation: Histogram] = [:]
+    /// Durations of log.db's transactions.
+    var logSyncSeconds = Histogram()
+    var botCalls = BotCallMetrics()
+    /// Times to assign.
+    private(set) var waits: [ProjectID: Histogram] = [:]
+    /// The last term in which this node knew the leader.
+    private var leaderTerm: Term?
     /// How long an election left the node without a known leader.
     var leaderlessSeconds = Histogram()
     /// What customers sent and the desk can't show.
@@ -80,6 +94,41 @@ package struct Metrics {
             case .callbacksUnanswered: "roundhouse_callbacks_unanswered_total"
             }
         }
+
+        var help: StaticString {
+            switch self {
+            case .commandsApplied:
+                "Commands applied on this node, including those replayed at startup."
+            case .updatesAccepted: "New Telegram updates that this node received and committed."
+            case .updatesDuplicate: "Telegram updates that had been received before."
+            case .updatesRefused: "Telegram updates refused for now, which Telegram will repeat."
+            case .updatesTooLarge: "Telegram updates dropped as too large for the log."
+            case .updatesTruncated: "Telegram updates with an oversized field."
+            case .textsModerated: "Texts that matched a moderation rule."
+            case .clicksAccepted: "Link clicks stored in this node's spool."
+            case .clicksForwarded: "Link clicks replicated from the spool."
+            case .clicksWithoutDetail: "Link clicks over the detail budget."
+            case .spoolRowsLeftOut: "Corrupt rows of the click spool that were skipped."
+            case .leaderChanges: "Elected leaders that this node saw after its first one."
+            case .peerConnections: "Connections established with other nodes."
+            case .peerBytesSent: "Replication bytes sent to other nodes."
+            case .messagesSent: "Messages, edits and deletions that Telegram accepted."
+            case .messagesFailed: "Delivery attempts that ended as failed or uncertain."
+            case .messagesRetried: "Delivery attempts that will be repeated."
+            case .signInsRefused: "Failed or rate-limited sign-ins."
+            case .consoleFramesSent: "WebSocket messages pushed to consoles."
+            case .consolesDropped: "Times that a slow console had to reload."
+            case .badRows: "Detections of corrupt rows in state.db."
+            case .writesWithoutRoom: "Writes that ran out of disk space."
+            case .writesHeld: "Replication pauses caused by unwritten rows."
+            case .webhooksMoved: "Telegram webhooks that failed over to another node."
+            case .webhookMovesFailed: "Failed attempts to check or fail over a Telegram webhook."
+            case .hooksDelivered: "Events delivered to outgoing webhooks."
+            case .hooksFailed: "Failed delivery attempts to outgoing webhooks."
+            case .callbacksAnswered: "Button presses acknowledged to Telegram."
+            case .callbacksUnanswered: "Button presses that could not be acknowledged to Telegram."
+            }
+        }
     }
     /// A route and the class of its answer.
     struct RequestKey: Hashable, Comparable {
@@ -89,32 +138,9 @@ package struct Metrics {
             (a.route, a.status) < (b.route, b.status)
         }
     }
-    /// A distribution over fixed bounds.
-    struct Histogram {
-        static let bounds: [Double] = [
-            0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5,
-        ]
-        private(set) var buckets = [Int](repeating: 0, count: Histogram.bounds.count)
-        private(set) var count = 0
-        private(set) var sum = 0.0
-
-        mutating func observe(_ seconds: Double) {
-            count += 1
-            sum += seconds
-            if let place = Histogram.bounds.firstIndex(where: { seconds <= $0 }) {
-                buckets[place] += 1
-            }
-        }
-        func write(_ name: String, into text: inout String) {
-            text += "# TYPE \(name) histogram\n"
-            var running = 0
-            for (bound, bucket) in zip(Histogram.bounds, buckets) {
-                running += bucket
-                text += "\(name)_bucket{le=\"\(bound)\"} \(running)\n"
-            }
-            text += "\(name)_bucket{le=\"+Inf\"} \(count)\n\(name)_sum \(sum)\n"
-            text += "\(name)_count \(count)\n"
-        }
+    private struct Operation: Hashable {
+        var route: String
+        var method: String
     }
 
     package mutating func count(_ counter: Counter, by amount: Int = 1) {
@@ -130,27 +156,57 @@ package struct Metrics {
         webhookSeconds.observe(seconds)
     }
 
-    /// The text of `/metrics`, with gauges that the node reads at this moment.
-    func text(gauges: [(name: String, value: Int64)]) -> String {
-        var text = "# TYPE roundhouse_requests_total counter\n"
+    /// Counts the response to a request of the route table.
+    package mutating func countResponse(
+        method: String, route: String, status: Int, seconds: Double
+    ) {
+        countRequest(route: route, status: status)
+        guard route.hasPrefix("/api/") else { return }
+        apiSeconds[Operation(route: route, method: method), default: Histogram()].observe(seconds)
+    }
+
+    mutating func countAssignment(in project: ProjectID, waitedMilliseconds: Int64) {
+        waits[project, default: Histogram(bounds: Histogram.waitBounds)]
+            .observe(Double(max(0, waitedMilliseconds)) / 1000)
+    }
+
+    /// This node knows the leader of a term.
+    mutating func sawLeader(in term: Term) {
+        if let leaderTerm, leaderTerm != term { count(.leaderChanges) }
+        leaderTerm = term
+    }
+
+    func write(to out: inout MetricsWriter) {
         var requests = requests
         for (status, count) in webhooks.enumerated() where count > 0 {
             requests[RequestKey(route: "/telegram/*", status: status)] = count
         }
-        for key in requests.keys.sorted() {
-            text += "roundhouse_requests_total{route=\"\(key.route)\",status=\"\(key.status)\"} "
-            text += "\(requests[key] ?? 0)\n"
+        let responses: [(MetricsWriter.Labels, Int)] = requests.sorted { $0.key < $1.key }.map {
+            (["route": $0.route, "status": "\($0.status)"], $1)
         }
+        out.counter(
+            "roundhouse_requests_total", series: responses,
+            help: "Responses of the public listener by route and HTTP status.")
         for counter in Counter.allCases {
-            text += "# TYPE \(counter.name) counter\n"
-            text += "\(counter.name) \(counters[counter.rawValue])\n"
+            out.counter(counter.name, counters[counter.rawValue], help: counter.help)
         }
-        unsupported.write(into: &text)
-        webhookSeconds.write("roundhouse_webhook_seconds", into: &text)
-        leaderlessSeconds.write("roundhouse_leaderless_seconds", into: &text)
-        for gauge in gauges {
-            text += "# TYPE \(gauge.name) gauge\n\(gauge.name) \(gauge.value)\n"
+        unsupported.write(to: &out)
+        botCalls.write(to: &out)
+        let operations = apiSeconds.sorted {
+            ($0.key.route, $0.key.method) < ($1.key.route, $1.key.method)
         }
-        return text
+        out.histogram(
+            "roundhouse_api_seconds",
+            series: operations.map { (["route": $0.route, "method": $0.method], $1) },
+            help: "Time from a complete API request to the start of its response.")
+        out.histogram(
+            "roundhouse_webhook_seconds", webhookSeconds,
+            help: "Time from a complete Telegram webhook request to its response.")
+        out.histogram(
+            "roundhouse_log_fsync_seconds", logSyncSeconds,
+            help: "Time to write one batch to the Raft log and sync it to disk.")
+        out.histogram(
+            "roundhouse_leaderless_seconds", leaderlessSeconds,
+            help: "Periods in which this node knew no leader, including the one at startup.")
     }
 }

@@ -25,7 +25,7 @@ package final class StallWatch {
 
     package private(set) var report = Report()
     private let log: Log
-    private var durations = Metrics.Histogram()
+    private var durations = Histogram()
     private var stalls = 0
     /// The stalls that no log line has reported yet, and the longest of them.
     private var unlogged = (count: 0, microseconds: Int64(0))
@@ -41,11 +41,13 @@ package final class StallWatch {
     }
 
     /// The histogram and the counter, for `/metrics`.
-    var metricsText: String {
-        var text = "# TYPE roundhouse_loop_stalls_total counter\n"
-        text += "roundhouse_loop_stalls_total \(stalls)\n"
-        durations.write("roundhouse_loop_iteration_seconds", into: &text)
-        return text
+    func write(to out: inout MetricsWriter) {
+        out.counter(
+            "roundhouse_loop_stalls_total", stalls, help: "Event-loop iterations longer than 50 ms."
+        )
+        out.histogram(
+            "roundhouse_loop_iteration_seconds", durations,
+            help: "Duration of event-loop iterations.")
     }
 
     private func observe(microseconds: Int64) {

@@ -19,13 +19,11 @@ package struct UnsupportedKinds {
         counts[Self.known.firstIndex(of: kind) ?? Self.known.count] += 1
     }
 
-    /// Appends the lines of the kinds that came.
-    func write(into text: inout String) {
-        let name = "roundhouse_updates_unsupported_total"
-        text += "# TYPE \(name) counter\n"
-        for (place, count) in counts.enumerated() where count > 0 {
-            let kind = place < Self.known.count ? Self.known[place] : "other"
-            text += "\(name){kind=\"\(kind)\"} \(count)\n"
-        }
+    /// Writes the kinds that came.
+    func write(to out: inout MetricsWriter) {
+        let seen = zip(Self.known + ["other"], counts).filter { $1 > 0 }
+        out.counter(
+            "roundhouse_updates_unsupported_total", series: seen.map { (["kind": $0.string], $1) },
+            help: "Telegram updates with content that the console cannot show.")
     }
 }

@@ -186,11 +186,16 @@ extension Checkup {
         case failed(SessionID, messages: Int, reason: Text)
         /// Of so many messages of the session nobody knows whether they arrived.
         case uncertain(SessionID, messages: Int, reason: Text)
+        /// This many messages are queued, and the oldest, of this session, is overdue.
+        case delayed(SessionID, messages: Int, since: LogTime)
+        /// This many messages are queued while the Bot API is unavailable for this reason.
+        case botAPIDown(messages: Int, reason: Text)
 
         var verdict: Verdict {
             switch self {
             case .quiet, .delivered: .ok
-            case .writtenAfter, .waitsAgain, .failed, .uncertain: .warning
+            case .writtenAfter, .waitsAgain, .failed, .uncertain, .delayed: .warning
+            case .botAPIDown: .problem
             }
         }
     }

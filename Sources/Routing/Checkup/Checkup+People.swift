@@ -73,7 +73,27 @@ extension RoutingState {
         return findings
     }
 
-    func undelivered(in slot: Int) -> [Checkup.SessionFinding] {
+    func deliveries(
+        in slot: Int, _ evidence: CheckupEvidence, at time: LogTime
+    ) -> [Checkup.Finding] {
+        var findings: [Checkup.Finding] = []
+        let backlog = outgoing.backlog(of: rooms[slot].project.id)
+        if case .silent(let reason) = evidence.bot, case .silent = evidence.webhook {
+            if let backlog {
+                findings.append(.session(.botAPIDown(messages: backlog.count, reason: reason)))
+            } else {
+                findings.append(.telegram(.silent(reason: reason)))
+            }
+        } else if let (count, oldest) = backlog,
+            oldest.at.adding(milliseconds: Checkup.delayMilliseconds) <= time
+        {
+            findings.append(.session(.delayed(oldest.session, messages: count, since: oldest.at)))
+        }
+        findings += undelivered(in: slot).map { .session($0) }
+        return findings.isEmpty ? [.session(.delivered)] : findings
+    }
+
+    private func undelivered(in slot: Int) -> [Checkup.SessionFinding] {
         struct Heap {
             var session: SessionID
             var reason: Text
@@ -101,7 +121,6 @@ extension RoutingState {
                 heaps.append(heap)
             }
         }
-        if heaps.isEmpty { return [.delivered] }
         return heaps.map {
             $0.isFailed
                 ? .failed($0.session, messages: $0.count, reason: $0.reason)

@@ -26,7 +26,7 @@ public struct Checkup: Hashable, Sendable {
         case completed
         /// Whether the members have been here within a week.
         case signIns
-        /// Whether messages to customers failed; not one of the ten.
+        /// Whether messages to customers failed or are delayed; not one of the ten.
         case deliveries
     }
     /// How bad it is.
@@ -81,6 +81,8 @@ public struct Checkup: Hashable, Sendable {
     public static let pendingUpdates: Int64 = 100
     /// A webhook's last error counts for so long.
     public static let errorMilliseconds: Int64 = 3_600_000
+    /// A message that is still queued after this long is delayed.
+    public static let delayMilliseconds: Int64 = 15_000
     /// Who was not here for so long is inactive.
     public static let inactiveMilliseconds: Int64 = 7 * 86_400_000
 }
@@ -171,7 +173,7 @@ extension RoutingState {
             case .notifications: notifications(in: slot).map { .agent($0) }
             case .completed: completed(in: slot).map { .session($0) }
             case .signIns: signIns(in: slot, at: time).map { .agent($0) }
-            case .deliveries: undelivered(in: slot).map { .session($0) }
+            case .deliveries: deliveries(in: slot, evidence, at: time)
             }
         return Checkup.Result(check, findings)
     }

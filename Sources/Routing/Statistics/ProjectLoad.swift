@@ -1,0 +1,61 @@
+import Wire
+
+/// A project's current workload, for monitoring.
+public struct ProjectLoad: Sendable {
+    /// The project.
+    public let project: ProjectID
+    /// The username of its bot.
+    public let bot: Text
+    /// Sessions in the queue.
+    public let waitingSessions: Int
+    /// Since when the first of them waits.
+    public let waitingSince: LogTime?
+    /// Open sessions that have an agent.
+    public let assignedSessions: Int
+    /// Members who may reply and are online.
+    public let agentsOnline: Int
+    /// False outside business hours.
+    public let isOpen: Bool
+    /// Messages that are queued or being sent.
+    public let outboxMessages: Int
+    /// When the oldest of them was written.
+    public let outboxSince: LogTime?
+    /// Enabled outgoing webhooks with queued events whose last delivery failed.
+    public let failingHooks: Int
+    /// Whether `getUpdates` fails.
+    public let isPollingFailing: Bool
+}
+
+extension RoutingState {
+    /// The load of every project, in order of creation. The cost grows with projects and agents,
+    /// and not with sessions or messages.
+    public func projectLoads(at time: LogTime) -> [ProjectLoad] {
+        var online = [Int](repeating: 0, count: rooms.count)
+        for desk in desks where desk.isOnline {
+            for slot in desk.rooms where rooms[slot].mayReply(desk.account.id) {
+                let grace = rooms[slot].project.settings.hiddenGraceMilliseconds
+                let absence = desk.absence(at: time, graceMilliseconds: grace)
+                if absence.reasons.isEmpty { online[slot] += 1 }
+            }
+        }
+        return zip(rooms, online).map { room, online in
+            let id = room.project.id
+            let outbox = outgoing.backlog(of: id)
+            let failing = hooks(of: id).count {
+                $0.settings.isEnabled && $0.failures > 0 && waitingCount(for: $0.id) > 0
+            }
+            return ProjectLoad(
+                project: id, bot: room.project.settings.botUsername,
+                waitingSessions: room.queue.count, waitingSince: room.queue.head?.since,
+                assignedSessions: room.sessions.count - room.completed.count - room.queue.count,
+                agentsOnline: online, isOpen: room.openTimes?.isOpen(at: time) ?? true,
+                outboxMessages: outbox?.count ?? 0, outboxSince: outbox?.oldest.at,
+                failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil)
+        }
+    }
+
+    /// The number of agents who are online, in any project or none.
+    public func agentsOnline(at time: LogTime) -> Int {
+        desks.count { $0.isOnline && presence(of: $0.account.id, at: time) == .receiving }
+    }
+}
