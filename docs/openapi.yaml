@@ -5130,7 +5130,8 @@ components:
                   nobodyInScope, poolOutOfScope, languageUnspoken, nobodyPreferred, outOfScope, outOfScopeWithQueue,
                   seatsUnlimited, seats, noSeat, noTabs, tabsCurrent, staleTab, notificationsAllowed,
                   notificationsBlocked, notificationsNotChecked, active, neverSignedIn, inactive, completedQuiet,
-                  blockedCustomerWrote, waitingAgain, delivered, deliveryFailed, deliveryUncertain]
+                  blockedCustomerWrote, waitingAgain, delivered, deliveryFailed, deliveryUncertain,
+                  deliveryDelayed, botAPIDown]
               values:
                 description: The values in `text`. Which ones are present depends on `code`.
                 type: object

@@ -150,6 +150,8 @@ package struct Exchange {
     /// Answers. Exactly once. After `begin` this aborts the connection, so that the client cannot
     /// mistake a partial body for a complete one.
     package func respond(_ response: HTTPResponse) { session.respond(withAddedHeaders(response)) }
+    /// Calls `observer` once with the response's status, also if the client has gone.
+    package func onStatus(_ observer: @escaping (Int) -> Void) { session.statusObserver = observer }
     /// Adds a header to the response that is given to `respond` or `begin`.
     package func addHeader(_ name: String, _ value: String) {
         session.addedHeaders.append((name, value))
@@ -221,6 +223,8 @@ private final class HTTPSession {
     let isPeerTrusted: Bool
     /// Headers for the response to the current request.
     var addedHeaders: [(name: String, value: String)] = []
+    /// Waits for the status of the response to the current request.
+    var statusObserver: ((Int) -> Void)?
     /// The protocol's state, lent and not copied to whoever asks it something.
     private(set) var machine: HTTPServerConnection {
         _read { yield core }
@@ -378,7 +382,14 @@ private final class HTTPSession {
         connection.idleTimeout = nil
     }
 
+    private func report(_ status: Int) {
+        guard let observer = statusObserver else { return }
+        statusObserver = nil
+        observer(status)
+    }
+
     func respond(_ response: HTTPResponse) {
+        report(response.status)
         guard connection.isOpen else { return }
         guard !machine.isStreaming else { return connection.close(afterFlush: false) }
         guard response.body.count <= HTTPFront.partBytes else { return begin(response, then: nil) }
@@ -388,6 +399,7 @@ private final class HTTPSession {
 
     /// Starts a response that is sent in parts; without `next` its body is complete.
     func begin(_ response: HTTPResponse, byteCount: Int? = nil, then next: (() -> Void)?) {
+        report(response.status)
         guard connection.isOpen else { return }
         let count = response.body.count
         heldBytes = next == nil ? count : heldBytes + count + HTTPFront.partBytes
@@ -435,6 +447,7 @@ private final class HTTPSession {
     }
 
     func upgrade(_ response: HTTPResponse) -> (connection: Connection, first: [UInt8])? {
+        report(response.status)
         guard connection.isOpen, !connection.hasPeerFinished, !isPaused else {
             connection.close()
             return nil

@@ -49,6 +49,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) lazy var backlog = BacklogWatch(node: self)
     private lazy var clockWatch = ClockWatch(node: self)
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
+    private(set) lazy var botWatch = BotWatch(node: self)
+    private(set) lazy var processMetrics = ProcessMetrics(node: self)
     private(set) var hours: HoursResolver!
     private(set) var frontDoor: FrontDoorWatch!
     private(set) var forgetting: Forgetting!
@@ -119,6 +121,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         self.clicks = clicks
         self.delivery = delivery
         hookSender = hooks
+        delivery.client.onCall = { [weak self] in self?.metrics.botCalls.count($0, seconds: $1, $2)
+        }
         delegate = host.makeDelegate(NodeHandle(self), NodeServices(of: self))
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
@@ -373,7 +377,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             effects.rows,
             applied: AppliedMark(
                 index: mark.index, term: mark.term, digest: mark.digest, meta: mark.meta))
-        metrics.count(.commandsApplied, by: effects.answers.count)
+        metrics.count(.commandsApplied, by: effects.commandCount)
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)
@@ -387,6 +391,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 delivery.changed(id)
                 fileSender.changed(id)
             case .hookChanged(let id): hookSender.poke(id)
+            case .sessionAssigned(let project, let waited):
+                // Every node applies the assignment, but the cluster must count it once.
+                guard officeEpoch != nil else { break }
+                metrics.countAssignment(in: project, waitedMilliseconds: waited)
             case .sessionChanged, .historyAdded, .agentChanged, .signedOut: break
             }
         }
@@ -419,7 +427,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     // MARK: Office
 
     private func tookRole(_ change: Raft.RoleChange) {
-        metrics.count(.leaderChanges)
+        if change.leader != nil { metrics.sawLeader(in: change.term) }
         log.info(
             "role changed",
             [

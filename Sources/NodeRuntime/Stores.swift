@@ -102,7 +102,8 @@ package final class Stores: Sendable {
             if let error { relay.foundNoRoom(error) }
         }
         log = LogWriter(
-            store: found.log, onDurable: { id in relay.wrote(id) }, onFull: onFull,
+            store: found.log, onDurable: { id in relay.wrote(id) },
+            onSync: { relay.syncNanoseconds.store($0, ordering: .relaxed) }, onFull: onFull,
             onFailure: onFailure)
         reports = ReportStore(path: found.directory.reportsPath, identity: found.identity)
         reportIndexer = ReportIndexer(
@@ -150,12 +151,18 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
     private let loop: EventLoop
     /// Set once the node is made, before the loop runs.
     weak var node: Node?
+    /// The duration of the last log write. `wrote` passes it on, which saves waking the loop twice.
+    let syncNanoseconds = Atomic<Int64>(0)
 
     init(loop: EventLoop) { self.loop = loop }
 
     /// The write of this number is durable.
     func wrote(_ id: UInt64) {
-        loop.post { self.node?.backlog.wrote(id) }
+        let seconds = Double(syncNanoseconds.load(ordering: .relaxed)) / 1e9
+        loop.post {
+            self.node?.metrics.logSyncSeconds.observe(seconds)
+            self.node?.backlog.wrote(id)
+        }
     }
     /// A store failed for good.
     func failed(_ error: StorageError) {

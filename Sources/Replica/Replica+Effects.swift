@@ -103,6 +103,7 @@ extension Replica {
         for entry in entries {
             if entry.kind == .command {
                 guard apply(entry, &digest, into: &effects) else { break }
+                effects.commandCount += 1
             } else if entry.kind == .configuration {
                 guard let configuration = Configuration(encoded: entry.payload) else {
                     failure = .unreadableEntry(

@@ -96,7 +96,11 @@ extension APIServer {
         let method = request.method == .head ? HTTPMethod.get : request.method
         switch routes.match(method, segments) {
         case .found(let handler, let name, let parts):
-            metrics.countRequest(route: name, status: 0)
+            exchange.onStatus { [weak self, started = loop.now] status in
+                self?.metrics.countResponse(
+                    method: String(decoding: method.bytes, as: UTF8.self), route: name,
+                    status: status, seconds: Double(EventLoop.clock() - started) / 1e9)
+            }
             handler(exchange, parts)
         case .methodNotAllowed(let allowed):
             refuseMethod(exchange, allowed)

@@ -135,6 +135,10 @@ struct CodedFinding {
         case .writtenAfter(_, let at): Self("blockedCustomerWrote", .init(at: at.text))
         case .waitsAgain(_, let since): Self("waitingAgain", .init(at: since.text))
         case .delivered: Self("delivered")
+        case .delayed(_, let messages, let since):
+            Self("deliveryDelayed", .init(count: messages, at: since.text))
+        case .botAPIDown(let messages, let reason):
+            Self("botAPIDown", .init(count: messages, reason: reason.string))
         case .failed(_, let messages, let reason):
             Self(
                 "deliveryFailed",

@@ -93,6 +93,12 @@ extension CheckupWords {
         case .failed(_, _, let reason): DeliveryWords(reason: reason).advice
         case .uncertain:
             "Open the session and check whether the message arrived. If it did not, send it again."
+        case .delayed:
+            "Telegram may be limiting the bot's rate. If the queue does not shrink, ask an "
+                + "operator to check the leader's connection to the Bot API."
+        case .botAPIDown:
+            "Ask an operator to check the connection to the Bot API. Queued messages are sent "
+                + "automatically once Telegram responds."
         case .quiet, .delivered: nil
         }
     }

@@ -222,6 +222,15 @@ package struct CheckupWords {
                 "Session \(session) had an agent before and is unassigned again; it started "
                     + "waiting \(ago(since)).")
         case .delivered: evidence.text = "No failed messages."
+        case .delayed(let session, let messages, let since):
+            tell(
+                session,
+                "\(count(messages, "message")) queued; the oldest, in session \(session), was "
+                    + "written \(ago(since)).")
+        case .botAPIDown(let messages, let reason):
+            evidence.text =
+                "\(count(messages, "message")) cannot be sent because the Bot API is unavailable: "
+                + "\(reason)."
         case .failed(let session, let messages, let reason):
             tell(
                 session,

@@ -25,6 +25,8 @@ package final class BotClient {
     }
 
     private struct Call {
+        /// Nil for a download.
+        var method: StaticString?
         var request: HTTPRequest
         var begin: (() -> Bool)?
         var onBody: ServiceClient.BodyReceiver?
@@ -38,6 +40,8 @@ package final class BotClient {
     private var shares: ConnectionShares<Text>
     private var waiting: [Text: [Call]] = [:]
     private var isDispatching = false
+    /// Receives each finished call's method, seconds and result. Later siblings inherit it.
+    var onCall: ((StaticString, Double, Result<HTTPResponse, Failure>) -> Void)?
 
     /// The connections of all bots together.
     var maxConnections: Int { shares.total }
@@ -72,9 +76,11 @@ package final class BotClient {
         let total = maxConnections * min(scale, siblingScale)
         var limits = ServiceClient.Limits(connections: total)
         (limits.answer, limits.answerBytes, limits.stall) = (answer, answerBytes, stall)
-        return BotClient(
+        let sibling = BotClient(
             service.sibling(limits: limits),
             ConnectionShares(total: total, perBot: maxConnections), siblingScale: siblingScale)
+        sibling.onCall = onCall
+        return sibling
     }
 
     private func send(_ call: Call, token: Text) {
@@ -89,10 +95,28 @@ package final class BotClient {
     private func start(_ call: Call, token: Text) {
         shares.take(for: token)
         let completion = call.completion
-        service.send(call.request, begin: call.begin, onBody: call.onBody) { [weak self] result in
+        var call = call
+        call.completion = { [weak self] result in
             self?.shares.release(for: token)
             completion(result)
             self?.dispatch()
+        }
+        sendMeasured(call)
+    }
+
+    /// Reports the call to `onCall`, unless its caller withdraws it.
+    private func sendMeasured(_ call: Call) {
+        let (method, completion, started) = (call.method, call.completion, EventLoop.clock())
+        var isWanted = true
+        let begin = { [begin = call.begin] () -> Bool in
+            isWanted = begin?() ?? true
+            return isWanted
+        }
+        service.send(call.request, begin: begin, onBody: call.onBody) { [onCall] result in
+            if isWanted, let method {
+                onCall?(method, Double(EventLoop.clock() - started) / 1e9, result)
+            }
+            completion(result)
         }
     }
 
@@ -119,9 +143,8 @@ package final class BotClient {
         headers.append("Host", service.url.authority)
         headers.append("Content-Type", BotUpload.contentType(boundary: boundary))
         let target = Array(service.url.path.utf8) + upload.target(token: token)
-        service.send(
-            HTTPRequest(method: .post, target: target, headers: headers, body: form),
-            completion: completion)
+        let request = HTTPRequest(method: .post, target: target, headers: headers, body: form)
+        sendMeasured(Call(method: upload.name, request: request, completion: completion))
     }
 
     /// Calls a method of the bot with this token; `begin` is asked when the call is about to be
@@ -136,7 +159,9 @@ package final class BotClient {
         let target = Array(service.url.path.utf8) + method.target(token: token)
         let request = HTTPRequest(
             method: .post, target: target, headers: headers, body: method.body())
-        send(Call(request: request, begin: begin, completion: completion), token: token)
+        send(
+            Call(method: method.name, request: request, begin: begin, completion: completion),
+            token: token)
     }
 
     /// Downloads the file under a path that `getFile` told.

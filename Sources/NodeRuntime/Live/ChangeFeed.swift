@@ -148,7 +148,7 @@ final class ChangeFeed {
                 appearances.removeAll()
                 guard changedProjects.contains(id) else { continue }
                 append(.project(id), to: stream(.project(id)), at: index)
-            case .linkChanged, .outboxQueued, .hookChanged, .signedOut: break
+            case .linkChanged, .outboxQueued, .hookChanged, .signedOut, .sessionAssigned: break
             }
         }
         return Set(projectChanges.flatMap(\.agents))

@@ -26,6 +26,8 @@ extension RoutingState {
             if decision.way == .behindQueue { noteDrain(slot) }
         } else {
             carryOut(decision, &session, in: slot)
+            draft.applied.events.append(
+                .sessionAssigned(in: session.project, waitedMilliseconds: 0))
         }
         return decision
     }

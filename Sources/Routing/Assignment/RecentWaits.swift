@@ -37,9 +37,11 @@ extension RoutingState {
 
     /// A session that waits is about to be given to somebody.
     mutating func noteWait(of session: Session) {
+        let waited = now.time.milliseconds &- (session.queuedAt ?? session.place).milliseconds
+        draft.applied.events.append(
+            .sessionAssigned(in: session.project, waitedMilliseconds: waited))
         guard level >= .second else { return }
-        records.waits[session.project, default: RecentWaits()]
-            .note(now.time.milliseconds &- (session.queuedAt ?? session.place).milliseconds)
+        records.waits[session.project, default: RecentWaits()].note(waited)
         draft.waits.note(session.project)
     }
 }

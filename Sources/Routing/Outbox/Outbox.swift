@@ -46,6 +46,8 @@ struct Outbox: Equatable, Sendable {
     private var stuck = OrderedSet<Stuck>()
     /// Messages with files that wait or are being sent, by the node that has the bytes.
     private var held: [UInt64: OrderedSet<OutboxID>] = [:]
+    /// Messages that are queued or being sent; no set is empty.
+    private var pending: [ProjectID: OrderedSet<OutboxID>] = [:]
 
     /// A message.
     subscript(id: OutboxID) -> OutboxMessage? { messages[id] }
@@ -120,6 +122,11 @@ struct Outbox: Equatable, Sendable {
             .prefix { $0.project == project }.map { messages[$0.id]! }
     }
 
+    /// How many of a project's messages are queued or being sent, and the oldest; nil if none.
+    func backlog(of project: ProjectID) -> (count: Int, oldest: OutboxMessage)? {
+        pending[project].map { ($0.count, messages[$0.first!]!) }
+    }
+
     /// The messages with files of a node that wait or are being sent, in order.
     func held(by holder: UInt64) -> [OutboxID] { held[holder]?.ascending() ?? [] }
 
@@ -153,6 +160,7 @@ struct Outbox: Equatable, Sendable {
         }
         let mark = Stuck(project: message.project, id: message.id)
         if message.state.isStuck { stuck.insert(mark) } else { stuck.remove(mark) }
+        setPending(message, !message.state.isStuck)
         if let file = message.file { hold(message.id, file.holder, message.isHeld) }
         refresh(&line, message.address)
     }
@@ -167,8 +175,18 @@ struct Outbox: Equatable, Sendable {
             sending.remove(id)
         }
         stuck.remove(Stuck(project: message.project, id: id))
+        setPending(message, false)
         if let file = message.file { hold(id, file.holder, false) }
         refresh(&line, message.address)
+    }
+
+    private mutating func setPending(_ message: OutboxMessage, _ isPending: Bool) {
+        if isPending {
+            pending[message.project, default: OrderedSet()].insert(message.id)
+        } else {
+            pending[message.project]?.remove(message.id)
+            if pending[message.project]?.isEmpty == true { pending[message.project] = nil }
+        }
     }
 
     private mutating func hold(_ id: OutboxID, _ holder: UInt64, _ isHeld: Bool) {

@@ -84,6 +84,8 @@ public struct Reasons: OptionSet, Hashable, Sendable {
 public enum Event: Hashable, Sendable {
     /// A session was opened, or its state, owner, version or summary changed.
     case sessionChanged(SessionID)
+    /// A session without an agent got one, after this long in the queue.
+    case sessionAssigned(in: ProjectID, waitedMilliseconds: Int64)
     /// Something was added to a session's history; the row's `minor` key.
     case historyAdded(SessionID, ordinal: Int64)
     /// An agent's account or presence changed.

@@ -48,6 +48,7 @@ extension APIServer {
             return finish(source, APIServer.unavailable(problem.sentence))
         }
         guard !node.isOverloaded, !node.isStopping else {
+            metrics.count(.updatesRefused)
             return finish(source, APIServer.unavailable("busy"))
         }
         var inbound = InboundUpdate(

@@ -30,6 +30,7 @@ public final class LogWriter: Sendable {
     /// What the thread was told about, from the start on.
     private struct Callbacks: Sendable {
         var onDurable: @Sendable (UInt64) -> Void
+        var onSync: @Sendable (Int64) -> Void
         var onFull: @Sendable (StorageError?) -> Void
         var onFailure: @Sendable (StorageError) -> Void
     }
@@ -73,15 +74,17 @@ public final class LogWriter: Sendable {
     /// Starts the thread. The closures run on it: `onDurable` with the id of the newest durable
     /// `Persist`, once for each transaction; `onFull` when a write found no room and is kept to be
     /// tried again, and with nil once it has succeeded; `onFailure` once, after which nothing is
-    /// written.
+    /// written. `onSync` gets the transaction's duration just before each `onDurable`.
     public init(
         store: LogStore, onDurable: @escaping @Sendable (_ lastPersistID: UInt64) -> Void,
+        onSync: @escaping @Sendable (_ nanoseconds: Int64) -> Void = { _ in },
         onFull: @escaping @Sendable (StorageError?) -> Void = { _ in },
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         self.store = store
         let (queue, reads) = (queue, reads)
-        let callbacks = Callbacks(onDurable: onDurable, onFull: onFull, onFailure: onFailure)
+        let callbacks = Callbacks(
+            onDurable: onDurable, onSync: onSync, onFull: onFull, onFailure: onFailure)
         threads = [
             Thread(name: "log-writer") { LogWriter.write(store, queue, callbacks) },
             Thread(name: "log-reader") { LogWriter.serveReads(store, reads) },
@@ -202,7 +205,9 @@ public final class LogWriter: Sendable {
         var wasFull = false
         while true {
             do throws(StorageError) {
+                let started = monotonicNanoseconds()
                 try store.write(persists)
+                callbacks.onSync(monotonicNanoseconds() - started)
                 break
             } catch  where error.kind == .full {
                 if !wasFull { callbacks.onFull(error) }

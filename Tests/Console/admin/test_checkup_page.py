@@ -44,3 +44,24 @@ def test_the_checkup_is_in_chinese_with_its_values(office):
         "href", f"#/admin/links/{link['id']}")
     expect(page.get_by_role("region", name="健康检查")).not_to_contain_text(
         re.compile(r"[a-z]+ [a-z]+ [a-z]+"))
+
+
+def test_the_checkup_reports_replies_that_wait_for_the_bot_api(office):
+    office.add_agent("Ana")
+    ana = office.api_of("Ana")
+    faults = f"/standin/bots/{office.bots[office.project]}/faults"
+    office.standin.post(faults, {"effect": "fail", "code": 502, "count": 1000})
+    session = office.session_of(office.customer_writes("Marta", "Hello"))
+    if session["state"] == "unassigned":
+        ana.post(f"/api/v1/sessions/{session['id']}/claim", {"version": session["version"]})
+    for number in range(10):
+        ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": f"Reply {number}"})
+    for locale, finding, fix in [
+        ("en-US", "cannot be sent because the Bot API is unavailable", "Ask an operator"),
+        ("zh-CN", "条消息无法发送", "请运维人员"),
+    ]:
+        page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/checkup", locale=locale)
+        row = page.locator("[data-check=deliveries]")
+        expect(row).to_have_attribute("data-verdict", "problem")
+        expect(row).to_contain_text(finding)
+        expect(row.locator(".fix").first).to_contain_text(fix)

@@ -174,7 +174,7 @@ def test_a_new_cluster_is_at_the_newest_level(cluster):
         assert [m["newestLevel"] for m in node.status()["membership"]] == [3, 3, 3]
     metrics = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.decode()
     assert "\nroundhouse_feature_level 3\nroundhouse_feature_level_newest 3\n" in "\n".join(
-        line for line in metrics.splitlines() if "TYPE" not in line)
+        line for line in metrics.splitlines() if not line.startswith("#"))
 
 
 def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster):

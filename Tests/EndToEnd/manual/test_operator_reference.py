@@ -131,9 +131,10 @@ def documented_metrics():
 
 
 def test_the_documented_metrics_are_those_in_the_source():
-    in_source = set(re.findall(r"\broundhouse_[a-z_]+", source("**/*.swift")))
+    name = r"\b(?:roundhouse|process)_[a-z_]+"
+    in_source = set(re.findall(name, source("**/*.swift")))
     assert set(documented_metrics()) == in_source
-    assert set(re.findall(r"\broundhouse_[a-z_]+", operator_pages())) == in_source
+    assert set(re.findall(name, operator_pages())) == in_source
 
 
 def test_the_documented_metrics_are_those_of_a_node(new_cluster):

@@ -103,14 +103,14 @@ def test_metrics_are_prometheus_text(cluster, new_desk):
     desk.write(new_user(), "Counted", node=2)
     headers, text = fetch(cluster[2], "/metrics")
     assert headers["Content-Type"].startswith("text/plain; version=0.0.4")
-    sample = re.compile(r'[a-z_]+(\{[a-z]+="[^"]*"(,[a-z]+="[^"]*")*\})? -?[0-9.e+]+(inf)?')
+    sample = re.compile(r'[a-z_]+(\{[a-z]+="[^"]*"(,[a-z]+="[^"]*")*\})? -?[0-9.e+-]+(inf)?')
     typed = set()
     for line in text.splitlines():
         if line.startswith("# TYPE "):
             name, kind = line.split()[2:]
             assert name not in typed and kind in ("counter", "gauge", "histogram")
             typed.add(name)
-        else:
+        elif not line.startswith("# HELP "):
             assert sample.fullmatch(line), line
     assert {"roundhouse_raft_term", "roundhouse_webhook_seconds"} <= typed
     accepted = re.search(r"^roundhouse_updates_accepted_total (\d+)", text, re.M)

@@ -140,6 +140,28 @@ import Wire
         office.expect(.deliveries, .warning, found[1])
     }
 
+    @Test func `Deliveries that are delayed, or held up by the Bot API`() throws {
+        var office = Office()
+        let reachable = office.evidence
+        (office.evidence.bot, office.evidence.webhook) = (.silent("refused"), .silent("refused"))
+        office.expect(.deliveries, .unknown, .telegram(.silent(reason: "refused")))
+        let session = office.world.write(office.project, user: 1)
+        let id = OutboxID(office.world.done(.reply(session, by: office.agents[0], text: "hi")))
+        office.expect(.deliveries, .problem, .session(.botAPIDown(messages: 1, reason: "refused")))
+
+        let written = try #require(office.world.state.outbox(id)).at
+        func findings(after milliseconds: Int64) -> [Checkup.Finding]? {
+            let time = written.adding(milliseconds: milliseconds)
+            return office.world.state.checkup(of: office.project, reachable, at: time)?
+                .deliveries.findings
+        }
+        #expect(findings(after: Checkup.delayMilliseconds - 1) == [.session(.delivered)])
+        #expect(
+            findings(after: Checkup.delayMilliseconds)
+                == [.session(.delayed(session, messages: 1, since: written))])
+        #expect(try office.world.rebuilt() == office.world.state)
+    }
+
     @Test func `Twenty findings are told, and how many more there are`() {
         var office = Office()
         func add(_ links: ClosedRange<Int>) -> [LinkID] {

@@ -67,12 +67,13 @@ import Wire
         for kind: Text in ["poll_answer", "boost_added", "poll_answer", "hologram", "a\"b\n"] {
             kinds.count(kind)
         }
-        var text = ""
-        kinds.write(into: &text)
+        var out = MetricsWriter()
+        kinds.write(to: &out)
         let name = "roundhouse_updates_unsupported_total"
         #expect(
-            text == "# TYPE \(name) counter\n\(name){kind=\"boost_added\"} 1\n"
-                + "\(name){kind=\"poll_answer\"} 2\n\(name){kind=\"other\"} 2\n")
+            out.text.hasSuffix(
+                "# TYPE \(name) counter\n\(name){kind=\"boost_added\"} 1\n"
+                    + "\(name){kind=\"poll_answer\"} 2\n\(name){kind=\"other\"} 2\n"))
         #expect(UnsupportedKinds.known == UnsupportedKinds.known.sorted())
         #expect(UnsupportedKinds.known.allSatisfy { !Message.isSupported(kind: $0) })
     }
