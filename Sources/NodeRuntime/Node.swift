@@ -50,6 +50,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) lazy var backlog = BacklogWatch(node: self)
     private lazy var clockWatch = ClockWatch(node: self)
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
+    private(set) lazy var botWatch = BotWatch(node: self)
+    private(set) lazy var processMetrics = ProcessMetrics(node: self)
     private(set) var hours: HoursResolver!
     private(set) var frontDoor: FrontDoorWatch!
     private(set) var forgetting: Forgetting!
@@ -120,6 +122,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         self.delivery = delivery
         hookSender = hooks
         host.secrets.follow(state.keyRotation)
+        delivery.client.onCall = { [weak self] in self?.metrics.botCalls.count($0, seconds: $1, $2)
+        }
         delegate = host.makeDelegate(NodeHandle(self), NodeServices(of: self))
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
@@ -377,7 +381,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             effects.rows,
             applied: AppliedMark(
                 index: mark.index, term: mark.term, digest: mark.digest, meta: mark.meta))
-        metrics.count(.commandsApplied, by: effects.answers.count)
+        metrics.count(.commandsApplied, by: effects.commandCount)
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)
@@ -392,6 +396,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
                 delivery.changed(id)
                 fileSender.changed(id)
             case .hookChanged(let id): hookSender.poke(id)
+            case .sessionAssigned(let project, let waited):
+                // Every node applies the assignment, but the cluster must count it once.
+                guard officeEpoch != nil else { break }
+                metrics.countAssignment(in: project, waitedMilliseconds: waited)
             case .sessionChanged, .sessionDeleted, .historyAdded, .agentChanged, .signedOut: break
             }
         }
@@ -424,7 +432,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     // MARK: Office
 
     private func tookRole(_ change: Raft.RoleChange) {
-        metrics.count(.leaderChanges)
+        if change.leader != nil { metrics.sawLeader(in: change.term) }
         log.info(
             "role changed",
             [

@@ -86,6 +86,8 @@ public enum Event: Hashable, Sendable {
     case sessionChanged(SessionID)
     /// A completed session was deleted at the end of its retention period.
     case sessionDeleted(SessionID, of: ProjectID, lastOwner: AgentID?)
+    /// A session without an agent got one, after this long in the queue.
+    case sessionAssigned(in: ProjectID, waitedMilliseconds: Int64)
     /// Something was added to a session's history; the row's `minor` key.
     case historyAdded(SessionID, ordinal: Int64)
     /// An agent's account or presence changed.
