@@ -15,10 +15,14 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits fuzz lint format clean venv
+.PHONY: install uninstall package package-test
 
 help:
 	@echo 'make run            run a three-node demo with simulated customers; stop it with Ctrl-C'
 	@echo 'make build          build the release binary: .build/release/roundhouse'
+	@echo 'make install        install under PREFIX=/usr/local, or stage in DESTDIR; make uninstall undoes it'
+	@echo 'make package        write a Debian package and a tarball to dist/'
+	@echo 'make package-test   install them in a clean Debian system and route a customer; needs root'
 	@echo 'make check          run the tests whose file, suite or name matches T=<pattern> (debug build)'
 	@echo 'make test           run all tests; the last line gives the totals'
 	@echo 'make lagging        run the end-to-end tests three times, with each node lagging in turn'
@@ -45,6 +49,22 @@ run: build
 build:
 	@cluster/prepare build
 	@cluster/build
+
+install:
+	@tree=$$(mktemp -d) && trap 'rm -rf "$$tree"' EXIT && \
+	    cluster/package/stage "$$tree" && "$$tree/install"
+
+uninstall:
+	@cluster/package/install --uninstall
+
+package:
+	@cluster/prepare package
+	@cluster/package/build
+
+package-test: package venv
+	@cluster/prepare package-test
+	@ROUNDHOUSE_BIN=$${ROUNDHOUSE_BIN:-.build/release} \
+	    $(PYTHON) -m pytest -v Tests/Packaging/clean_system_checks.py
 
 venv: .venv/.done
 .venv/.done: Tests/requirements.txt
@@ -129,4 +149,4 @@ format:
 
 clean:
 	@cluster/cluster stop --quiet || true
-	@rm -rf .build .venv var
+	@rm -rf .build .venv dist var

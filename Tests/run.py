@@ -32,7 +32,8 @@ BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS),
 IDLE = ["chrt", "--idle", "0"]
 # .ci/run sets this variable: every skipped test then counts as failed.
 MAY_SKIP = not os.environ.get("ROUNDHOUSE_NO_SKIPS")
-END_TO_END, OTHER_FOLDERS = ["Tests/EndToEnd"], ["Tests/Conformance", "Tests/Chaos"]
+END_TO_END = ["Tests/EndToEnd"]
+OTHER_FOLDERS = ["Tests/Conformance", "Tests/Chaos", "Tests/Packaging"]
 CONSOLE = ["Tests/Console"]
 SHOWN_FAILURE_LINES = 60
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
