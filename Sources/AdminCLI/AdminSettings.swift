@@ -1,9 +1,10 @@
 import Base
 import Foundation
+import Wire
 
 /// Which node an administrator's command asks, and as whom: from options, else from the
-/// environment. Secrets come from the environment or from files, never from the command line, where
-/// every user of the machine can read them.
+/// environment, else from the node configuration of `--config`. Secrets come from the environment
+/// or from files, never from the command line, where every user of the machine can read them.
 public struct AdminSettings: Sendable {
     /// Who asks.
     enum Identity: Sendable {
@@ -15,7 +16,7 @@ public struct AdminSettings: Sendable {
 
     /// The options that every command with a node takes.
     public static let options: Set<String> = [
-        "url", "token-file", "login", "password-file", "ca-file", "token", "password",
+        "url", "token-file", "login", "password-file", "ca-file", "token", "password", "config",
     ]
 
     /// A node's public URL, without a final slash.
@@ -26,6 +27,8 @@ public struct AdminSettings: Sendable {
     private(set) var otherPassword: String?
     /// A PEM file with authorities to trust beside the system's.
     let caFile: String?
+    /// What to say after a refusal, if the password came from the node configuration.
+    private(set) var hint: String?
 
     /// Reads options and environment; throws a problem that names what is missing.
     public init(
@@ -37,20 +40,40 @@ public struct AdminSettings: Sendable {
                     + "replace the secret now, and pass the new one in "
                     + "ROUNDHOUSE_\(secret.uppercased()) or with --\(secret)-file")
         }
-        let typed = options["url"] ?? environment["ROUNDHOUSE_URL"] ?? "http://127.0.0.1:8080"
+        let node: NodeConfiguration?
+        do {
+            node = try options["config"].map { try NodeConfiguration.read($0) }
+        } catch {
+            throw Arguments.Problem(description: "\(error)", code: EX_CONFIG)
+        }
+        let typed =
+            options["url"] ?? environment["ROUNDHOUSE_URL"] ?? node?.publicListener.baseURL
+            ?? "http://127.0.0.1:8080"
         guard let url = ServiceURL.normalized(typed) else {
             throw Arguments.Problem(
                 description: "\(typed) is not a valid URL; it \(ServiceURL.expectation)")
         }
         self.url = url
-        caFile = options["ca-file"] ?? environment["ROUNDHOUSE_CA_FILE"]
-        let login = options["login"] ?? environment["ROUNDHOUSE_LOGIN"]
+        caFile = options["ca-file"] ?? environment["ROUNDHOUSE_CA_FILE"] ?? node?.peerTLS?.authority
+        let token = environment["ROUNDHOUSE_TOKEN"] ?? ""
+        let firstLogin = node?.bootstrap?.login.string
+        let login =
+            options["login"] ?? environment["ROUNDHOUSE_LOGIN"]
+            ?? (token.isEmpty ? firstLogin : nil)
         if let file = options["token-file"] {
             identity = try AdminSettings.token(AdminSettings.firstLine(of: file), from: file)
         } else if let login {
             var password = environment["ROUNDHOUSE_PASSWORD"]
             var other = password?.unpadded
-            if let file = options["password-file"] {
+            var file = options["password-file"]
+            if file == nil, password == nil, login == firstLogin {
+                file = node?.bootstrap?.passwordFile
+                hint = file.map {
+                    "the password of \(login) was read from \($0); if it has been changed, use "
+                        + "--password-file FILE or --token-file FILE"
+                }
+            }
+            if let file {
                 let (saved, secret) = try AdminSettings.read(file)
                 let raw = String(decoding: saved.bytes, as: UTF8.self).prefix { !$0.isNewline }
                 (password, other) = (secret, String(raw))
@@ -62,7 +85,7 @@ public struct AdminSettings: Sendable {
                         + "--password-file FILE")
             }
             identity = .signIn(login: login, password: password)
-        } else if let token = environment["ROUNDHOUSE_TOKEN"], !token.isEmpty {
+        } else if !token.isEmpty {
             identity = try AdminSettings.token(token, from: "ROUNDHOUSE_TOKEN")
         } else {
             throw Arguments.Problem(

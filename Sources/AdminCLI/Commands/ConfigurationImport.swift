@@ -51,12 +51,27 @@ final class ConfigurationImport {
 
     /// Applies the document: agents, projects, then what names both.
     func apply() throws {
-        for agent in document.root.list("agents") { try applyAgent(agent) }
-        for project in document.root.list("projects") { try applySettings(project) }
+        let (agents, projects, links) = (
+            document.root.list("agents"), document.root.list("projects"),
+            document.root.list("links")
+        )
+        let progress = ProgressLine()
+        defer { progress.clear() }
+        let total = Int64(agents.count + 2 * projects.count + links.count)
+        var done: Int64 = 0
+        func apply(_ items: [Item], _ applyOne: (Item) throws -> Void) rethrows {
+            for item in items {
+                progress.show(isDryRun ? "Checking" : "Importing", done, of: total)
+                try applyOne(item)
+                done += 1
+            }
+        }
+        try apply(agents, applyAgent)
+        try apply(projects, applySettings)
         if !isDryRun { current = try ConfigurationExport(client) }
-        for project in document.root.list("projects") { try applyParts(project) }
+        try apply(projects, applyParts)
         if !isDryRun { current = try ConfigurationExport(client) }
-        for link in document.root.list("links") { try applyLink(link) }
+        try apply(links, applyLink)
     }
 
     private func applyAgent(_ item: Item) throws {

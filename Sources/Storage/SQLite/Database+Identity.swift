@@ -54,6 +54,19 @@ extension Database {
         try prepare("UPDATE identity SET body = ? WHERE id = 1").run(1, body)
     }
 
+    /// Whose file this is by its own account; `compareIdentity` verifies that.
+    func claimedIdentity() throws(StorageError) -> StoreIdentity {
+        let select = try prepare("SELECT body FROM identity WHERE id = 1")
+        defer { select.reset() }
+        var reader = ByteReader(try select.step() ? select.bytes(0) : [])
+        do {
+            _ = (try reader.varint(), try reader.text())
+            return StoreIdentity(cluster: try reader.text(), node: NodeID(try reader.u64()))
+        } catch {
+            throw StorageError(.corrupt, file: file, "table identity, row 1 is corrupt")
+        }
+    }
+
     func compareIdentity(
         _ kind: FileKind, _ identity: StoreIdentity, anyNode: Bool = false
     ) throws(StorageError) {

@@ -62,6 +62,12 @@ final class DatabaseCopy: @unchecked Sendable {
         return false
     }
 
+    /// The pages copied so far, and all pages, as of the last step.
+    var pages: (copied: Int64, total: Int64) {
+        let total = Int64(sqlite3_backup_pagecount(backup))
+        return (total - Int64(sqlite3_backup_remaining(backup)), total)
+    }
+
     /// Ends it. Does nothing the second time.
     func close() {
         // Repeats the error of the last step, which was thrown then.

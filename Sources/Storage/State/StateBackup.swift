@@ -5,11 +5,16 @@ import Raft
 /// connections are opened, in one transaction, so a busy node neither stops nor is held up, and the
 /// copy is what it held at one moment.
 public enum StateBackup {
+    /// Pages copied between two reports of progress: 1 MiB.
+    private static let stepPages = 256
+
     /// Copies the rows of a data directory into a file that is not there yet, reads the copy
     /// through and compares it with its sums, and makes it durable. Gives up to where it goes.
     /// The copy records `keyFingerprint`, the fingerprint of the directory's cluster key.
+    /// `finish` sees the complete copy before it gets its name.
     public static func make(
-        of directory: String, to path: String, keyFingerprint: [UInt8]? = nil
+        of directory: String, to path: String, keyFingerprint: [UInt8]?, progress: BackupProgress,
+        finish: (_ partial: String) throws(StorageError) -> Void
     ) throws(StorageError) -> AppliedMark {
         guard access(path, F_OK) != 0 else {
             throw StorageError(.inputOutput, file: path, "already exists; nothing was changed")
@@ -17,11 +22,12 @@ public enum StateBackup {
         let partial = path + ".partial"
         removeFile(partial)
         do throws(StorageError) {
-            try copy(stateFile(of: directory), to: partial)
+            try copy(stateFile(of: directory), to: partial, progress)
             try record(keyFingerprint, in: partial)
-            try StateInstall.verify(partial)
+            try StateInstall.verify(partial, progress: progress)
             let mark = try examine(partial)
             try syncFile(partial)
+            try finish(partial)
             try renameFile(partial, path)
             try syncDirectory(of: path)
             return mark
@@ -36,6 +42,33 @@ public enum StateBackup {
         let database = try Database(path: path, role: .reader(.state))
         defer { database.close() }
         return try StateFile.mark(in: database)
+    }
+
+    /// Checks a copy's structure and every row, without changing any file. Returns whose copy it
+    /// is and up to where it goes.
+    public static func verify(
+        _ path: String, _ progress: BackupProgress
+    ) throws(StorageError) -> (identity: StoreIdentity, mark: AppliedMark) {
+        let database = try Database(path: path, role: .inspector)
+        defer { database.close() }
+        try database.execute("BEGIN")
+        try progress.step("Checking the file's structure")
+        let check = try database.prepare("PRAGMA integrity_check(1)")
+        let result = try check.step() ? String(decoding: check.bytes(0), as: UTF8.self) : ""
+        check.reset()
+        guard result == "ok" else {
+            let line = result.split(separator: "\n").last ?? ""
+            throw StorageError(.corrupt, file: path, "integrity check failed: \(line)")
+        }
+        let isOurs = try database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'identity'")
+        guard try isOurs.step() else {
+            throw StorageError(.unknownFormat, file: path, "is not a Roundhouse backup")
+        }
+        isOurs.reset()
+        let identity = try database.claimedIdentity()
+        try database.compareIdentity(.state, identity)
+        try StateInstall.verifyRows(of: database, progress)
+        return (identity, try StateFile.mark(in: database))
     }
 
     /// The fingerprint of the cluster key that a copy records; nil in copies of release 0.1.0.
@@ -59,12 +92,12 @@ public enum StateBackup {
     /// them. The copy stays what it is. Gives the log, to be written and closed.
     public static func restore(
         _ path: String, into directory: DataDirectory, identity: StoreIdentity,
-        decodeConfiguration: ([UInt8]) -> Configuration?
+        progress: BackupProgress, decodeConfiguration: ([UInt8]) -> Configuration?
     ) throws(StorageError) -> (log: LogStore, mark: AppliedMark) {
         let mark = try examine(path)
         removeFile(directory.incomingPath)
-        try copy(path, to: directory.incomingPath)
-        try StateInstall.verify(directory.incomingPath)
+        try copy(path, to: directory.incomingPath, progress)
+        try StateInstall.verify(directory.incomingPath, progress: progress)
         let (log, _) = try LogStore.open(
             path: directory.logPath, identity: identity, decodeConfiguration: decodeConfiguration)
         do throws(StorageError) {
@@ -88,14 +121,18 @@ public enum StateBackup {
         return directory + "/" + (try LogFile.mark(in: database).state?.file ?? "state.db")
     }
 
-    private static func copy(_ from: String, to path: String) throws(StorageError) {
+    private static func copy(
+        _ from: String, to path: String, _ progress: BackupProgress
+    ) throws(StorageError) {
+        try progress.step("Copying")
         let database = try Database(path: from, role: .reader(.state))
         defer { database.close() }
+        // One read transaction spans all steps; otherwise every write would restart the copy.
+        try database.execute("BEGIN; SELECT count(*) FROM sqlite_schema")
         let copy = try DatabaseCopy(of: database, to: path, .state)
         defer { copy.close() }
-        // All in one step: between two steps a writer in another process would make it start over.
-        guard try copy.step(pages: -1) else {
-            throw StorageError(.locked, file: from, "is locked by another process; try again")
+        while try !copy.step(pages: stepPages) {
+            try progress.step("Copying", copy.pages.copied, of: copy.pages.total)
         }
     }
 }

@@ -53,9 +53,16 @@ public enum StateInstall {
 
     /// Reads every row of a received file and compares them with their sums, when it takes the
     /// place of rows that were bad: the giver's may be, too. Slow.
-    public static func verify(_ path: String) throws(StorageError) {
+    public static func verify(
+        _ path: String, progress: BackupProgress = BackupProgress()
+    ) throws(StorageError) {
         let database = try Database(path: path, role: .plain(.state))
         defer { database.close() }
+        try verifyRows(of: database, progress)
+    }
+
+    /// The same over an open connection.
+    static func verifyRows(of database: Database, _ progress: BackupProgress) throws(StorageError) {
         var sums = try StateFile.sums(in: database, at: StateFile.mark(in: database).index)
         var names: Set<[UInt8]> = []
         let select = try database.prepare("SELECT name FROM sqlite_schema")
@@ -66,7 +73,10 @@ public enum StateInstall {
             tables: RowTable.allCases.filter {
                 sums[$0] != nil || names.contains(Array(StateTable(table: $0).name.utf8))
             })
-        while try scrub.step(bytes: 1 << 20, sums: &sums) != .isOver {}
+        let total = sums.rows
+        while try scrub.step(bytes: 1 << 20, sums: &sums) != .isOver {
+            try progress.step("Verifying rows", scrub.rows, of: total)
+        }
     }
 
     /// Makes a received file this node's own: compares whose state it is and up to where it goes,

@@ -5,15 +5,13 @@ import Foundation
 import NodeRuntime
 import Raft
 import Replica
+import Routing
 import Storage
 import Wire
 
-/// `roundhouse backup` and `restore`: a copy of what a node has applied, in one file, and a data
-/// directory made out of it. Both work on files; no node is asked, and one that runs goes on.
+/// `roundhouse backup`, `backup verify` and `restore`. They work on files: no node is asked, and
+/// one that runs goes on.
 public enum Backup {
-    /// The end of the name of the file with a copy's hash, as sha256sum writes and checks it.
-    static let hashEnd = ".sha256"
-
     /// Copies the rows of the node of this configuration; gives the exit code.
     public static func make(
         _ configuration: NodeConfiguration, to file: String, asJSON: Bool
@@ -24,20 +22,11 @@ public enum Backup {
             guard FileManager.default.isWritableFile(atPath: folder) else {
                 throw unwritable(file, "\(folder) does not exist or is not writable")
             }
-            let mark = try StateBackup.make(
-                of: configuration.dataDirectory, to: file,
-                keyFingerprint: KeyEvidence.fingerprint(inDirectory: configuration.dataDirectory))
-            let copy = try SnapshotFile.open(file)
-            let hash = Hex.string(try copy.hash())
-            let name = file.split(separator: "/").last.map(String.init) ?? file
-            do {
-                try Data("\(hash)  \(name)\n".utf8).write(
-                    to: URL(fileURLWithPath: file + hashEnd), options: .atomic)
-            } catch {
-                throw unwritable(file + hashEnd, "\(error)")
+            let (mark, hash) = try showingProgress {
+                try BackupFile.make(of: configuration.dataDirectory, to: file, $0)
             }
             let time = Replica.Mark.Meta(mark.meta)?.time.text ?? "not known"
-            let bytes = try copy.size()
+            let bytes = try SnapshotFile.open(file).size()
             AdminOutput(isJSON: asJSON).show([
                 "file": .text(Text(file)), "bytes": .int(Int64(clamping: bytes)),
                 "sha256": .text(Text(hash)), "cluster": .text(configuration.cluster),
@@ -49,6 +38,57 @@ public enum Backup {
         }
     }
 
+    /// Checks that a backup can be restored and that a node can start from it, and changes no file.
+    /// With a configuration, also checks the cluster name and key. Gives the exit code.
+    static func verify(
+        _ file: String, _ configuration: NodeConfiguration?, asJSON: Bool
+    ) throws(Roundhouse.StartFailure) -> Int32 {
+        try reporting {
+            guard access(file, R_OK) == 0 else {
+                throw Roundhouse.StartFailure(
+                    description: "cannot read \(file): \(String(cString: strerror(errno)))",
+                    code: EX_NOINPUT)
+            }
+            let newest = configuration?.newestLevel ?? .newest
+            let (isHashed, found, level) = try showingProgress {
+                (
+                    try BackupFile.compareChecksum(of: file, $0), try StateBackup.verify(file, $0),
+                    try BackupFile.load(file, newestLevel: newest, $0)
+                )
+            }
+            let (identity, mark) = found
+            guard let meta = Replica.Mark.Meta(mark.meta), meta.members != nil else {
+                throw withoutMembers(file)
+            }
+            let isKeyProven = try configuration.map { try check(file, of: identity, against: $0) }
+            AdminOutput(isJSON: asJSON).show([
+                "file": .text(Text(file)), "valid": true,
+                "bytes": .int(Int64(clamping: try SnapshotFile.open(file).size())),
+                "cluster": .text(identity.cluster),
+                "node": .int(Int64(clamping: identity.node.rawValue)),
+                "index": .int(Int64(clamping: mark.index.rawValue)),
+                "term": .int(Int64(clamping: mark.term.rawValue)),
+                "logTime": .text(Text(meta.time.text)), "level": .int(Int64(level.rawValue)),
+                "checksumFile": isHashed ? "matches" : "missing",
+                "clusterKey": isKeyProven.map { $0 ? "matches" : "unknown" } ?? "not checked",
+            ])
+            return 0
+        }
+    }
+
+    /// Throws for another cluster's name or key. False if the backup cannot prove the key right.
+    private static func check(
+        _ file: String, of identity: StoreIdentity, against configuration: NodeConfiguration
+    ) throws -> Bool {
+        guard identity.cluster == configuration.cluster else {
+            throw StorageError(
+                .foreign, file: file,
+                "is a backup of the cluster \(identity.cluster), not \(configuration.cluster)")
+        }
+        let evidence = try KeyEvidence(backup: file)
+        return evidence.proves(try evidence.verifiedSecrets(keyFile: configuration.clusterKeyFile))
+    }
+
     /// Tells what a copy has and what its restoration loses; with `isForced` it makes the data
     /// directory of this configuration out of it. Gives the exit code: 0 done, 75 when it was only
     /// told. Another cluster key than the backup's is refused unless `adoptsKey` is set.
@@ -57,11 +97,10 @@ public enum Backup {
         adoptsKey: Bool = false
     ) throws(Roundhouse.StartFailure) -> Int32 {
         try reporting {
-            let isHashed = try compareHash(of: file)
+            let isHashed = try showingProgress { try BackupFile.compareChecksum(of: file, $0) }
             let mark = try StateBackup.examine(file)
             guard let meta = Replica.Mark.Meta(mark.meta), let members = meta.members else {
-                throw Roundhouse.StartFailure(
-                    description: "\(file) does not contain the cluster's membership", code: 74)
+                throw withoutMembers(file)
             }
             try refuseData(configuration.dataDirectory)
             let id = configuration.node
@@ -92,6 +131,19 @@ public enum Backup {
         }
     }
 
+    private static func showingProgress<Value>(
+        _ body: (BackupProgress) throws -> Value
+    ) rethrows -> Value {
+        let line = ProgressLine()
+        defer { line.clear() }
+        return try body(BackupProgress(report: { line.show($0, $1, of: $2) }))
+    }
+
+    private static func withoutMembers(_ file: String) -> Roundhouse.StartFailure {
+        Roundhouse.StartFailure(
+            description: "\(file) does not contain the cluster's membership", code: 74)
+    }
+
     private static func unwritable(_ file: String, _ why: String) -> Roundhouse.StartFailure {
         Roundhouse.StartFailure(description: "cannot write \(file): \(why)", code: 73)
     }
@@ -104,9 +156,11 @@ public enum Backup {
         let id = configuration.node
         let directory = try DataDirectory.open(configuration.dataDirectory)
         try KeyEvidence.record(secrets, in: directory)
-        let (log, mark) = try StateBackup.restore(
-            file, into: directory, identity: Stores.identity(configuration),
-            decodeConfiguration: Replica.decodeConfiguration)
+        let (log, mark) = try showingProgress { progress in
+            try StateBackup.restore(
+                file, into: directory, identity: Stores.identity(configuration),
+                progress: progress, decodeConfiguration: Replica.decodeConfiguration)
+        }
         defer { log.close() }
         let own = configuration.members[id] ?? configuration.peerListen
         let address = own.map { Configuration.Address(id: id, bytes: Array("\($0)".utf8)) }
@@ -128,20 +182,6 @@ public enum Backup {
             Start this node, then join the others as new nodes, with empty data directories and
             IDs above \(alone.highestUsed).
             """)
-    }
-
-    /// Compares a copy with the hash beside it; false when there is none.
-    private static func compareHash(of file: String) throws -> Bool {
-        guard let data = FileManager.default.contents(atPath: file + hashEnd) else { return false }
-        let told = String(decoding: data, as: UTF8.self).prefix { !$0.isWhitespace }
-        let hash = Hex.string(try SnapshotFile.open(file).hash())
-        guard hash == told else {
-            throw Roundhouse.StartFailure(
-                description: "checksum mismatch: the SHA-256 of \(file) is \(hash), but "
-                    + "\(file)\(hashEnd) contains \(told)",
-                code: 74)
-        }
-        return true
     }
 
     private static func refuseData(_ path: String) throws {

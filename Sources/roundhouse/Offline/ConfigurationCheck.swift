@@ -24,6 +24,11 @@ public enum ConfigurationCheck {
             if let proxy = preflight.botProxy {
                 notes.append("Bot API calls use the proxy \(proxy.url), set by \(proxy.source)")
             }
+            do {
+                try configuration.backup.map { try DataDirectory.checkWritable($0.directory) }
+            } catch {
+                notes.append("scheduled backups will fail: \(error)")
+            }
             guard preflight.createsKey else { return notes }
             return notes + [
                 "\(configuration.clusterKeyFile) does not exist; the first start creates it"

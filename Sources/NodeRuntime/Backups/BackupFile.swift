@@ -1,0 +1,99 @@
+import Base
+import Crypto
+import Foundation
+import Replica
+import Routing
+import Storage
+import Wire
+
+/// A backup and the checksum file beside it. Every call is slow, so none is for the loop's thread.
+package enum BackupFile {
+    /// Appended to a backup's name for its checksum file, which `sha256sum -c` can check.
+    package static let checksumEnd = ".sha256"
+    private static let hashStep = 1 << 20
+
+    /// Backs up a data directory. The file gets its name only when it is verified and has its
+    /// checksum file.
+    package static func make(
+        of directory: String, to file: String, _ progress: BackupProgress
+    ) throws(StorageError) -> (mark: AppliedMark, sha256: String) {
+        var sha256 = ""
+        let mark = try StateBackup.make(
+            of: directory, to: file,
+            keyFingerprint: KeyEvidence.fingerprint(inDirectory: directory), progress: progress
+        ) { (partial) throws(StorageError) in
+            sha256 = try hash(partial, progress)
+            let name = URL(fileURLWithPath: file).lastPathComponent
+            do throws(ConfigurationError) {
+                try DurableFile.write("\(sha256)  \(name)\n", to: file + checksumEnd)
+            } catch {
+                throw StorageError(.full, file: error.file, error.detail)
+            }
+        }
+        return (mark, sha256)
+    }
+
+    /// Compares a backup with its checksum file; false if there is none.
+    package static func compareChecksum(
+        of file: String, _ progress: BackupProgress
+    ) throws(StorageError) -> Bool {
+        guard access(file + checksumEnd, F_OK) == 0 else { return false }
+        guard let data = FileManager.default.contents(atPath: file + checksumEnd) else {
+            throw StorageError(.inputOutput, file: file + checksumEnd, "cannot be read")
+        }
+        let recorded = String(decoding: data, as: UTF8.self).prefix { !$0.isWhitespace }
+        let actual = try hash(file, progress)
+        guard actual == recorded else {
+            throw StorageError(
+                .corrupt, file: file,
+                "checksum mismatch: its SHA-256 is \(actual), but \(file)\(checksumEnd) contains "
+                    + recorded)
+        }
+        return true
+    }
+
+    /// Loads the rows into memory as a starting node does; returns their feature level.
+    package static func load(
+        _ file: String, newestLevel: FeatureLevel, _ progress: BackupProgress
+    ) throws -> FeatureLevel {
+        var state = ReplicatedState()
+        let tables = RowTable.allCases.filter(\.isLoadedAtStart)
+        for (place, table) in tables.enumerated() {
+            try progress.step("Loading the state", Int64(place), of: Int64(tables.count))
+            var problem: String?
+            try DirectoryInspection.visitRows(of: [table], in: file) { _, major, minor, value in
+                guard problem == nil else { return }
+                do {
+                    try state.load(table: table, major: major, minor: minor, value: value)
+                } catch {
+                    problem = "table \(table), row (\(major), \(minor)): \(error)"
+                }
+            }
+            guard state.routing.level <= newestLevel else {
+                let refusal = NewerLevel(
+                    file: file, level: state.routing.level, newest: newestLevel)
+                throw Roundhouse.StartFailure(
+                    description: refusal.description, code: Roundhouse.outdatedCode)
+            }
+            if let problem { throw StorageError(.corrupt, file: file, problem) }
+        }
+        do {
+            try state.finishLoading()
+        } catch {
+            throw StorageError(.corrupt, file: file, "rows are inconsistent: \(error)")
+        }
+        return state.routing.level
+    }
+
+    private static func hash(
+        _ path: String, _ progress: BackupProgress
+    ) throws(StorageError) -> String {
+        let file = try SnapshotFile.open(path)
+        let (size, stream) = (try file.size(), SHA256Stream())
+        for offset in stride(from: 0, to: size, by: hashStep) {
+            try progress.step("Computing the checksum", Int64(offset), of: Int64(size))
+            try file.read(at: offset, count: hashStep).withUnsafeBytes { stream.add($0) }
+        }
+        return Hex.string(stream.finish())
+    }
+}

@@ -1,0 +1,95 @@
+import Base
+import Foundation
+import Storage
+
+/// One node's scheduled backups in `backup.directory`, which other nodes and other files may share.
+/// Not for the loop's thread. Times are seconds since 1970.
+struct BackupFolder: Sendable {
+    /// What follows the time in the name of a backup.
+    private static let backupEnd = ".db"
+    /// The same for the files that an interrupted backup can leave behind.
+    private static let leftoverEnds = [
+        ".db.partial", ".db.partial-journal", ".db.partial-wal", ".db.partial-shm",
+        ".db.sha256.new", ".db.sha256",
+    ]
+
+    private let settings: BackupSettings
+    private let prefix: String
+    private let dataDirectory: String
+    private let reserveBytes: UInt64
+
+    init(_ settings: BackupSettings, _ configuration: NodeConfiguration) {
+        self.settings = settings
+        prefix = "backup-\(configuration.cluster)-node\(configuration.node)-"
+        dataDirectory = configuration.dataDirectory
+        reserveBytes = configuration.limits.diskReserveBytes
+    }
+
+    /// The times of the backups, newest first. Those dated in the future are the result of a wrong
+    /// clock, and are neither counted nor deleted.
+    func times(through now: Int64) -> [Int64] {
+        files().filter { $0.end == Self.backupEnd && $0.time <= now }.map(\.time).sorted(by: >)
+    }
+
+    /// Makes a backup and returns its path.
+    func add(at time: Int64, stateFile: String, _ progress: BackupProgress) throws -> String {
+        try FileManager.default.createDirectory(
+            atPath: settings.directory, withIntermediateDirectories: true)
+        let complete = Set(times(through: .max))
+        for file in files() where Self.leftoverEnds.contains(file.end) {
+            if !complete.contains(file.time) { unlink(path(file.time, file.end)) }
+        }
+        let size = [stateFile, stateFile + "-wal"].compactMap(SnapshotFile.size(at:)).reduce(0, +)
+        if let free = DiskRoom.free(at: settings.directory), free < size + reserveBytes {
+            throw StorageError(
+                .full, file: settings.directory,
+                "has \(free >> 20) MiB free, but a backup needs \((size >> 20) + 1) MiB and must "
+                    + "leave \(reserveBytes >> 20) MiB (limits.diskReserveMiB); free some space")
+        }
+        let file = path(time, Self.backupEnd)
+        _ = try BackupFile.make(of: dataDirectory, to: file, progress)
+        return file
+    }
+
+    /// Deletes the oldest backups beyond `backup.keep`, counting back from the one just made.
+    func rotate(newest: Int64) throws(StorageError) {
+        var failure: StorageError?
+        for time in times(through: newest).dropFirst(settings.keep) {
+            let file = path(time, Self.backupEnd)
+            guard unlink(file) == 0 || errno == ENOENT else {
+                failure = StorageError(
+                    .inputOutput, file: file, "deleting: \(String(cString: strerror(errno)))")
+                continue
+            }
+            unlink(file + BackupFile.checksumEnd)
+        }
+        if let failure { throw failure }
+    }
+
+    private func path(_ time: Int64, _ end: String) -> String {
+        "\(settings.directory)/\(prefix)\(Self.stamp(time))\(end)"
+    }
+
+    /// `20261121T100000Z`.
+    private static func stamp(_ time: Int64) -> String {
+        RFC3339.text(milliseconds: time * 1000).prefix(19).filter { !"-:".contains($0) } + "Z"
+    }
+
+    /// The files whose names start with this node's prefix and a time.
+    private func files() -> [(time: Int64, end: String)] {
+        // `add` reports a directory that cannot be used.
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: settings.directory)) ?? []
+        return names.filter { $0.hasPrefix(prefix) }.compactMap { name in
+            let rest = name.dropFirst(prefix.count)
+            let stamp = rest.prefix { $0 != "." }
+            var text = Array(stamp)
+            guard text.count == 16 else { return nil }
+            for (place, mark) in [(13, ":"), (11, ":"), (6, "-"), (4, "-")] as [(Int, Character)] {
+                text.insert(mark, at: place)
+            }
+            guard let time = RFC3339.milliseconds(String(text)), Self.stamp(time / 1000) == stamp
+            else { return nil }
+            return (time / 1000, String(rest.dropFirst(stamp.count)))
+        }
+    }
+}

@@ -1,0 +1,101 @@
+import AdminCLI
+import Base
+import Crypto
+import Foundation
+import Wire
+
+/// `roundhouse certificate issue`, `renew` and `list`.
+enum CertificateCommands {
+    /// Issues a node's first certificate. With `cluster`, creates a CA if the directory has none.
+    static func issue(
+        node: Int, hosts: [NodeHostName], days: Int, cluster: String?, in directory: SetupDirectory
+    ) throws {
+        let (folder, name) = directory.place(ofNode: node)
+        if let found = ["pem", "key"].map({ "\(folder)/\(name).\($0)" })
+            .first(where: SetupFiles.exists)
+        {
+            throw SetupFiles.alreadyExists(found, "use `roundhouse certificate renew \(node)`")
+        }
+        if let cluster, !directory.hasAuthority {
+            guard !SetupFiles.exists(folder + "/ca.key") else {
+                throw SetupFiles.alreadyExists(folder + "/ca.key", "put its ca.pem next to it")
+            }
+            let files = try ClusterAuthority(cluster: cluster).files
+            try SetupFiles().ensureDirectory(folder)
+            try SetupFiles().write(files, into: folder)
+            print("created \(folder)/ca.pem and ca.key; do not copy ca.key to the nodes")
+        }
+        let authority = try directory.authority()
+        try authority.confirm(cluster: cluster)
+        let files = try authority.issue(
+            node: node, hosts: hosts.flatMap(\.certificateNames), days: days, named: name)
+        try SetupFiles().write(files, into: folder)
+        print("created \(folder)/\(name).pem and \(name).key, valid for \(days) days")
+    }
+
+    /// Replaces the keys and certificates of these nodes, or of all, and keeps their host names.
+    static func renew(nodes: [Int], days: Int, in directory: SetupDirectory) throws {
+        let authority = try directory.authority()
+        let chosen = nodes.isEmpty ? directory.nodes : Set(nodes).sorted()
+        guard !chosen.isEmpty else {
+            throw Arguments.Problem(
+                description: "\(directory.path) contains no node certificate", code: EX_NOINPUT)
+        }
+        // Every certificate is checked before any is replaced.
+        let renewed = try chosen.map { node in
+            let file = directory.certificateFile(ofNode: node)
+            let (old, uri) = (try Certificate.read(file)[0], authority.uri(ofNode: node))
+            guard old.uri == uri else {
+                throw Arguments.Problem(
+                    description: "\(file) does not have the name \(uri); nothing was changed",
+                    code: EX_IOERR)
+            }
+            return try authority.issue(
+                node: node, hosts: old.names.filter { $0 != .uri(uri) }, days: days,
+                named: directory.place(ofNode: node).name)
+        }
+        for (node, files) in zip(chosen, renewed) {
+            let (folder, name) = directory.place(ofNode: node)
+            try SetupFiles().write(files, into: folder)
+            print("renewed \(folder)/\(name).pem and \(name).key, valid for \(days) days")
+        }
+        print("Install both files on each node, then run `systemctl reload roundhouse` (SIGHUP).")
+    }
+
+    /// The CA's file and the nodes' certificate files.
+    static func files(in directory: SetupDirectory) throws -> [String] {
+        guard directory.hasAuthority else { throw directory.missingAuthority }
+        return [directory.authorityFolder + "/ca.pem"]
+            + directory.nodes.map(directory.certificateFile)
+    }
+
+    /// The certificate files that a node serves with.
+    static func files(of configuration: NodeConfiguration) -> [String] {
+        let peer = configuration.peerTLS.map { [$0.authority, $0.certificate] } ?? []
+        let served = configuration.publicListener.certificateFile
+        return peer + [served].compactMap(\.self).filter { !peer.contains($0) }
+    }
+
+    /// Prints the names and expiry of every certificate in these files.
+    static func list(_ files: [String], asJSON: Bool) throws {
+        let now = WallClock.now() / 1000
+        let rows = try files.flatMap { file in
+            try Certificate.read(file).map { certificate -> JSONValue in
+                let days = (Double(certificate.expiry - now) / 86_400).rounded(.down)
+                return [
+                    "file": .text(Text(file)),
+                    "name": certificate.uri.map { .text(Text($0)) } ?? .null,
+                    "hosts": .array(certificate.hosts.map { .text(Text($0)) }),
+                    "expires": .text(Text(RFC3339.text(milliseconds: certificate.expiry * 1000))),
+                    "daysLeft": .int(Int64(days)),
+                ]
+            }
+        }
+        AdminOutput(isJSON: asJSON).list(
+            rows,
+            [
+                .init("FILE", "file"), .init("NAME", "name"), .init("HOSTS", "hosts"),
+                .init("EXPIRES", "expires"), .init("DAYS LEFT", "daysLeft"),
+            ])
+    }
+}

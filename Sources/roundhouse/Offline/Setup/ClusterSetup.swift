@@ -1,0 +1,160 @@
+import AdminCLI
+import Base
+import Crypto
+import Foundation
+import Transport
+import Wire
+
+/// `roundhouse init`: writes a folder with everything that a node needs, for each node of a new
+/// cluster or for one that joins later.
+struct ClusterSetup {
+    private static let drainSeconds: Int64 = 10
+
+    let directory: SetupDirectory
+    /// The values of `--cluster`, `--data-directory` and `--telegram-api`.
+    let cluster: String?
+    let dataDirectory: String?
+    let telegramAPI: String?
+
+    /// Sets up a new cluster with one node for each host.
+    func create(hosts: [NodeHostName]) throws {
+        guard hosts.count <= NodeConfiguration.maxMembers else {
+            throw Arguments.Problem(
+                description: "a cluster has at most \(NodeConfiguration.maxMembers) nodes")
+        }
+        try checkReachable(hosts)
+        let authority = try ClusterAuthority(cluster: cluster ?? "roundhouse")
+        var plans: [NodePlan] = []
+        for host in hosts {
+            plans.append(NodePlan(id: plans.count + 1, host: host, besides: plans))
+        }
+        let paths =
+            ["ca", "ca.pem", "ca.key"].map { "\(directory.path)/\($0)" }
+            + (plans.map(\.id) + directory.nodesWithFolders).map(directory.folder)
+        if let found = paths.first(where: SetupFiles.exists) {
+            throw SetupFiles.alreadyExists(
+                found, "use another --directory, or `init --add ID HOST` to add a node")
+        }
+        let members = plans.map { plan -> JSONValue in
+            ["node": .int(Int64(plan.id)), "peer": .text(Text(plan.peerAddress))]
+        }
+        let settings = withTelegram([
+            .init("members", .array(members)),
+            .init("bootstrap", ["login": "admin", "passwordFile": "admin.password"]),
+            .init("drainSeconds", .int(Self.drainSeconds)),
+        ])
+        let password = Base64URL.string(SecureRandom.bytes(18)) + "\n"
+        let shared: [SetupFiles.File] = [
+            authority.certificateFile,
+            .init(name: "cluster.key", text: ClusterKey.make(), isSecret: true),
+            .init(name: "admin.password", text: password, isSecret: true),
+        ]
+        let data =
+            dataDirectory ?? (SetupFiles.isUnderEtc(directory.path) ? "/var/lib/roundhouse" : nil)
+
+        try SetupFiles(forNodesIn: directory.path).ensureDirectory(directory.path)
+        try SetupFiles().createFolder(directory.path + "/ca", authority.files)
+        var written = [directory.path + "/ca"]
+        do {
+            for plan in plans {
+                try write(plan, authority, data: data, settings: settings, shared: shared)
+                written.append(directory.folder(ofNode: plan.id))
+            }
+        } catch {
+            // The first error is the one to report.
+            for folder in written { try? FileManager.default.removeItem(atPath: folder) }
+            throw error
+        }
+        SetupReport(directory: directory, plans: plans, data: data).printCluster(authority.cluster)
+    }
+
+    /// Sets up a node that joins the cluster, with the key and settings of the newest node folder.
+    func add(node id: Int, host: NodeHostName) throws {
+        let authority = try directory.authority()
+        try authority.confirm(cluster: cluster)
+        guard !SetupFiles.exists(directory.folder(ofNode: id)) else {
+            throw SetupFiles.alreadyExists(directory.folder(ofNode: id), "choose a new node ID")
+        }
+        guard let newest = directory.nodesWithFolders.last else {
+            throw Arguments.Problem(
+                description: "\(directory.path) has no node folder to take the cluster key and "
+                    + "settings from; use `roundhouse certificate issue` and write node.json",
+                code: EX_NOINPUT)
+        }
+        let (folder, model) = (directory.folder(ofNode: newest), try settings(ofNode: newest))
+        let founders = model["members"]?.elements ?? []
+        let highest = founders.reduce(newest) { max($0, Int($1["node"]?.int ?? 0)) }
+        guard id > highest else {
+            throw Arguments.Problem(
+                description: "node IDs are never reused; choose an ID above \(highest)")
+        }
+        let others = try directory.nodesWithFolders.compactMap(existingPlan)
+        try checkReachable([host] + others.map(\.host))
+        let plan = NodePlan(id: id, host: host, besides: others)
+        let listed = founders.compactMap { $0["peer"] } + (model["join"]?.elements ?? [])
+        let peers = Set(others.map(\.peerAddress) + listed.compactMap(\.string))
+            .subtracting([plan.peerAddress]).sorted()
+        let inherited = (model.members ?? []).filter {
+            !["members", "join", "bootstrap"].contains($0.name.string)
+        }
+        let join = JSONValue.Member("join", .array(peers.map { .text(Text($0)) }))
+        let shared = [
+            SetupFiles.File(name: "ca.pem", text: try TextFile(folder + "/ca.pem").text),
+            .init(
+                name: "cluster.key", text: try TextFile(folder + "/cluster.key").text,
+                isSecret: true),
+        ]
+        let modelData = model["dataDirectory"]?.string ?? ""
+        let data =
+            dataDirectory
+            ?? (modelData.hasPrefix("/") ? SetupFiles.parent(of: modelData) : nil)
+        try write(
+            plan, authority, data: data, settings: withTelegram([join] + inherited), shared: shared)
+        SetupReport(directory: directory, plans: [plan], data: data).printAddition()
+    }
+
+    private func write(
+        _ plan: NodePlan, _ authority: ClusterAuthority, data: String?,
+        settings: [JSONValue.Member], shared: [SetupFiles.File]
+    ) throws {
+        let certificate = try authority.issue(
+            node: plan.id, hosts: plan.host.certificateNames, named: "node")
+        let configuration = plan.configuration(
+            cluster: authority.cluster, dataDirectory: data, others: settings)
+        try SetupFiles(forNodesIn: directory.path).createFolder(
+            directory.folder(ofNode: plan.id), shared + certificate + [configuration])
+    }
+
+    private func checkReachable(_ hosts: [NodeHostName]) throws(Arguments.Problem) {
+        guard let local = hosts.first(where: { $0.loopback != nil }),
+            let remote = hosts.first(where: { $0.loopback == nil })
+        else { return }
+        throw Arguments.Problem(
+            description: "a node on \(remote.name) cannot reach one on \(local.name); use loopback "
+                + "hosts for all nodes or for none")
+    }
+
+    private func withTelegram(_ settings: [JSONValue.Member]) -> [JSONValue.Member] {
+        guard let telegramAPI else { return settings }
+        let kept = JSONValue.object(settings)["telegram"]?.members?.filter { $0.name != "apiURL" }
+        let section = [.init("apiURL", .text(Text(telegramAPI)))] + (kept ?? [])
+        return settings.filter { $0.name != "telegram" } + [.init("telegram", .object(section))]
+    }
+
+    /// A node.json as it is written, without the effect of environment variables.
+    private func settings(ofNode node: Int) throws -> JSONValue {
+        try JSONFile(TextFile(directory.folder(ofNode: node) + "/node.json")).value
+    }
+
+    /// Nil if the node's certificate names no host.
+    private func existingPlan(ofNode node: Int) throws -> NodePlan? {
+        guard
+            let host = try Certificate.read(directory.certificateFile(ofNode: node))[0].hosts.first,
+            let listen = try settings(ofNode: node)["peer"]?["listen"]?.string,
+            let port = SocketAddress(listen)?.port
+        else { return nil }
+        return NodePlan(
+            id: node, host: try NodeHostName(host), portOffset: Int(port) - NodePlan.firstPorts.peer
+        )
+    }
+}

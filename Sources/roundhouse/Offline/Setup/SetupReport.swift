@@ -1,0 +1,87 @@
+import Base
+import Foundation
+
+/// Prints what `init` wrote and what to do next.
+struct SetupReport {
+    let directory: SetupDirectory
+    let plans: [NodePlan]
+    /// Where the nodes keep their data; nil: in their own folders.
+    let data: String?
+
+    private var first: NodePlan { plans[0] }
+    private var isOneHost: Bool { plans.allSatisfy { $0.host.peerHost == first.host.peerHost } }
+    private var hasServiceData: Bool { ((data ?? "") + "/").hasPrefix("/var/lib/roundhouse/") }
+
+    func printCluster(_ cluster: String) {
+        if plans.count.isMultiple(of: 2) {
+            Terminal.complain(
+                "warning: \(plans.count) nodes tolerate no more failures than \(plans.count - 1); "
+                    + "use an odd number of nodes")
+        }
+        print("Created the cluster \(cluster):")
+        printFolders()
+        print("  \(directory.path)/ca     the CA; back it up, and never copy ca.key to a node")
+        printStart()
+        print(
+            """
+
+            Then sign in at \(first.url) as admin, with the password in
+            \(directory.folder(ofNode: first.id))/admin.password.
+            Browsers trust the HTTPS certificates once you import \(directory.path)/ca/ca.pem.
+            Telegram does not: use long polling, or install public certificates for webhooks.
+            """)
+    }
+
+    func printAddition() {
+        print("Created:")
+        printFolders()
+        printStart()
+        print(
+            """
+
+            Then add it, on a running node:
+              roundhouse members add \(first.id) \(first.peerAddress) --wait --config FILE
+            """)
+    }
+
+    private func printFolders() {
+        for plan in plans { print("  \(directory.folder(ofNode: plan.id))  \(plan.url)") }
+    }
+
+    private func printStart() {
+        let isLocal = first.host.loopback != nil
+        let isInstalled = SetupFiles.absolute(directory.path) == "/etc/roundhouse"
+        let sharesHosts = plans.contains { $0.portOffset > 0 }
+        if hasServiceData, isInstalled, isLocal || (isOneHost && sharesHosts) {
+            let units = plans.map { "roundhouse@node\($0.id)" }.joined(separator: " ")
+            print("\nStart:\n  sudo systemctl enable --now \(units)")
+        } else if hasServiceData {
+            print("\nCopy each node's folder to its host, and run there:")
+            for plan in plans {
+                let isShared = plans.count { $0.host.peerHost == plan.host.peerHost } > 1
+                let instance = isShared || plan.portOffset > 0 ? "node\(plan.id)" : nil
+                let target = "/etc/roundhouse" + (instance.map { "/\($0)" } ?? "")
+                let unit = "roundhouse" + (instance.map { "@\($0)" } ?? "")
+                print(
+                    "  sudo install -D -g roundhouse -m 640 -t \(target) node\(plan.id)/* && "
+                        + "sudo systemctl enable --now \(unit)")
+            }
+        } else {
+            print(isLocal ? "\nStart:" : "\nCopy each node's folder to its host, and run there:")
+            for plan in plans {
+                let folder = isLocal ? directory.folder(ofNode: plan.id) : "node\(plan.id)"
+                print("  roundhouse serve --config \(Self.quoted(folder + "/node.json"))")
+            }
+            print(
+                "To use the package's systemd service instead, set dataDirectory in node.json to a "
+                    + "folder\nin /var/lib/roundhouse, as `init --data-directory "
+                    + "/var/lib/roundhouse` does.")
+        }
+    }
+
+    /// A path as one word of a shell command.
+    private static func quoted(_ path: String) -> String {
+        let isPlain = path.allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
+        return isPlain ? path : "'\(path.replacingOccurrences(of: "'", with: "'\\''"))'"
+    }
+}

@@ -1,0 +1,83 @@
+import AdminCLI
+import Base
+
+/// The commands that write a cluster's configurations and certificates.
+extension Program {
+    static func initialize(_ words: ArraySlice<String>) throws -> Int32 {
+        let arguments = try Arguments(
+            words, options: ["cluster", "directory", "data-directory", "telegram-api", "add"],
+            flags: [])
+        let options = arguments.options
+        let added = try options["add"].map(nodeID)
+        guard added == nil ? !arguments.words.isEmpty : arguments.words.count == 1 else {
+            throw Arguments.Problem(
+                description: "usage: roundhouse init [--cluster NAME] [--directory DIR] "
+                    + "[--data-directory DIR] [--telegram-api URL] HOST... | --add ID HOST")
+        }
+        guard options["data-directory"] != "" else {
+            throw Arguments.Problem(description: "--data-directory is empty")
+        }
+        let telegramAPI = try options["telegram-api"].map { typed in
+            guard let url = ServiceURL.normalized(typed) else {
+                throw Arguments.Problem(description: "--telegram-api \(ServiceURL.expectation)")
+            }
+            return url
+        }
+        let hosts = try arguments.words.map { try NodeHostName($0) }
+        let setup = ClusterSetup(
+            directory: try SetupDirectory(options["directory"]), cluster: options["cluster"],
+            dataDirectory: options["data-directory"].map(SetupFiles.absolute),
+            telegramAPI: telegramAPI)
+        if let added {
+            try setup.add(node: added, host: hosts[0])
+        } else {
+            try setup.create(hosts: hosts)
+        }
+        return 0
+    }
+
+    static func certificate(_ words: ArraySlice<String>) throws -> Int32 {
+        let arguments = try Arguments(
+            words, options: ["directory", "cluster", "days", "config"], flags: ["json"])
+        let (options, rest) = (arguments.options, arguments.words.dropFirst())
+        func takes(_ names: String...) -> Bool {
+            arguments.flags.union(options.keys).isSubset(of: names)
+        }
+        let directory = try SetupDirectory(options["directory"])
+        guard let days = Int(options["days"] ?? "\(ClusterAuthority.nodeDays)"),
+            (1...ClusterAuthority.authorityDays).contains(days)
+        else {
+            throw Arguments.Problem(
+                description: "--days must be from 1 to \(ClusterAuthority.authorityDays)")
+        }
+        switch arguments.words.first {
+        case "issue" where !rest.isEmpty && takes("directory", "cluster", "days"):
+            try CertificateCommands.issue(
+                node: try nodeID(arguments.words[1]),
+                hosts: try rest.dropFirst().map { try NodeHostName($0) }, days: days,
+                cluster: options["cluster"], in: directory)
+        case "renew" where takes("directory", "days"):
+            try CertificateCommands.renew(nodes: try rest.map(nodeID), days: days, in: directory)
+        case "list" where rest.isEmpty && (takes("directory", "json") || takes("config", "json")):
+            let configuration = try options["config"].map { try NodeConfiguration.read($0) }
+            let files =
+                try configuration.map { CertificateCommands.files(of: $0) }
+                ?? CertificateCommands.files(in: directory)
+            try CertificateCommands.list(files, asJSON: arguments.flags.contains("json"))
+        default:
+            throw arguments.misuse(
+                "certificate issue ID [HOST...] [--directory DIR] [--cluster NAME] [--days N] | "
+                    + "renew [ID...] [--directory DIR] [--days N] | "
+                    + "list [--directory DIR | --config FILE] [--json]",
+                subcommands: ["issue", "renew", "list"])
+        }
+        return 0
+    }
+
+    private static func nodeID(_ word: String) throws -> Int {
+        guard let id = UInt16(word), id > 0 else {
+            throw Arguments.Problem(description: "\(word) is not a node ID from 1 to 65535")
+        }
+        return Int(id)
+    }
+}

@@ -1,0 +1,100 @@
+"""`roundhouse certificate`, together with cluster/certs and the openssl tool."""
+
+import json
+import os
+import shutil
+import ssl
+import stat
+import subprocess
+
+from driver.configuration import make_certificates
+from setup_folders import contents, roundhouse
+
+
+def x509(file, *words):
+    return subprocess.check_output(["openssl", "x509", "-noout", "-in", file, *words], text=True)
+
+
+def verify(folder, name, *checks):
+    for purpose in ("sslserver", "sslclient"):
+        subprocess.run(
+            ["openssl", "verify", "-x509_strict", "-auth_level", "2", "-purpose", purpose, *checks,
+             "-CAfile", "ca.pem", f"{name}.pem"], cwd=folder, check=True)
+    ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(
+        folder / f"{name}.pem", folder / f"{name}.key")
+
+
+def listing(*words):
+    return json.loads(roundhouse("certificate", "list", "--json", *words).stdout)
+
+
+def test_nodes_with_certificates_of_both_tools_form_a_cluster(new_cluster):
+    cluster = new_cluster(nodes=2, tls=True, start=False)
+    folder = cluster.directory / "certs"
+    before = contents(folder)
+    roundhouse("certificate", "renew", 2, "--days", 30, "--directory", folder)
+    after = contents(folder)
+    assert {name for name in after if after[name] != before.get(name)} == {"node2.pem", "node2.key"}
+    verify(folder, "node2")
+    cluster.start()
+    _, own = listing("--config", cluster[2].path)
+    assert own["name"] == "roundhouse://local/node/2" and own["daysLeft"] in (29, 30)
+
+
+def test_the_script_continues_with_the_ca_of_the_binary(tmp_path):
+    folder, cluster = tmp_path / "certs", "c" * 64
+    roundhouse("certificate", "issue", 1, "a.example", "10.0.0.1", "fd00::1", "--cluster", cluster,
+               "--directory", folder)
+    before = listing("--directory", folder)
+    assert before[1]["hosts"] == ["a.example", "10.0.0.1", "fd00::1"]
+    for name in ("ca.key", "node1.key"):
+        assert stat.S_IMODE((folder / name).stat().st_mode) == 0o600
+    start, end = (ssl.cert_time_to_seconds(line.split("=")[1])
+                  for line in x509(folder / "node1.pem", "-dates").splitlines())
+    assert end - start == 821 * 86_400
+
+    make_certificates(tmp_path, cluster, [1, 2], "--renew")
+    verify(folder, "node1", "-verify_hostname", "a.example", "-verify_ip", "fd00::1")
+    verify(folder, "node2")
+    after = listing("--directory", folder)
+    assert after[0]["expires"] == before[0]["expires"] and after[1]["hosts"] == before[1]["hosts"]
+    assert [row["name"].split("/", 3)[3] for row in after] == ["authority", "node/1", "node/2"]
+
+
+def test_renewal_keeps_names_and_modes(tmp_path):
+    roundhouse("init", "--directory", tmp_path, "a.example", "10.0.0.2", "::ffff:10.0.0.3")
+    roundhouse("certificate", "issue", 9, "--directory", tmp_path)
+    (tmp_path / "node1/node.key").chmod(0o440)
+    before, names = contents(tmp_path), listing("--directory", tmp_path)
+    roundhouse("certificate", "renew", "--directory", tmp_path)
+    after = contents(tmp_path)
+    assert {name for name in after if after[name] != before.get(name)} == {
+        f"{name}.{end}" for name in ("node1/node", "node2/node", "node3/node", "ca/node9")
+        for end in ("pem", "key")}
+    assert [(row["name"], row["hosts"]) for row in listing("--directory", tmp_path)] == [
+        (row["name"], row["hosts"]) for row in names]
+    assert stat.S_IMODE((tmp_path / "node1/node.key").stat().st_mode) == 0o440
+    verify(tmp_path / "node3", "node", "-verify_ip", "10.0.0.3")
+
+
+def test_a_refusal_changes_nothing(tmp_path):
+    def refuse(code, reason, *words):
+        before = contents(tmp_path)
+        done = roundhouse("certificate", *words, "--directory", tmp_path, code=code)
+        assert reason in done.stderr and contents(tmp_path) == before
+
+    refuse(os.EX_NOINPUT, "cannot read a CA", "issue", 1)
+    roundhouse("init", "--directory", tmp_path, "a", "b", "c")
+    refuse(os.EX_IOERR, "already exists", "issue", 1)
+    refuse(os.EX_IOERR, "not other", "issue", 4, "--cluster", "other")
+    refuse(os.EX_NOINPUT, "node4.pem", "renew", 1, 4)
+    refuse(os.EX_USAGE, "--days", "renew", "--days", 0)
+    refuse(os.EX_USAGE, "did you mean renew", "renw")
+    shutil.copy(tmp_path / "node2/node.pem", tmp_path / "node3")
+    refuse(os.EX_IOERR, "does not have the name", "renew")
+    shutil.copy(tmp_path / "node2/node.key", tmp_path / "ca/ca.key")
+    refuse(os.EX_IOERR, "does not match", "renew", 1)
+    (tmp_path / "ca/ca.key").unlink()
+    refuse(os.EX_NOINPUT, "ca.key", "renew", 1)
+    (tmp_path / "ca/ca.pem").write_text("no certificate")
+    refuse(os.EX_IOERR, "no PEM certificate", "list")
