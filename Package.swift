@@ -90,8 +90,8 @@ let package = Package(
         .executableTarget(
             name: "roundhouse",
             dependencies: [
-                "APIModels", "AdminCLI", "Base", "NodeRuntime", "Raft", "Replica", "Routing",
-                "Server", "Storage", "Transport", "Wire",
+                "APIModels", "AdminCLI", "Base", "Crypto", "NodeRuntime", "Raft", "Replica",
+                "Routing", "Server", "Storage", "Transport", "Wire",
             ], swiftSettings: strict),
         .executableTarget(
             name: "telegram-standin", dependencies: ["Wire", "HTTP", "Transport", "Telegram"],

@@ -6,6 +6,7 @@ extension AdminCommand {
         "new-password-file": ["agent create", "password reset"],
         "bot-token-file": ["project create", "project set"],
         "secret-file": ["project create", "project set"], "hand-over": ["project members"],
+        "member": ["project create"],
         "remark": ["session transfer"], "kind": ["session send-file"],
         "caption": ["session send-file"], "list": ["session"], "project": ["session"],
         "from": ["link report", "whatif"], "to": ["link report", "whatif", "export"],

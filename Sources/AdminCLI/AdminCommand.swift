@@ -32,7 +32,7 @@ public struct AdminCommand {
     /// The options beside those of `AdminSettings`.
     public static let options: Set<String> = [
         "list", "project", "limit", "from", "to", "bot-token-file", "secret-file",
-        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone",
+        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone", "member",
     ]
     /// The flags.
     public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm", "fix"]
@@ -56,6 +56,7 @@ public struct AdminCommand {
             return 0
         } catch let failure as AdminFailure {
             Terminal.complain("\(failure)")
+            if failure.code == EX_NOPERM, let hint = settings.hint { Terminal.complain(hint) }
             return failure.code
         }
     }

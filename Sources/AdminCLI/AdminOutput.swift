@@ -16,15 +16,15 @@ package struct AdminOutput {
     }
 
     /// A column of a table: its head, and where the value is in a document.
-    struct Column {
+    package struct Column {
         var head: String
         var path: String
         /// A column for a path.
-        init(_ head: String, _ path: String) { (self.head, self.path) = (head, path) }
+        package init(_ head: String, _ path: String) { (self.head, self.path) = (head, path) }
     }
 
     /// Things of a list: a table, or a JSON array.
-    func list(_ items: [JSONValue], _ columns: [Column]) {
+    package func list(_ items: [JSONValue], _ columns: [Column]) {
         if isJSON { return json(.array(items)) }
         var table = TextTable(heads: columns.map(\.head))
         table.rows = items.map { item in

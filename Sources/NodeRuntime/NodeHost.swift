@@ -59,6 +59,8 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private let botProxy: ProxyURL?
     /// Nil unless `telegram.filesDirectory` is set.
     let localBotFiles: LocalBotFiles?
+    /// Nil unless `backup.directory` is set.
+    let backups: ScheduledBackups?
     private let descriptors: DescriptorBudget
     private let connectionWatch: ConnectionWatch
     /// How many snapshots this process has installed, and sent.
@@ -107,6 +109,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         } else {
             localBotFiles = nil
         }
+        backups = try ScheduledBackups(configuration, loop: loop, log: log)
         var bounds = configuration.limits
         bounds.connections = descriptors.publicConnections
         publicFront = try HTTPFront(
@@ -120,6 +123,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             loop: loop, log: log, budget: descriptors, publicFront: publicFront,
             operationsFront: operationsFront)
         connectionWatch.start()
+        backups?.start { [unowned self] in node }
         if configuration.peerListen != nil { certificates?.watch(on: loop) }
         answerNotReady()
     }
@@ -151,6 +155,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             node.workers.shutDown()
             node.stores.close()
         }
+        backups?.close()
         stage = .ended
         loop.shutDown()
     }

@@ -113,7 +113,7 @@ package final class PeerCertificates {
         guard let uri = facts.uri, let found = PeerName(uri: uri) else {
             throw problem(
                 "has \(facts.uri.map { "the name \($0)" } ?? "no single URI name"), so it is not a "
-                    + "node certificate; create one with cluster/certs")
+                    + "node certificate; create one with `roundhouse certificate issue`")
         }
         guard found == name else {
             throw problem(
@@ -128,11 +128,8 @@ package final class PeerCertificates {
     }
 
     private static func checkPrivate(_ file: String) throws(ConfigurationError) {
-        var status = stat()
-        guard stat(file, &status) == 0, status.st_mode & 0o077 != 0 else { return }
-        throw ConfigurationError(
-            file: file, path: "$.peer.tls.keyFile",
-            detail: "is readable by others; run `chmod 600 \(file)`")
+        guard let fault = KeyPermissions.problem(with: file) else { return }
+        throw ConfigurationError(file: file, path: "$.peer.tls.keyFile", detail: fault)
     }
 
     private static func stamps(_ files: TLSPeerContext.Files) -> [FileStamp] {
@@ -153,7 +150,7 @@ package final class PeerCertificates {
                     ["file": .text(file), "daysLeft": .number(left)])
             } else {
                 log.warning(
-                    "peer or CA certificate expires soon; renew it with cluster/certs",
+                    "peer or CA certificate expires soon; run `roundhouse certificate renew`",
                     ["file": .text(file), "daysLeft": .number(left)])
             }
         }

@@ -57,7 +57,7 @@ final class PeerComplaints {
             return "\(failure); check that the other node also has `peer.tls` set and presents a "
                 + "certificate"
         case .certificateExpired, .certificateNotYetValid:
-            return "\(failure); renew it with cluster/certs --renew"
+            return "\(failure); renew it with `roundhouse certificate renew`"
         case .selfSigned, .untrusted:
             return "\(failure); both nodes need certificates signed by the cluster's CA"
         case .wrongHost, .badCertificate, .refusedByPeer:

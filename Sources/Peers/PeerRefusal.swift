@@ -62,10 +62,10 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
         case .certificate(let uri):
             "the other node's certificate has "
                 + (uri.map { "the name \($0)" } ?? "no single URI name")
-                + ", so it is not a node certificate; create one with cluster/certs"
+                + ", so it is not a node certificate; use `roundhouse certificate issue`"
         case .certificateCluster(let theirs):
             "the other node's certificate belongs to cluster \"\(theirs)\"; create one for this "
-                + "cluster with cluster/certs"
+                + "cluster with `roundhouse certificate issue`"
         case .certificateNode(let theirs, let expected):
             "the other node's certificate belongs to node \(theirs), not node \(expected); give "
                 + "each node its own certificate and check the addresses in `members`"

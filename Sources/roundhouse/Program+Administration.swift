@@ -14,11 +14,18 @@ extension Program {
 
     static func backup(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, options: ["config", "to"], flags: ["json"])
+        if arguments.words.count == 2, arguments.words[0] == "verify", arguments.all["to"] == nil {
+            return try Backup.verify(
+                arguments.words[1],
+                try arguments.options["config"].map { try NodeConfiguration.read($0) },
+                asJSON: arguments.flags.contains("json"))
+        }
         guard let config = arguments.options["config"], let file = arguments.options["to"],
             arguments.words.isEmpty
         else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse backup --config FILE --to BACKUP")
+            throw arguments.misuse(
+                "backup --config FILE --to BACKUP | verify BACKUP [--config FILE]",
+                subcommands: ["verify"])
         }
         return try Backup.make(
             try NodeConfiguration.read(config), to: file,

@@ -39,9 +39,16 @@ enum Program {
                                               print their usage when run without arguments
         roundhouse backup --config FILE --to BACKUP
                                               back up a running or stopped node
+        roundhouse backup verify BACKUP [--config FILE] [--json]
+                                              check that a backup can be restored
         roundhouse restore BACKUP --config FILE [--force-new-cluster] [--adopt-key]
                                               create a data directory from a backup; a dry run
                                               unless forced
+        roundhouse init HOST... | --add ID HOST
+                                              write a folder for each node of a new cluster, or
+                                              for a node that joins
+        roundhouse certificate issue|renew|list
+                                              manage node certificates
         roundhouse config check FILE          check a configuration and the files it refers to
         roundhouse key new                    print a new cluster key
         roundhouse key adopt --config FILE [--force]
@@ -68,6 +75,8 @@ enum Program {
             let rest = words.dropFirst()
             switch command {
             case "serve": return try serve(rest)
+            case "init": return try initialize(rest)
+            case "certificate": return try certificate(rest)
             case "status": return try status(rest)
             case "members": return try members(rest)
             case "transfer": return try transfer(rest)

@@ -25,8 +25,7 @@ extension AdminCommand {
             ]
             let given = try fields + secrets()
             let rest = body.filter { field in !given.contains { $0.name == field.name } }
-            let made = try client.send(.post, path, .object(rest + given))
-            output.done("project \(made["id"]?.string ?? "") created", made)
+            try createProject(.object(rest + given))
         case ("set", 2...):
             let fields = try AdminFields.document(words.dropFirst(2)) + secrets()
             let id = try projectID(words[1])
@@ -69,7 +68,17 @@ extension AdminCommand {
     private func setMembers(_ words: [String]) throws {
         let id = try projectID(words[1])
         let before = try client.get("/api/v1/projects/\(id)/members").elements ?? []
-        let members = try words.dropFirst(2).map { word -> JSONValue in
+        let members = try members(words.dropFirst(2), before: before)
+        var path = "/api/v1/projects/\(id)/members"
+        if let successor = arguments.options["hand-over"] {
+            path += "?handOver=\(try agentID(successor))"
+        }
+        output.show(try client.send(.put, path, .array(members)))
+    }
+
+    /// The API's member list for words such as `ana:reply,transfer`.
+    func members(_ words: some Sequence<String>, before: [JSONValue]) throws -> [JSONValue] {
+        try words.map { word -> JSONValue in
             let parts = word.split(separator: ":", maxSplits: 1).map(String.init)
             let permissions = parts.count == 2 ? parts[1] : "reply,transfer"
             let agent = try agentID(parts.first ?? word)
@@ -81,11 +90,6 @@ extension AdminCommand {
                     permissions.split(separator: ",").map { .text(Text($0.unpadded)) }),
             ]
         }
-        var path = "/api/v1/projects/\(id)/members"
-        if let successor = arguments.options["hand-over"] {
-            path += "?handOver=\(try agentID(successor))"
-        }
-        output.show(try client.send(.put, path, .array(members)))
     }
 
     /// A project's secrets, from the files that options name.

@@ -194,7 +194,7 @@ extension JSONValue {
     }
 
     /// The document with line breaks, for files that people read and compare.
-    func indented(_ depth: Int = 0) -> String {
+    package func indented(_ depth: Int = 0) -> String {
         let blanks = String(repeating: "  ", count: depth + 1)
         let end = "\n" + String(repeating: "  ", count: depth)
         switch self {

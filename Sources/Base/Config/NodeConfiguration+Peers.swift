@@ -3,7 +3,7 @@ import Transport
 
 extension NodeConfiguration {
     /// Most nodes of a cluster.
-    static let maxMembers = 9
+    package static let maxMembers = 9
 
     /// Reads `peer` and `members`.
     mutating func readPeers(
@@ -84,7 +84,7 @@ extension NodeConfiguration {
                 ? peer.problem("insecure", "conflicts with `tls`; remove one of them")
                 : peer.missing(
                     "tls",
-                    advice: "create certificates with `cluster/certs`, or set `\"insecure\": "
+                    advice: "create certificates with `roundhouse init`, or set `\"insecure\": "
                         + "true` next to `listen` if all nodes are on one machine")
         }
         if let peerListen { try refuseBeyondLoopback(peerListen, "listen", peer) }
@@ -98,6 +98,6 @@ extension NodeConfiguration {
         throw reader.problem(
             key,
             "\(address) is not a loopback address; peer connections over a network require TLS, so "
-                + "create certificates with `cluster/certs` and set `peer.tls`")
+                + "create certificates with `roundhouse init` and set `peer.tls`")
     }
 }

@@ -30,6 +30,8 @@ public struct NodeConfiguration: Sendable {
     public var telegram = TelegramSettings()
     /// Where events are posted to hooks.
     public var hooks = HookSettings()
+    /// Scheduled backups; nil: none.
+    public var backup: BackupSettings?
     /// Addresses of reverse proxies whose `X-Forwarded-For` is believed.
     public var trustedProxies: Set<String> = []
     /// How much is logged.

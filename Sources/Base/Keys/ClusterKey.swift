@@ -8,20 +8,17 @@ public enum ClusterKey {
     /// A new key as the file holds it: 64 hexadecimal characters and a line end.
     public static func make() -> String { Hex.string(SecureRandom.bytes(Secrets.keyBytes)) + "\n" }
 
-    /// Reads a key; the file may be readable by its owner alone.
+    /// Reads a key; only its owner and its group may read the file.
     package static func read(_ file: String) throws(ConfigurationError) -> [UInt8] {
         func problem(_ detail: String) -> ConfigurationError {
             ConfigurationError(file: file, path: "", detail: detail)
         }
-        var status = stat()
-        guard stat(file, &status) == 0, let bytes = try? TextFile.bytes(of: file) else {
+        guard access(file, F_OK) == 0, let bytes = try? TextFile.bytes(of: file) else {
             throw problem(
                 "cannot be read; create a key with `roundhouse key new > \(file)` and copy it to "
                     + "every node")
         }
-        guard status.st_mode & 0o077 == 0 else {
-            throw problem("is readable by others; run `chmod 600 \(file)`")
-        }
+        if let fault = KeyPermissions.problem(with: file) { throw problem(fault) }
         let saved: TextFile
         do {
             saved = try TextFile(file, bytes: bytes)

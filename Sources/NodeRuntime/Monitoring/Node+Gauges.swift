@@ -11,7 +11,9 @@ import Wire
 /// The gauges of `/metrics`.
 extension Node {
     /// The body of `/metrics`.
-    var metricsText: String { metrics.text(gauges: gauges) + host.stalls.metricsText }
+    var metricsText: String {
+        metrics.text(gauges: gauges) + host.stalls.metricsText + (host.backups?.metricsText ?? "")
+    }
 
     private var gauges: [(name: String, value: Int64)] {
         let status = replica.status

@@ -137,7 +137,7 @@ def test_the_documented_metrics_are_those_in_the_source():
 
 
 def test_the_documented_metrics_are_those_of_a_node(new_cluster):
-    node = new_cluster(nodes=1, tls=True)[1]
+    node = new_cluster(nodes=1, tls=True, changes={"backup": {"directory": "backups"}})[1]
     with urllib.request.urlopen(f"http://{node.operations}/metrics", timeout=10) as response:
         exposed = dict(re.findall(r"^# TYPE (\w+) (\w+)$", response.read().decode(), re.MULTILINE))
     assert documented_metrics() == exposed
@@ -227,43 +227,34 @@ class Machines:
 
     SETUP = ("operating/deployment.md", "Set up three nodes")
 
-    def __init__(self, directory, certificates):
-        self.directory, self.certificates = directory, certificates
+    def __init__(self, directory):
+        self.directory = directory
         self.addresses, self.nodes = {}, {}
 
     def localize(self, text, number):
         def address(match):
-            key = (number, "public") if match[0].endswith(":8443") else match[0]
-            if key not in self.addresses:
-                self.addresses[key] = f"127.0.0.1:{free_ports(1)[0]}"
-            return self.addresses[key]
+            # Each host becomes a loopback address of its own, and each port a free one.
+            host = int(match[1][-1])
+            if not match[2]:
+                return f"127.0.0.{host}"
+            if (host, match[2]) not in self.addresses:
+                self.addresses[host, match[2]] = f"127.0.0.{host}:{free_ports(1)[0]}"
+            return self.addresses[host, match[2]]
 
-        text = re.sub(r"(\d+(\.\d+){3}|[\w.]+\.example\.com):\d+", address, text)
+        text = re.sub(r"(\d+(?:\.\d+){3})(:\d+)?", address, text)
         return re.sub(r"/(etc|var/lib)/roundhouse", rf"{self.directory}/{number}/\1", text)
 
-    def install(self, number, join=None):
-        [text] = blocks(*self.SETUP, "json")
-        configuration = json.loads(text.replace("node1", f"node{number}"))
-        configuration["node"] = number
-        for listener in (configuration["operations"], configuration["peer"]):
-            listener["listen"] = listener["listen"].replace("10.0.0.1", f"10.0.0.{number}")
-        if join:
-            del configuration["members"], configuration["bootstrap"]
-            configuration.update(json.loads(f"{{{join}}}"))
-        configuration = json.loads(self.localize(json.dumps(configuration), number))
+    def install(self, number):
+        etc = shutil.copytree(
+            self.directory / f"support/node{number}", self.directory / f"{number}/etc")
+        for file in etc.iterdir():
+            file.chmod(0o640)
+        configuration = json.loads(self.localize((etc / "node.json").read_text(), number))
+        configuration["dataDirectory"] = str(self.home(number) / f"node{number}")
         configuration["telegram"] = {"apiURL": NO_TELEGRAM}
         configuration["limits"] = {"diskReserveMiB": 16, "passwordCost": 10}
-
-        etc = self.directory / f"{number}/etc"
-        etc.mkdir(parents=True)
+        configuration["drainSeconds"] = 0
         self.home(number).mkdir(parents=True)
-        secrets = ["cluster.key", "admin.password", "ca.pem", f"node{number}.pem",
-                   f"node{number}.key"]
-        files = {name: self.directory / "secrets" / name for name in secrets}
-        files |= {f"public.{end}": self.certificates / f"good.{end}" for end in ("pem", "key")}
-        for name, origin in files.items():
-            shutil.copyfile(origin, etc / name)
-            (etc / name).chmod(0o600)
         (etc / "node.json").write_text(json.dumps(configuration))
         self.nodes[number] = Node(etc / "node.json", bound=True)
 
@@ -273,18 +264,20 @@ class Machines:
     def run(self, block):
         """Runs a block on the machines that it names; returns the last command's output."""
         header = re.match(r"# (workstation|every node|node (\d))(?:; exits with (\d+))?\n", block)
-        numbers = list(self.nodes) if header[1] == "every node" else [int(header[2] or 0)]
+        numbers = [1, 2, 3] if header[1] == "every node" else [int(header[2] or 0)]
         for number in numbers:
             for line in block[header.end():].replace("\\\n", " ").splitlines():
                 output = self.run_line(line, number, int(header[3] or 0))
         return output
 
     def run_line(self, line, number, code):
+        if re.fullmatch(r"sudo install -g roundhouse -m 640 -t /etc/roundhouse node./\*", line):
+            return self.install(number)
         if service := re.fullmatch(r"sudo systemctl (enable --now|start|stop) roundhouse", line):
             node = self.nodes[number]
             return node.stop() if service[1] == "stop" else node.start()
         command = self.localize(line.removeprefix("sudo -u roundhouse "), number)
-        assert command.startswith(("roundhouse ", "cluster/certs ", "openssl ")), command
+        assert command.startswith("roundhouse "), command
         path = f"{os.path.dirname(binary('roundhouse'))}:{os.environ['PATH']}"
 
         def attempt():
@@ -302,20 +295,17 @@ class Machines:
         return done.stdout
 
     def set_up(self):
-        secrets, _, start, status = blocks(*self.SETUP, "sh")
-        self.run(secrets)
-        for number in (1, 2, 3):
-            self.install(number)
+        init, start, listing = blocks(*self.SETUP, "sh")
+        self.run(init)
         self.run(start)
         for node in self.nodes.values():
             node.wait_ready()
-        assert "leader" in self.run(status)
+        wait_until("the nodes reach each other", lambda: len(
+            re.findall(r"^\d +yes +yes ", self.run(listing), re.MULTILINE)) == 3)
 
     def add_node_4(self):
-        procedure = ("operating/membership.md", "Add a node")
-        certificate, start, add = blocks(*procedure, "sh")
-        self.run(certificate)
-        self.install(4, *blocks(*procedure, "json"))
+        init, start, add = blocks("operating/membership.md", "Add a node", "sh")
+        self.run(init)
         self.run(start)
         self.nodes[1].wait_ready()
         assert self.run(add).endswith("node 4 is a voter\n")
@@ -326,14 +316,15 @@ class Machines:
 
     def sign_in(self, number, password=None):
         """Signs in as the first administrator, by default with the password of the setup."""
-        password = password or (self.directory / "secrets/admin.password").read_text().strip()
-        tls = ssl.create_default_context(cafile=self.certificates / "ca.pem")
+        folder = self.directory / "support/node1"
+        password = password or (folder / "admin.password").read_text().strip()
+        tls = ssl.create_default_context(cafile=folder / "ca.pem")
         administrator(self.nodes[number].url, password, tls)
 
 
 @pytest.fixture
-def machines(tmp_path, certificates):
-    made = Machines(tmp_path, certificates)
+def machines(tmp_path):
+    made = Machines(tmp_path)
     try:
         made.set_up()
         yield made
@@ -359,6 +350,7 @@ def test_backing_up_and_restoring(machines):
     applied = machines.nodes[2].status()["applied"]
     wait_until("state.db is written", lambda: machines.nodes[2].status()["stateWritten"] >= applied)
     machines.run(*blocks(page, "Make a backup", "sh"))
+    assert "matches" in machines.run(*blocks(page, "Verify a backup", "sh"))
     for node in machines.nodes.values():
         node.kill()
         shutil.rmtree(node.data)
