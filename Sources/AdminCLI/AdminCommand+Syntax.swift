@@ -1,38 +1,28 @@
 /// Checks of a command line that need no node.
 extension AdminCommand {
-    /// The commands that use an option. An option that is not listed is accepted everywhere.
-    private static let uses: [String: [String]] = [
-        "dry-run": ["import"], "admin": ["agent create"], "code": ["link create"],
-        "new-password-file": ["agent create", "password reset"],
-        "bot-token-file": ["project create", "project set"],
-        "secret-file": ["project create", "project set"],
-        "hand-over": ["project members", "agent archive"],
-        "status": ["project list", "agent list", "link list"],
-        "remark": ["session transfer"], "kind": ["session send-file"],
-        "caption": ["session send-file"], "list": ["session"], "project": ["session"],
-        "from": ["link report", "whatif"], "to": ["link report", "whatif", "export"],
+    /// Options that any API command accepts, even if it has no use for them.
+    private static let tolerated: Set<String> = [
+        "confirm", "fix", "limit", "zone", "token", "password",
     ]
+
+    /// Whether this is the first word of an API command.
+    public static func handles(_ command: String) -> Bool {
+        CommandSpec.api.contains { $0.path[0] == command }
+    }
 
     /// Refuses an unknown subcommand, and options that the command would ignore.
     static func checkSyntax(_ command: String, _ arguments: Arguments) throws(Arguments.Problem) {
-        let usage = usages[command] ?? command
-        let subcommands = usage.dropFirst(command.count).split(separator: "|").compactMap {
-            $0.split(separator: " ").first.map(String.init)
-        }.filter { $0.first?.isLowercase == true }
-        var name = command
-        if !subcommands.isEmpty {
-            guard let word = arguments.words.first, subcommands.contains(word) else {
-                throw arguments.misuse(usage, subcommands: subcommands)
-            }
-            name += " \(word)"
+        let path = CommandSpec.path(in: [command] + arguments.words)
+        guard let spec = CommandSpec.api.first(where: { $0.path == path }) else {
+            throw arguments.misuse
         }
-        for option in arguments.flags.union(arguments.all.keys).sorted() {
-            guard let users = uses[option], !users.contains(name), !users.contains(command) else {
-                continue
-            }
+        let accepted = tolerated.union(command == "session" ? ["list", "project"] : [])
+        let given = arguments.flags.union(arguments.all.keys).subtracting(accepted)
+        for option in given.sorted() where !spec.takes(option) {
+            let users = CommandSpec.api.filter { $0.takes(option) }.map { "`\($0.name)`" }
             throw Arguments.Problem(
-                description: "`\(name)` does not take --\(option); the option belongs to "
-                    + users.map { "`\($0)`" }.joined(separator: " and "))
+                description: "`\(spec.name)` does not take --\(option); the option belongs to "
+                    + users.joined(separator: " and "))
         }
     }
 }

@@ -2,50 +2,8 @@ import Base
 import Foundation
 import Wire
 
-/// `roundhouse project`, `agent`, `link`, `hook`, `session`, `customer`, `decision`, `checkup`,
-/// `whatif`, `export`, `import` and `password`: an administrator's work through the REST API of any
-/// node; see docs/reference/cli.md.
+/// Runs the commands that call the REST API of any node, such as `roundhouse project list`.
 public struct AdminCommand {
-    /// The commands, each with what may follow.
-    public static let usages: [String: String] = [
-        "project":
-            "project list | show PROJECT | create NAME BOT | set PROJECT FIELD... | "
-            + "members PROJECT [MEMBER...] | pools PROJECT | desk PROJECT | "
-            + "webhook PROJECT [URL] | polling PROJECT [--confirm] | "
-            + "archive PROJECT [--confirm] | restore PROJECT | delete PROJECT --confirm",
-        "agent":
-            "agent list | show AGENT | create LOGIN NAME | set AGENT FIELD... | offline AGENT | "
-            + "archive AGENT | restore AGENT | delete AGENT --confirm",
-        "hook":
-            "hook list PROJECT | show HOOK | create PROJECT URL EVENT... | set HOOK FIELD... | "
-            + "secret HOOK | ping HOOK | waiting HOOK | remove HOOK",
-        "link":
-            "link list | show LINK | create PROJECT NAME | set LINK FIELD... | report PROJECT | "
-            + "archive LINK | restore LINK | delete LINK --confirm",
-        "session":
-            "session list | search WORD... | show SESSION | history SESSION | claim SESSION | "
-            + "transfer SESSION AGENT | take-over SESSION | give-back SESSION | "
-            + "complete SESSION | reopen SESSION | send-file SESSION FILE",
-        "customer": "customer show PROJECT USER | erase PROJECT USER | erasures PROJECT",
-        "decision": "decision list SESSION | why SESSION",
-        "checkup": "checkup PROJECT [--fix]",
-        "whatif": "whatif PROJECT --from TIME [--to TIME] [--zone ZONE] [FIELD...]",
-        "export": "export [--to FILE]",
-        "import": "import FILE [--dry-run]",
-        "password": "password reset LOGIN [--new-password-file FILE]",
-        "two-factor":
-            "two-factor status | enable | disable | recovery-codes | policy | require | "
-            + "make-optional | reset AGENT",
-        "sign-in": "sign-in list | end ID | end-others",
-    ]
-    /// The options beside those of `AdminSettings`.
-    public static let options: Set<String> = [
-        "list", "project", "limit", "from", "to", "bot-token-file", "secret-file",
-        "new-password-file", "remark", "code", "hand-over", "kind", "caption", "zone", "status",
-    ]
-    /// The flags.
-    public static let flags: Set<String> = ["json", "dry-run", "admin", "confirm", "fix"]
-
     let client: AdminClient
     let output: AdminOutput
     let arguments: Arguments
@@ -65,6 +23,7 @@ public struct AdminCommand {
             return 0
         } catch let failure as AdminFailure {
             Terminal.complain("\(failure)")
+            if failure.code == EX_NOPERM, let hint = settings.hint { Terminal.complain(hint) }
             return failure.code
         }
     }
@@ -93,7 +52,7 @@ public struct AdminCommand {
 
     /// What is said about words that make no command.
     static func wrong(_ command: String) -> Arguments.Problem {
-        Arguments.Problem(description: "usage: roundhouse \(usages[command] ?? command)")
+        Arguments.Problem(description: CommandSpec.usage(of: [command]))
     }
 
     /// The whole number of `--limit`.

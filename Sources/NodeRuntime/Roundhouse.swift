@@ -73,9 +73,9 @@ extension Roundhouse {
                     ["part": .text(part), "reason": .text("\(error)")])
             }
         }
-            attempt("log level") {
-                host.log.setLevel(try source.read().logLevel)
-            }
+        attempt("log level") {
+            host.log.setLevel(try source.read().logLevel)
+        }
         attempt("cluster key") { try host.reloadKeys() }
         attempt("public certificate") { try host.publicTLS?.reload() }
         attempt("peer certificate") { try host.certificates?.reload() }

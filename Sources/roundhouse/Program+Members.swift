@@ -99,7 +99,8 @@ extension Program {
             isForced: arguments.flags.contains("force-new-cluster"))
     }
 
- static func command(_ arguments: Arguments) throws -> OperatorCommand { try OperatorCommand(
+    static func command(_ arguments: Arguments) throws -> OperatorCommand {
+        try OperatorCommand(
             try configuration(arguments), operations: arguments.options["operations"])
     }
 

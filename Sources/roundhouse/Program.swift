@@ -20,6 +20,8 @@ enum Program {
             let rest = words.dropFirst()
             switch command {
             case "serve": return try serve(rest)
+            case "init": return try initialize(rest)
+            case "certificate": return try certificate(rest)
             case "status": return try status(rest)
             case "members": return try members(rest)
             case "transfer": return try transfer(rest)

@@ -17,7 +17,7 @@ public struct ConfigurationSource: Sendable {
     private static let prefix = "ROUNDHOUSE_"
     private static let fileVariable = "ROUNDHOUSE_CONFIG"
     /// The variables of the API commands, without the prefix.
-    private static let clientVariables = ["URL", "TOKEN", "LOGIN", "PASSWORD", "CA_FILE"]
+    private static let clientVariables = ["URL", "TOKEN", "LOGIN", "PASSWORD", "CA_FILE", "OTP"]
 
     /// The configuration file, if there is one.
     public let file: String?

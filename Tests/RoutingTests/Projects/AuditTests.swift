@@ -239,7 +239,8 @@ import Wire
             #expect((command.audited == nil) == others.contains(tag), "\(tag)")
         }
         let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
-        let tested = AuditLine.Act.ofLifecycle.union([.raisedLevel, .rotatedKey]).union(Self.kinds.map(\.act))
+        let tested = AuditLine.Act.ofLifecycle.union([.raisedLevel, .rotatedKey]).union(
+            Self.kinds.map(\.act))
         #expect(tested == Set(acts))
     }
 

@@ -102,7 +102,9 @@ enum Samples {
     }
 
     private static var newer: [Command] {
-        let parts: [[Command]] = [[rotation], intake, [preferences, lifecycle], retention, security]
+        let parts: [[Command]] = [
+            [rotation], intake, [preferences, lifecycle], retention, security,
+        ]
         return parts.flatMap { $0 }
     }
 
