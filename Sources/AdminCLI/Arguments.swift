@@ -26,10 +26,17 @@ public struct Arguments {
         }
     }
 
-    /// Reads words; only the named options and flags are known, others are a problem.
-    public init(
-        _ words: some Sequence<String>, options known: Set<String>, flags knownFlags: Set<String>
-    ) throws(Problem) {
+    private let command: String
+
+    /// Reads the words after a command, which decides the known options.
+    public init(_ words: some Sequence<String>, of command: String) throws(Problem) {
+        self.command = command
+        let isAPI = AdminCommand.handles(command)
+        let options = (isAPI ? CommandSpec.api : CommandSpec.commands(under: [command])).flatMap(
+            \.options)
+        let knownFlags = Set(options.filter { $0.value == nil }.map(\.name))
+        // `AdminSettings` explains why it refuses these two.
+        let known = Set(options.map(\.name) + (isAPI ? ["token", "password"] : []))
         var iterator = words.makeIterator()
         var literal = false
         while let word = iterator.next() {
@@ -63,13 +70,14 @@ public struct Arguments {
     }
 
     /// The problem for words that do not fit a usage. It names a misspelled subcommand.
-    public func misuse(_ usage: String, subcommands: [String]) -> Problem {
-        guard let word = words.first, !subcommands.contains(word) else {
-            return Problem(description: "usage: roundhouse \(usage)")
+    public var misuse: Problem {
+        let path = CommandSpec.path(in: [command] + words)
+        let (usage, subcommands) = (CommandSpec.usage(of: path), CommandSpec.subcommands(of: path))
+        guard let word = words.first, !subcommands.isEmpty else {
+            return Problem(description: usage)
         }
         let suggestion = Spelling.suggestion(for: word, among: subcommands)
         return Problem(
-            description: "unknown command \(word)\(suggestion.isEmpty ? ";" : suggestion) "
-                + "usage: roundhouse \(usage)")
+            description: "unknown command \(word)\(suggestion.isEmpty ? ";" : suggestion) \(usage)")
     }
 }

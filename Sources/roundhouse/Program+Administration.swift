@@ -5,15 +5,13 @@ import Foundation
 /// The commands of administrators, and those that work on a node's files.
 extension Program {
     static func administer(_ command: String, _ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: AdminSettings.options.union(AdminCommand.options),
-            flags: AdminCommand.flags)
+        let arguments = try Arguments(words, of: command)
         return try AdminCommand.run(
             command, arguments, environment: ProcessInfo.processInfo.environment)
     }
 
     static func backup(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config", "to"], flags: ["json"])
+        let arguments = try Arguments(words, of: "backup")
         if arguments.words.count == 2, arguments.words[0] == "verify", arguments.all["to"] == nil {
             return try Backup.verify(
                 arguments.words[1],
@@ -22,24 +20,15 @@ extension Program {
         }
         guard let file = arguments.options["to"],
             arguments.words.isEmpty
-        else {
-            throw arguments.misuse(
-                " backup --config FILE --to BACKUP | verify BACKUP [--config FILE]",
-                subcommands: ["verify"])
-        }
+        else { throw arguments.misuse }
         return try Backup.make(
             try configuration(arguments), to: file,
             asJSON: arguments.flags.contains("json"))
     }
 
     static func restore(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["config"], flags: ["force-new-cluster", "adopt-key"])
-        guard arguments.words.count == 1 else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse restore BACKUP --config FILE [--force-new-cluster] "
-                    + "[--adopt-key]")
-        }
+        let arguments = try Arguments(words, of: "restore")
+        guard arguments.words.count == 1 else { throw arguments.misuse }
         return try Backup.restore(
             arguments.words[0], try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"),

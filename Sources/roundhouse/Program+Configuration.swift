@@ -4,9 +4,6 @@ import Glibc
 
 /// How commands find a node's settings.
 extension Program {
-    /// The options of the commands that run or check a node.
-    static let nodeOptions = Set(ConfigurationSource.flags.keys).union(["config"])
-
     /// The file, variables and flags of this process. Warns about misspelled variables.
     static func source(file: String?, options: [String: String] = [:]) -> ConfigurationSource {
         let source = ConfigurationSource(file: file, options: options)

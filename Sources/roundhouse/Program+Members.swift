@@ -9,8 +9,7 @@ extension Program {
     private static let waitSeconds = 600
 
     static func members(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["config", "operations"], flags: ["json", "wait"])
+        let arguments = try Arguments(words, of: "members")
         let command = try command(arguments)
         let words = arguments.words
         switch (words.first, words.count) {
@@ -24,14 +23,12 @@ extension Program {
             return try command.run(.update(node: try number(words[1]), peer: words[2]))
         case ("remove", 2): return try command.run(.remove(node: try number(words[1])))
         default:
-            throw arguments.misuse(
-                "members list | add N ADDRESS | update N ADDRESS | remove N",
-                subcommands: ["list", "add", "update", "remove"])
+            throw arguments.misuse
         }
     }
 
     static func transfer(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config", "operations", "to"], flags: [])
+        let arguments = try Arguments(words, of: "transfer")
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "transfer takes no positional arguments")
         }
@@ -40,45 +37,36 @@ extension Program {
     }
 
     static func level(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config", "operations", "to"], flags: [])
+        let arguments = try Arguments(words, of: "level")
         let target = try arguments.options["to"].map(number)
         switch arguments.words {
         case [] where target == nil: return try command(arguments).showLevel()
         case ["raise"]:
             return try command(arguments).run(.raiseLevel(to: target.map { UInt32(clamping: $0) }))
         default:
-            throw arguments.misuse("level [raise [--to N]] --config FILE", subcommands: ["raise"])
+            throw arguments.misuse
         }
     }
 
     static func clock(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config", "operations"], flags: [])
-        guard arguments.words == ["sync"] else {
-            throw arguments.misuse("clock sync --config FILE", subcommands: ["sync"])
-        }
+        let arguments = try Arguments(words, of: "clock")
+        guard arguments.words == ["sync"] else { throw arguments.misuse }
         return try command(arguments).run(.syncClock)
     }
 
     static func resetPassword(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["config", "operations", "new-password-file"],
-            flags: ["reset-two-factor"])
-        guard arguments.words.count == 1 else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse reset-password LOGIN --config FILE "
-                    + "[--new-password-file FILE] [--reset-two-factor]")
-        }
+        let arguments = try Arguments(words, of: "reset-password")
+        guard arguments.words.count == 1 else { throw arguments.misuse }
         return try PasswordReset.run(
             arguments.words[0], passwordFile: arguments.options["new-password-file"],
             resetTwoFactor: arguments.flags.contains("reset-two-factor"), try command(arguments))
     }
 
     static func join(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: nodeOptions, flags: [])
+        let arguments = try Arguments(words, of: "join")
         Allocator.tune()
         var source = source(file: arguments.options["config"], options: arguments.options)
-        let usage = Arguments.Problem(
-            description: "usage: roundhouse join [--config FILE] PEER_ADDRESS...")
+        let usage = arguments.misuse
         guard !source.isEmpty else { throw usage }
         if !arguments.words.isEmpty {
             source.set("join", arguments.words.joined(separator: ","), origin: "PEER_ADDRESS")
@@ -89,11 +77,8 @@ extension Program {
     }
 
     static func recover(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config"], flags: ["force-new-cluster"])
-        guard arguments.words.isEmpty else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse recover --config FILE [--force-new-cluster]")
-        }
+        let arguments = try Arguments(words, of: "recover")
+        guard arguments.words.isEmpty else { throw arguments.misuse }
         return try ForcedRecovery.run(
             try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"))

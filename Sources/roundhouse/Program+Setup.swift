@@ -4,15 +4,11 @@ import Base
 /// The commands that write a cluster's configurations and certificates.
 extension Program {
     static func initialize(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["cluster", "directory", "data-directory", "telegram-api", "add"],
-            flags: [])
+        let arguments = try Arguments(words, of: "init")
         let options = arguments.options
         let added = try options["add"].map(nodeID)
         guard added == nil ? !arguments.words.isEmpty : arguments.words.count == 1 else {
-            throw Arguments.Problem(
-                description: "usage: roundhouse init [--cluster NAME] [--directory DIR] "
-                    + "[--data-directory DIR] [--telegram-api URL] HOST... | --add ID HOST")
+            throw arguments.misuse
         }
         guard options["data-directory"] != "" else {
             throw Arguments.Problem(description: "--data-directory is empty")
@@ -37,8 +33,7 @@ extension Program {
     }
 
     static func certificate(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["directory", "cluster", "days", "config"], flags: ["json"])
+        let arguments = try Arguments(words, of: "certificate")
         let (options, rest) = (arguments.options, arguments.words.dropFirst())
         func takes(_ names: String...) -> Bool {
             arguments.flags.union(options.keys).isSubset(of: names)
@@ -65,11 +60,7 @@ extension Program {
                 ?? CertificateCommands.files(in: directory)
             try CertificateCommands.list(files, asJSON: arguments.flags.contains("json"))
         default:
-            throw arguments.misuse(
-                "certificate issue ID [HOST...] [--directory DIR] [--cluster NAME] [--days N] | "
-                    + "renew [ID...] [--directory DIR] [--days N] | "
-                    + "list [--directory DIR | --config FILE] [--json]",
-                subcommands: ["issue", "renew", "list"])
+            throw arguments.misuse
         }
         return 0
     }

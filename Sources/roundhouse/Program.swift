@@ -32,7 +32,7 @@ enum Program {
             case "recover": return try recover(rest)
             case "backup": return try backup(rest)
             case "restore": return try restore(rest)
-            case _ where AdminCommand.usages[command] != nil: return try administer(command, rest)
+            case _ where AdminCommand.handles(command): return try administer(command, rest)
             case "config": return try config(rest)
             case "key": return try key(rest)
             case "version", "--version":
@@ -47,7 +47,8 @@ enum Program {
             }
             return 0
         } catch let problem as Arguments.Problem {
-            let hint = problem.code == EX_USAGE ? " (see `roundhouse help`)" : ""
+            let topic = (["help"] + CommandSpec.path(in: words)).joined(separator: " ")
+            let hint = problem.code == EX_USAGE ? " (see `roundhouse \(topic)`)" : ""
             complain("roundhouse: \(problem)\(hint)\n")
             return problem.code
         } catch let failure as TextFile.Failure {
@@ -66,7 +67,7 @@ enum Program {
     }
 
     private static func serve(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: nodeOptions, flags: [])
+        let arguments = try Arguments(words, of: "serve")
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "serve takes no positional arguments")
         }
@@ -76,8 +77,7 @@ enum Program {
     }
 
     private static func status(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(
-            words, options: ["config", "operations"], flags: ["json"])
+        let arguments = try Arguments(words, of: "status")
         guard arguments.words.isEmpty else {
             throw Arguments.Problem(description: "status takes no positional arguments")
         }
@@ -99,12 +99,12 @@ enum Program {
     }
 
     private static func config(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: nodeOptions, flags: [])
+        let arguments = try Arguments(words, of: "config")
         let source = source(
             file: arguments.words.dropFirst().first ?? arguments.options["config"],
             options: arguments.options)
         guard arguments.words.count <= 2, arguments.words.first == "check", !source.isEmpty else {
-            throw arguments.misuse("config check FILE", subcommands: ["check"])
+            throw arguments.misuse
         }
         let configuration = try source.read()
         for note in try ConfigurationCheck.run(configuration) {
@@ -117,23 +117,21 @@ enum Program {
     }
 
     private static func key(_ words: ArraySlice<String>) throws -> Int32 {
-        let arguments = try Arguments(words, options: ["config", "operations"], flags: ["force"])
+        let arguments = try Arguments(words, of: "key")
         if arguments.words == ["rotate"] { return try command(arguments).run(.rotateKey) }
         if arguments.words == ["adopt"] {
             return try KeyAdoption.run(
                 try configuration(arguments), isForced: arguments.flags.contains("force"))
         }
         guard arguments.words == ["new"], arguments.all.isEmpty, arguments.flags.isEmpty else {
-            throw arguments.misuse(
-                "key new | rotate | adopt --config FILE [--force]",
-                subcommands: ["new", "rotate", "adopt"])
+            throw arguments.misuse
         }
         print(ClusterKey.make(), terminator: "")
         return 0
     }
 
     private static func completion(_ words: ArraySlice<String>) throws {
-        let arguments = try Arguments(words, options: [], flags: [])
+        let arguments = try Arguments(words, of: "completion")
         if arguments.words.first == "words" {
             for word in Completion.candidates(for: Array(arguments.words.dropFirst())) {
                 print(word)
@@ -143,8 +141,7 @@ enum Program {
         {
             print(script, terminator: "")
         } else {
-            throw arguments.misuse(
-                "completion bash | zsh | fish", subcommands: ["bash", "zsh", "fish"])
+            throw arguments.misuse
         }
     }
 

@@ -5,9 +5,13 @@ extension CommandSpec {
         Option("--token-file FILE", "A file with an API token (ROUNDHOUSE_TOKEN)"),
         Option("--login NAME", "Sign in with this account instead (ROUNDHOUSE_LOGIN)"),
         Option("--password-file FILE", "A file with its password (ROUNDHOUSE_PASSWORD)"),
+        Option("--otp CODE", "A two-factor or recovery code (ROUNDHOUSE_OTP)"),
+        Option(
+            "--config FILE", "Take the URL, CA and first administrator from a node's configuration"),
         Option("--ca-file FILE", "Additional trusted CAs (ROUNDHOUSE_CA_FILE)"), json,
     ]
     private static let limit = Option("--limit N", "Print at most N items")
+    private static let status = Option("--status STATUS", "active, archived, deleted or all")
     private static let inProject = Option("--project PROJECT", "Only this project")
     private static let zone = Option("--zone ZONE", "The IANA time zone of printed times")
     private static let period = [
@@ -19,16 +23,63 @@ extension CommandSpec {
         Option("--secret-file FILE", "A file with the secret for Telegram's webhook"),
     ]
 
-    static let api = [projects, agents, links, hooks, sessions, customers, tools].joined()
+    static let api = [
+        projects,
+        lifecycle("project", "shop_bot", Option("--confirm", "Complete its open sessions")), agents,
+        lifecycle(
+            "agent", "ana", Option("--hand-over AGENT", "The agent who gets the open sessions")),
+        security, links, lifecycle("link", "spring"), hooks, sessions, customers, tools,
+    ].joined()
         .map { $0.adding(connection) }
 
+    /// The commands that archive, restore and delete one kind of object.
+    private static func lifecycle(_ kind: String, _ sample: String, _ archiving: Option...)
+        -> [CommandSpec]
+    {
+        let name = kind.uppercased()
+        return [
+            .init(
+                "\(kind) archive \(name)", "Take the \(kind) out of use", archiving,
+                example: "\(kind) archive \(sample)"),
+            .init(
+                "\(kind) restore \(name)", "Put an archived \(kind) back into use",
+                example: "\(kind) restore \(sample)"),
+            .init(
+                "\(kind) delete \(name) --confirm", "Delete an archived \(kind) permanently",
+                details: "Sessions and reports still show its name.",
+                [Option("--confirm", "Required, because a deletion cannot be undone")],
+                example: "\(kind) delete \(sample) --confirm"),
+        ]
+    }
+
+    private static let security: [CommandSpec] =
+        [
+            ("two-factor status", "Show whether your account uses two-factor sign-in"),
+            ("two-factor enable", "Print a key, and read its first code from standard input"),
+            ("two-factor disable", "Turn off your own two-factor sign-in"),
+            ("two-factor recovery-codes", "Replace your recovery codes and print them"),
+            ("two-factor policy", "Show whether two-factor sign-in is required"),
+            ("two-factor require", "Require two-factor sign-in for every account"),
+            ("two-factor make-optional", "Let each account decide"),
+            ("sign-in list", "List your sign-ins"),
+            ("sign-in end-others", "End all your other sign-ins"),
+        ].map { CommandSpec($0.0, $0.1, example: "\($0.0) --login admin") } + [
+            .init(
+                "two-factor reset AGENT", "Turn off another account's two-factor sign-in",
+                example: "two-factor reset ana"),
+            .init(
+                "sign-in end ID", "End one of your sign-ins",
+                example: "sign-in end ID --login admin"),
+        ]
+
     private static let projects: [CommandSpec] = [
-        .init("project list", "List the projects", [limit], example: "project list"),
+        .init("project list", "List the projects", [status, limit], example: "project list"),
         .init("project show PROJECT", "Show a project", example: "project show shop_bot"),
         .init(
             "project create NAME BOT [FIELD...]", "Create a project for a bot",
             details: "BOT is the bot's username. Without a webhook secret, the project uses long "
-                + "polling.", secrets,
+                + "polling.",
+            secrets + [Option("--member MEMBER", "A member of the project; can be repeated")],
             example: "project create Shop shop_bot --bot-token-file token.txt"),
         .init(
             "project set PROJECT FIELD...", "Change a project's settings", secrets,
@@ -53,7 +104,7 @@ extension CommandSpec {
     ]
 
     private static let agents: [CommandSpec] = [
-        .init("agent list", "List the accounts", [limit], example: "agent list"),
+        .init("agent list", "List the accounts", [status, limit], example: "agent list"),
         .init("agent show AGENT", "Show an account", example: "agent show ana"),
         .init(
             "agent create LOGIN NAME", "Create an account and print its password",
@@ -68,7 +119,7 @@ extension CommandSpec {
     ]
 
     private static let links: [CommandSpec] = [
-        .init("link list", "List the magic links", [limit], example: "link list"),
+        .init("link list", "List the magic links", [status, limit], example: "link list"),
         .init("link show LINK", "Show a link", example: "link show spring"),
         .init(
             "link create PROJECT NAME [FIELD...]", "Create a link and print its URL",

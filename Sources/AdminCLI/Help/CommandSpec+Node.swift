@@ -1,17 +1,36 @@
 /// The commands that work on a node's machine, and the text that all commands share.
 extension CommandSpec {
-    static let config = Option("--config FILE", "The node's configuration file")
+    static let config = Option("--config FILE", "The node's configuration file (ROUNDHOUSE_CONFIG)")
     static let json = Option("--json", "Print JSON")
     static let newPassword = Option(
         "--new-password-file FILE", "Read the new password from a file instead of generating one")
     private static let operations = Option(
         "--operations ADDRESS", "The operations listener, if not the configured one")
+    private static let settings = [
+        config, Option("--node ID", "This node's ID"),
+        Option("--cluster NAME", "The cluster's name"),
+        Option("--data-directory DIR", "The directory for this node's data"),
+        Option("--cluster-key-file FILE", "The file with the cluster key"),
+        Option("--listen ADDRESS", "The listener for browsers and Telegram"),
+        Option("--url URL", "The URL at which browsers and Telegram reach this node"),
+        Option("--operations-listen ADDRESS", "The listener for health checks and metrics"),
+        Option("--peer-listen ADDRESS", "The listener for the other nodes"),
+        Option("--members LIST", "The founding members, as ID=ADDRESS,ID=ADDRESS"),
+        Option("--join LIST", "The peer addresses through which a new node joins"),
+        Option("--log-level LEVEL", "debug, info, warning or error"),
+    ]
+    private static let directory = Option(
+        "--directory DIR",
+        "The directory with the CA and the node folders (default roundhouse-cluster)")
+    private static let days = Option("--days N", "How long the certificate is valid (default 820)")
     private static let forceNewCluster = Option(
         "--force-new-cluster", "Make the change; without this flag, only show the plan")
 
     /// The summaries of commands that have several subcommands.
     static let families = [
         "key": "Create, rotate or replace the cluster key",
+        "certificate": "Issue, renew or list node certificates",
+        "two-factor": "Manage two-factor sign-in", "sign-in": "List or end your own sign-ins",
         "backup": "Make or verify a backup",
         "members": "Show or change the cluster membership",
         "level": "Show or raise the feature level",
@@ -39,16 +58,40 @@ extension CommandSpec {
 
     static let node: [CommandSpec] = [
         .init(
+            "init HOST...", "Write the key, certificates and configurations of a new cluster",
+            details: "It makes one folder for each HOST, to be copied to that machine.",
+            [
+                directory, Option("--cluster NAME", "The cluster's name"),
+                Option("--data-directory DIR", "Where the nodes keep their data"),
+                Option("--telegram-api URL", "The URL of a self-hosted Bot API server"),
+                Option("--add ID", "Write only the folder of a node that joins the cluster"),
+            ], example: "init node1.example.com node2.example.com node3.example.com"),
+        .init(
             "serve", "Run a node",
             details: "Without settings, it runs a single-node cluster in ./roundhouse-data with "
                 + "the console at 127.0.0.1:8080. \(environment)",
-            [config], example: "serve --config /etc/roundhouse/node.json"),
+            settings, example: "serve --config /etc/roundhouse/node.json"),
         .init(
-            "join ADDRESS...", "Run a new node that joins through these peers", [config],
+            "join ADDRESS...", "Run a new node that joins through these peers", settings,
             example: "join node1.example.com:7081 --config node.json"),
         .init(
-            "config check FILE", "Check a configuration and the files that it names",
+            "config check [FILE]", "Check a configuration and the files that it names", settings,
             example: "config check /etc/roundhouse/node.json"),
+        .init(
+            "certificate issue ID [HOST...]", "Issue a node's certificate",
+            [directory, Option("--cluster NAME", "The cluster's name"), days],
+            example: "certificate issue 4 node4.example.com"),
+        .init(
+            "certificate renew [ID...]", "Renew the certificates of some or all nodes",
+            details: "Copy each new certificate to its node, and reload the node.",
+            [directory, days], example: "certificate renew --directory /etc/roundhouse"),
+        .init(
+            "certificate list", "Show when the certificates expire",
+            [
+                directory, Option("--config FILE", "Show the certificates of this node instead"),
+                json,
+            ],
+            example: "certificate list --config node.json"),
         .init("key new", "Print a new cluster key", example: "key new > cluster.key"),
         .init(
             "key rotate", "Switch the running cluster to a new cluster key",
@@ -63,6 +106,13 @@ extension CommandSpec {
             "backup --to BACKUP", "Back up a running or stopped node",
             [config, Option("--to BACKUP", "The file to create"), json],
             example: "backup --config node.json --to backup.db"),
+        .init(
+            "backup verify BACKUP", "Check that a backup is complete and can be restored",
+            [
+                Option("--config FILE", "Also check the backup against this node's cluster key"),
+                json,
+            ],
+            example: "backup verify backup.db --config node.json"),
         .init(
             "restore BACKUP", "Create a data directory from a backup",
             [
@@ -87,6 +137,9 @@ extension CommandSpec {
             [Option("--wait", "Wait up to ten minutes for the node to become a voter")],
             example: "members add 4 node4.example.com:7081 --wait --config node.json"),
         .init(
+            "members update ID ADDRESS", "Change a member's peer address",
+            example: "members update 2 node2.example.com:7081 --config node.json"),
+        .init(
             "members remove ID", "Remove a node permanently",
             example: "members remove 3 --config node.json"),
         .init(
@@ -104,7 +157,8 @@ extension CommandSpec {
             example: "clock sync --config node.json"),
         .init(
             "reset-password LOGIN", "Reset a password when no administrator can sign in",
-            [newPassword], example: "reset-password admin --config node.json"),
+            [newPassword, Option("--reset-two-factor", "Also turn off two-factor sign-in")],
+            example: "reset-password admin --config node.json"),
     ].map { $0.adding([config, operations]) }
 
     static let other: [CommandSpec] =

@@ -42,6 +42,16 @@ public struct CommandSpec: Sendable {
 
     var name: String { path.joined(separator: " ") }
 
+    func takes(_ option: String) -> Bool { options.contains { $0.name == option } }
+
+    /// One line with the forms of a command: `usage: roundhouse members list | add ID ADDRESS`.
+    static func usage(of path: [String]) -> String {
+        let forms = commands(under: path).enumerated().map { place, command in
+            place == 0 ? command.synopsis : String(command.synopsis.dropFirst(path[0].count + 1))
+        }
+        return "usage: roundhouse " + forms.joined(separator: " | ")
+    }
+
     /// The commands by topic.
     static let groups: [(title: String, commands: [CommandSpec])] = [
         ("Node commands", node), ("Cluster commands", cluster), ("API commands", api),
@@ -61,7 +71,7 @@ public struct CommandSpec: Sendable {
     }
 
     /// The longest start of these positional words that names a command or a family of commands.
-    static func path(in words: [String]) -> [String] {
+    public static func path(in words: [String]) -> [String] {
         var path: [String] = []
         for word in words {
             guard subcommands(of: path).contains(word) else { break }

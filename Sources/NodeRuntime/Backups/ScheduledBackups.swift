@@ -52,19 +52,12 @@ final class ScheduledBackups {
     }
 
     /// The lines for `/metrics`.
-    var metricsText: String {
-        let (success, failed) = (
-            "roundhouse_backup_last_success_timestamp_seconds", "roundhouse_backup_failures_total"
-        )
-        return """
-            # HELP \(success) Unix time of the newest scheduled backup; 0 if there is none.
-            # TYPE \(success) gauge
-            \(success) \(lastSuccess ?? 0)
-            # HELP \(failed) Scheduled backups that failed.
-            # TYPE \(failed) counter
-            \(failed) \(failures)
-
-            """
+    func write(to out: inout MetricsWriter) {
+        out.gauge(
+            "roundhouse_backup_last_success_timestamp_seconds", lastSuccess ?? 0,
+            help: "Unix time of the newest scheduled backup; 0 if there is none.")
+        out.counter(
+            "roundhouse_backup_failures_total", failures, help: "Scheduled backups that failed.")
     }
 
     private func look(after delay: Duration) {

@@ -30,7 +30,9 @@ package struct SealedSecret {
     /// a start reports or repairs those.
     static func state(inFile file: String) -> RoutingState {
         var state = RoutingState()
-        try? DirectoryInspection.visitRows(of: [.project, .hook, .keyRotation], in: file) {
+        try? DirectoryInspection.visitRows(
+            of: [.project, .hook, .twoFactor, .keyRotation], in: file
+        ) {
             try? state.load(table: $0, major: $1, minor: $2, value: $3)
         }
         return state
@@ -38,14 +40,21 @@ package struct SealedSecret {
 
     /// Every stored secret.
     package static func all(in state: RoutingState) -> [SealedSecret] {
-        state.projects.flatMap { project in
-            all(in: project.settings, replaced: project.intake.oldSecrets, of: project.id.rawValue)
-                + state.hooks(of: project.id).map {
-                    SealedSecret(
-                        owner: .hook, id: $0.id.rawValue, purpose: .hookSecret,
-                        bytes: $0.sealedSecret)
-                }
+        let factors = state.sealedTwoFactorSecrets.map {
+            SealedSecret(
+                owner: .agent, id: $0.agent.rawValue, purpose: .twoFactorSecret, bytes: $0.bytes)
         }
+        return factors
+            + state.projects.flatMap { project in
+                all(
+                    in: project.settings, replaced: project.intake.oldSecrets,
+                    of: project.id.rawValue)
+                    + state.hooks(of: project.id).map {
+                        SealedSecret(
+                            owner: .hook, id: $0.id.rawValue, purpose: .hookSecret,
+                            bytes: $0.sealedSecret)
+                    }
+            }
     }
 
     /// The projects' secrets in the log, for a node whose state file is lost or behind.

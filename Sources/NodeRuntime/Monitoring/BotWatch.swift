@@ -36,7 +36,9 @@ final class BotWatch {
     func refresh() {
         guard node.officeEpoch != nil else { return statuses.removeAll() }
         guard calls == 0, node.loop.now >= notBefore else { return }
-        due = node.state.projects.filter { !$0.settings.sealedToken.isEmpty }.map(\.id)
+        due = node.state.projects.filter {
+            $0.lifecycle == .active && !$0.settings.sealedToken.isEmpty
+        }.map(\.id)
         let bots = Set(due)
         statuses = statuses.filter { bots.contains($0.key) }
         callNext()

@@ -21,6 +21,7 @@ extension Node {
             help: "Always 1. The labels give the release and the node ID.")
         metrics.write(to: &out)
         host.stalls.write(to: &out)
+        host.backups?.write(to: &out)
         processMetrics.write(to: &out)
         writeReplication(status, to: &out)
         writePeers(status, to: &out)

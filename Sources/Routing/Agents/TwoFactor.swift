@@ -77,6 +77,11 @@ extension RoutingState {
     /// An account's second factor; nil if it has none.
     public func twoFactor(of agent: AgentID) -> TwoFactor? { twoFactors.ofAccount[agent] }
 
+    /// The encrypted secret of each enrolled account, by account ID.
+    public var sealedTwoFactorSecrets: [(agent: AgentID, bytes: [UInt8])] {
+        twoFactors.ofAccount.sorted { $0.key < $1.key }.map { ($0.key, $0.value.sealedSecret) }
+    }
+
     /// Whether every account must have a second factor.
     public var isTwoFactorRequired: Bool { twoFactors.isRequired }
 

@@ -41,6 +41,8 @@ public struct Resealing: Hashable, Sendable {
         case project = 0
         /// An outgoing webhook's secret.
         case hook = 1
+        /// An account's two-factor secret.
+        case agent = 2
     }
     /// The most secrets in one command.
     public static let maxCount = 64
@@ -97,6 +99,11 @@ extension RoutingState {
             guard hooks.all[id]?.sealedSecret == secret.old else { return }
             hooks.all[id]?.sealedSecret = secret.new
             draft.hooks.note(id)
+        case .agent:
+            let id = AgentID(secret.id)
+            guard var factor = twoFactor(of: id), factor.sealedSecret == secret.old else { return }
+            factor.sealedSecret = secret.new
+            store(factor, of: id)
         }
     }
 }

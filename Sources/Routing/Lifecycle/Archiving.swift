@@ -95,6 +95,7 @@ extension RoutingState {
         account.networks = KnownNetworks()
         desks[desk].account = account
         draft.desks.note(desk)
+        deleteTwoFactor(of: account.id)
         for token in apiTokens where token.agent == account.id {
             tokens[Text(token.tokenHash)] = nil
             draft.applied.write(.apiToken, token.id.rawValue, as: nil)

@@ -38,7 +38,7 @@ extension RoutingState {
                 if absence.reasons.isEmpty { online[slot] += 1 }
             }
         }
-        return zip(rooms, online).map { room, online in
+        return zip(rooms, online).filter { $0.0.project.lifecycle == .active }.map { room, online in
             let id = room.project.id
             let outbox = outgoing.backlog(of: id)
             let failing = hooks(of: id).count {

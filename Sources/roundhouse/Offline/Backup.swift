@@ -163,7 +163,11 @@ public enum Backup {
         }
         defer { log.close() }
         let own = configuration.members[id] ?? configuration.peerListen
-        let address = own.map { Configuration.Address(id: id, bytes: Array("\($0)".utf8)) }
+        // Other nodes cannot dial a wildcard address.
+        let stored = own?.isWildcard == true ? members.address(of: id) : nil
+        let address = own.map {
+            Configuration.Address(id: id, bytes: stored ?? Array("\($0)".utf8))
+        }
         let alone = Configuration(
             voters: [id], addresses: address.map { [$0] } ?? [],
             highestUsed: max(members.highestUsed, id))

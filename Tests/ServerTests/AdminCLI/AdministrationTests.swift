@@ -16,18 +16,18 @@ import Wire
                 "list", "--limit", "5", "--url=http://a", "--limit=7", "--json", "--",
                 "--not-an-option",
             ],
-            options: ["limit", "url"], flags: ["json"])
+            of: "project")
         #expect(arguments.options == ["limit": "7", "url": "http://a"])
         #expect(arguments.flags == ["json"] && arguments.words == ["list", "--not-an-option"])
     }
 
     @Test(arguments: [
         (["--limit"], "--limit needs a value"), (["--json=yes"], "--json does not take a value"),
-        (["--other"], "unknown option --other"),
+        (["--zzzzz"], "unknown option --zzzzz"),
     ])
     func `Words that make no sense are named`(words: [String], why: String) {
         let problem = #expect(throws: Arguments.Problem.self) {
-            try Arguments(words, options: ["limit"], flags: ["json"])
+            try Arguments(words, of: "project")
         }
         #expect(problem?.description == why)
     }
