@@ -174,24 +174,21 @@ def test_the_documented_commands_are_those_of_the_program():
         command, *subcommands = command_words(synopsis)
         documented.setdefault(command, set()).update(subcommands)
 
-    dispatch = source("roundhouse/Program.swift").split("switch command {")[1].split("default:")[0]
-    actual = {command: set() for command in re.findall(r'case "([a-z-]+)"', dispatch)}
-    usage = subprocess.check_output([binary("roundhouse"), "help"], text=True, timeout=60)
-    for line in re.findall(r"^roundhouse ([a-z].*?)(?:  |$)", usage, re.MULTILINE):
-        command, *subcommands = command_words(line)
-        if command in actual and command != "version":
-            actual[command].update(subcommands)
-    usages = source("AdminCLI/AdminCommand.swift").split("let usages")[1].split("\n    ]")[0]
-    for command, text in re.findall(r'(?ms)^ {8}"([\w-]+)":(.*?",)$', usages):
-        actual[command] = set(command_words(text)) - {command}
-    assert documented == actual
-    assert set(actual) <= set(command_words(usage))
+    actual = {command: set(completions(command)) for command in completions()}
+    assert documented == actual | {"help": set()}
+
+
+def completions(*words, typed=""):
+    return subprocess.check_output(
+        [binary("roundhouse"), "completion", "words", "--", *words, typed], text=True,
+        timeout=60).split()
 
 
 def test_the_documented_options_are_those_of_the_program():
+    manual = subprocess.check_output([binary("roundhouse"), "man"], text=True, timeout=60)
+    actual = options(manual.replace("\\-", "-")) | {"help", "token", "password"}
+    assert options(section(CLI)) | options(section(SETTINGS)) == actual
     code = source("roundhouse/Program*.swift", "AdminCLI/Admin*.swift")
-    lists = re.findall(r"(?:options|flags): (?:Set<String> = )?\[(\s*\".*?)\]", code, re.DOTALL)
-    assert options(section(CLI)) == set(re.findall(r'"([a-z-]+)"', "".join(lists)))
     variables = r"ROUNDHOUSE_[A-Z_]+"
     assert set(re.findall(variables, section(CLI))) == set(re.findall(variables, code))
 

@@ -13,7 +13,8 @@ import urllib.parse
 import pytest
 from clicks import BROWSER
 from desk import Desk, new_user
-from driver.api import request
+from driver.api import Api, request
+from driver.authenticator import Authenticator
 from driver.configuration import write_secret
 from driver.processes import Node, binary
 from driver.waiting import free_ports, wait_until
@@ -164,6 +165,7 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         hook = desk.admin.post(
             f"/api/v1/projects/{desk.id}/hooks",
             {"url": receiver.url, "events": ["session.completed"]})
+        phone = Authenticator(desk.browser("Ana")).enrol("password of Ana")
         keys, tokens = [key_file(node).read_text().strip()], []
         for _ in range(5):
             tokens.append(click(desk))
@@ -175,6 +177,8 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         assert_reply_is_delivered(desk, standin)
         desk.admin.post(f"/api/v1/hooks/{hook['id']}/ping")
         assert wait_until("pinged", receiver.taken)[0].is_signed(hook["secret"])
+        credentials = {"login": desk.seeded.agents[0]["login"], "password": "password of Ana"}
+        Api(node.url).post("/api/v1/sign-in", {**credentials, "code": phone.code()})
 
     node.stop()
     roundhouse("backup", "--config", node.path, "--to", tmp_path / "backup")

@@ -150,7 +150,7 @@ extension NodeID: ExpressibleByIntegerLiteral {
         let nodes = try LinkedNodes()
         let one = try nodes.start(LinkedNodes.identity(1))
         let address = try #require(one.listenAddress)
-        one.follow(nodes.plan(of: 1, [1: address, 2: address]))
+        one.follow(nodes.plan(of: 1, [1: HostPort(address), 2: HostPort(address)]))
         // A link alone gives no signs of life: `PeerLinks` does that for those that it has.
         var silent: PeerLink?
         nodes.loop.connect(to: address) { result in
@@ -248,7 +248,7 @@ extension NodeID: ExpressibleByIntegerLiteral {
         if identity.node == 1 {
             dialer.node = 3
             let address = try #require(one.listenAddress)
-            one.follow(nodes.plan(of: 1, [1: address, 3: address]))
+            one.follow(nodes.plan(of: 1, [1: HostPort(address), 3: HostPort(address)]))
             one.openSnapshotLink(to: 3) { result in
                 if case .failure(let failure) = result { nodes.news.append("\(failure)") }
             }
