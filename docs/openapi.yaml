@@ -487,7 +487,7 @@ paths:
       summary: Reset another account's second factor
       description: >-
         Removes the account's second factor, if it has one, and then ends its sign-ins. Requires an administrator and
-        feature level 3.
+        feature level 3. Not available to API tokens.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

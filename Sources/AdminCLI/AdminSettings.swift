@@ -44,7 +44,7 @@ public struct AdminSettings: Sendable {
             throw Arguments.Problem(description: "\(error)", code: EX_CONFIG)
         }
         let typed =
-            options["url"] ?? environment["ROUNDHOUSE_URL"] ?? node?.publicListener.baseURL
+            options["url"] ?? node?.publicListener.baseURL ?? environment["ROUNDHOUSE_URL"]
             ?? "http://127.0.0.1:8080"
         guard let url = ServiceURL.normalized(typed) else {
             throw Arguments.Problem(

@@ -121,10 +121,10 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         self.clicks = clicks
         self.delivery = delivery
         hookSender = hooks
-        host.secrets.follow(state.keyRotation)
         delivery.client.onCall = { [weak self] in self?.metrics.botCalls.count($0, seconds: $1, $2)
         }
         delegate = host.makeDelegate(NodeHandle(self), NodeServices(of: self))
+        followKeyRotation()
         peers.onUp = { [unowned self] peer in
             metrics.count(.peerConnections)
             let levels = peers.levels(of: peer)

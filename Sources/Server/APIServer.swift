@@ -82,6 +82,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     package func keysChanged() {
         tokenKeys = secrets.signers.map { (HMACKey($0.key.tokenKey), $0.until) }
         visitorKey = HMACKey(secrets.active.visitorKey)
+        webhookSecrets = [:]
         operatorGate.keys = secrets.listed.map(\.operatorKey)
     }
 

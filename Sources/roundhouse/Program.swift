@@ -37,7 +37,7 @@ enum Program {
             case "key": return try key(rest)
             case "version", "--version":
                 print("roundhouse \(Roundhouse.version)")
-            case "help": print(HelpText.text(for: Array(rest)), terminator: "")
+            case "help", "--help", "-h": print(HelpText.text(for: Array(rest)), terminator: "")
             case "man": print(ManPage.text, terminator: "")
             case "completion": try completion(rest)
             default:

@@ -7,7 +7,7 @@ extension CommandSpec {
         Option("--password-file FILE", "A file with its password (ROUNDHOUSE_PASSWORD)"),
         Option("--otp CODE", "A two-factor or recovery code (ROUNDHOUSE_OTP)"),
         Option(
-            "--config FILE", "Take the URL, CA and first administrator from a node's configuration"),
+            "--config FILE", "Take the URL, CA and first administrator from a node's settings"),
         Option("--ca-file FILE", "Additional trusted CAs (ROUNDHOUSE_CA_FILE)"), json,
     ]
     private static let limit = Option("--limit N", "Print at most N items")

@@ -3,8 +3,8 @@ import Wire
 
 /// Keys derived from the cluster's key, and what they protect.
 ///
-/// The cluster's key is 32 random bytes that all nodes share in a file readable by its owner
-/// alone. The active key is never stored in a database; each use has a key of its own derived with HKDF.
+/// The cluster's key is 32 random bytes that all nodes share in a private file. The active key is
+/// never stored in a database; each use has a key of its own derived with HKDF.
 package struct Secrets: Sendable {
     /// Bytes of the cluster's key.
     static let keyBytes = 32

@@ -136,7 +136,13 @@ extension RoutingState {
         later.remove(id)
         if started[key] == id {
             started[key] = later.first
-            if let heir = later.first { later.remove(heir) }
+            if let heir = later.first {
+                later.remove(heir)
+            } else {
+                // An erasure finds a customer's clicks only through their sessions.
+                draft.applied.write(
+                    .click, Int64(bitPattern: key.epoch), Int64(bitPattern: key.sequence), as: nil)
+            }
         }
         if !later.isEmpty { retention.laterStarts[key] = later }
     }

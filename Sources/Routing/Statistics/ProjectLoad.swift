@@ -38,7 +38,9 @@ extension RoutingState {
                 if absence.reasons.isEmpty { online[slot] += 1 }
             }
         }
-        return zip(rooms, online).filter { $0.0.project.lifecycle == .active }.map { room, online in
+        return zip(rooms, online).filter { room, _ in
+            room.project.lifecycle == .active || outgoing.backlog(of: room.project.id) != nil
+        }.map { room, online in
             let id = room.project.id
             let outbox = outgoing.backlog(of: id)
             let failing = hooks(of: id).count {

@@ -67,6 +67,11 @@ extension APIServer {
         let user = try call.id(1, as: TelegramID.self)
         // Refused by the cluster, the customer's number would be in the log again, and for long.
         guard state.latestSession(project: project, user: user) != nil else {
+            if state.isBarred(user, of: project) {
+                throw .invalid(
+                    "Only this customer's block is stored.",
+                    hint: "Unblock the customer to remove it.")
+            }
             guard case .done(let id)? = try call.earlierOutcome else { throw .notFound }
             return respondBegun(ErasureID(id), call)
         }

@@ -180,6 +180,8 @@ extension APIServer {
     // MARK: Administration
 
     private func resetTwoFactor(_ call: APICall) throws(Problem) {
+        // A token has no second factor, so it may not remove anyone's.
+        guard call.caller.scopes == nil else { throw .needsScope }
         guard call.caller.isAdmin else { throw .forbidden }
         guard node.level >= .third else { throw .needsLevel }
         let id = try call.id(0, as: AgentID.self)
@@ -204,6 +206,7 @@ extension APIServer {
         guard call.caller.isAdmin else { throw .forbidden }
         guard node.level >= .third else { throw .needsLevel }
         let isRequired = try call.body(PolicyChange.self).required
+        guard isRequired || call.caller.scopes == nil else { throw .needsScope }
         call.submit(
             .security(.requireTwoFactor(isRequired, by: call.caller.agent)),
             refused: { $0 == .wrongState ? .notEnrolled : nil },

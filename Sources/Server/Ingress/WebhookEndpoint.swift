@@ -67,6 +67,9 @@ extension APIServer {
             case .applied(_, .duplicate):
                 metrics.count(.updatesDuplicate)
                 finish(source, APIServer.accepted)
+            case .applied(_, .refused) where isBeingArchived(project):
+                // Telegram keeps the update, and delivers it if the project is restored in time.
+                finish(source, APIServer.unavailable("the project is being archived"))
             case .applied(_, .refused(let refusal)):
                 sayNotTaken(id, of: project, "\(refusal)")
                 finish(source, APIServer.accepted)
@@ -196,6 +199,11 @@ extension APIServer {
         } catch {
             throw .init(400, "the body is not a valid Telegram update: \(error)\n")
         }
+    }
+
+    /// Whether the project is archived but its webhook is still registered.
+    private func isBeingArchived(_ id: ProjectID) -> Bool {
+        state.project(id).map { $0.lifecycle == .archived && $0.intake.pendingSync != nil } ?? false
     }
 
     private static func unavailable(_ why: String) -> HTTPResponse {

@@ -164,10 +164,8 @@ public enum Backup {
         defer { log.close() }
         let own = configuration.members[id] ?? configuration.peerListen
         // Other nodes cannot dial a wildcard address.
-        let stored = own?.isWildcard == true ? members.address(of: id) : nil
-        let address = own.map {
-            Configuration.Address(id: id, bytes: stored ?? Array("\($0)".utf8))
-        }
+        let bytes = own.flatMap { $0.isWildcard ? members.address(of: id) : Array("\($0)".utf8) }
+        let address = bytes.map { Configuration.Address(id: id, bytes: $0) }
         let alone = Configuration(
             voters: [id], addresses: address.map { [$0] } ?? [],
             highestUsed: max(members.highestUsed, id))

@@ -54,7 +54,8 @@ def test_every_command_has_help_and_a_valid_example(tmp_path):
 def test_the_ways_to_ask_for_help():
     expected = run("members", "add", "--help").stdout
     assert "--wait" in expected
-    for words in ("help members add", "members add -h", "members --config x add 4 --help"):
+    for words in ("help members add", "--help members add", "members add -h",
+                  "members --config x add 4 --help"):
         assert run(*words.split()).stdout == expected, words
     assert run("--help").stdout == run("-h").stdout == run("help").stdout == run().stderr
     assert run("membres", "--help").returncode == EX_USAGE

@@ -175,10 +175,11 @@ def test_one_command_creates_a_project_that_routes_to_the_administrator(site, tm
     assert (session["state"], session["owner"]["name"]) == ("assigned", "admin")
 
 
-def test_options_and_variables_beat_the_configuration(site, tmp_path):
+def test_options_and_credentials_beat_the_configuration(site, tmp_path):
     listing = ("agent", "list", "--config", site.nodes[0].path)
     roundhouse(*listing, "--url", NO_TELEGRAM, code=os.EX_UNAVAILABLE)
-    roundhouse(*listing, code=os.EX_UNAVAILABLE, ROUNDHOUSE_URL=NO_TELEGRAM)
+    # A variable must not send a command that names one cluster to another.
+    roundhouse(*listing, ROUNDHOUSE_URL=NO_TELEGRAM)
     roundhouse(*listing, code=os.EX_NOPERM, ROUNDHOUSE_TOKEN="rh_wrong")
     roundhouse(*listing, code=os.EX_NOPERM, ROUNDHOUSE_PASSWORD="wrong password")
     roundhouse(*listing, "--ca-file", tmp_path / "missing", code=os.EX_NOINPUT)

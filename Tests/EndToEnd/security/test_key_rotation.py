@@ -1,5 +1,6 @@
 """The cluster key is rotated while the cluster serves, and the old key is then useless."""
 
+import concurrent.futures
 import contextlib
 import json
 import pathlib
@@ -80,19 +81,16 @@ def traffic(desk):
     def send():
         while not stop.wait(0.02):
             node = len(results) % 3 + 1
-            try:
-                results.append(attributed(desk, click(desk, node), node % 3 + 1))
-            except Exception as error:
-                results.append(error)
+            results.append(attributed(desk, click(desk, node), node % 3 + 1))
 
-    thread = threading.Thread(target=send)
-    thread.start()
-    try:
-        yield
-    finally:
-        stop.set()
-        thread.join()
-    assert results and set(results) == {True}
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        sender = pool.submit(send)
+        try:
+            yield
+        finally:
+            stop.set()
+    sender.result()
+    assert set(results) == {True}
 
 
 @pytest.fixture
@@ -197,6 +195,22 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
     node.wait_ready()
     assert attributed(desk, tokens[-1])
     assert_reply_is_delivered(desk, standin)
+
+
+def test_a_node_that_joins_with_only_the_old_key_stops(make_desk):
+    cluster = make_desk(2).cluster
+    old, new = key_file(cluster[1]).read_text().strip(), new_key()
+    for node in cluster.nodes:
+        reload(node, old, new)
+    rotate(cluster[1])
+    joiner = cluster.join(3, free_ports(3))
+    joiner.kill()
+    write_secret(key_file(joiner), old)
+    joiner.start()
+    roundhouse("members", "add", 3, joiner.configuration["peer"]["listen"],
+               "--config", cluster[2].path)
+    assert joiner.child.wait(30) == EX_CONFIG
+    assert "rotated out" in joiner.log.read_text()
 
 
 def test_a_third_key_is_refused(new_cluster):

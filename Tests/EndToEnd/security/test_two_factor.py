@@ -171,7 +171,8 @@ def test_the_cluster_allows_five_guesses_and_only_with_the_password(team):
     for _ in range(8):
         assert sign_in(team.browser(), ana.login, guess, "a stranger's") == "wrong_password"
     with concurrent.futures.ThreadPoolExecutor(9) as pool:
-        results = pool.map(lambda node: sign_in(team.browser(node), ana.login, guess), [1, 2, 3] * 3)
+        results = pool.map(
+            lambda node: sign_in(team.browser(node), ana.login, guess), [1, 2, 3] * 3)
         assert sorted(results) == ["too_many_codes"] * 4 + ["wrong_code"] * 5
     right = app.code()
     answer = team.browser(2).attempt(
@@ -192,7 +193,8 @@ def test_a_new_password_does_not_get_around_the_second_factor(team):
     token = ana.post(f"{API}/tokens", {"name": "CRM", "scopes": ["read", "sessions", "manage"]})
     bearer = {"Authorization": f"Bearer {token['token']}"}
     for method, target in [("PUT", path), ("POST", f"{OWN}/disable"), ("POST", f"{OWN}/secret"),
-                           ("GET", f"{API}/me/sign-ins"), ("DELETE", f"{API}/me/sign-ins")]:
+                           ("GET", f"{API}/me/sign-ins"), ("DELETE", f"{API}/me/sign-ins"),
+                           ("DELETE", f"{API}/agents/1/two-factor")]:
         answer = team.browser().attempt(method, target, {"password": PASSWORD}, bearer)
         assert answer.json()["code"] == "needs_scope"
     assert result(ana, "PUT", path, {**new, "currentPassword": PASSWORD}) == 200
@@ -326,7 +328,8 @@ def test_changes_are_audited_and_no_secret_is_stored_or_shown(team):
     assert any(hashes[0] in content for content in files.values())
     for file, content in [*files.items(), (data / "export", shown.encode())]:
         is_state = file.name.startswith(("log.db", "state.db"))
-        assert not [each for each in secrets + ([] if is_state else hashes) if each in content], file
+        hidden = secrets + ([] if is_state else hashes)
+        assert not [each for each in hidden if each in content], file
 
 
 def test_the_command_line_enrols_and_takes_a_code_in_three_ways(team, tmp_path):

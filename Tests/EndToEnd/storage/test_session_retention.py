@@ -8,6 +8,7 @@ import sqlite3
 
 import pytest
 from command import admin_json
+from clicks import clicks_on_disk
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
@@ -115,6 +116,7 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     for node in cluster.running():
         wait_until("no row is left", lambda n=node: rows(n) == {})
         wait_until("no word is left", lambda n=node: words_in_search(n) == [])
+        assert clicks_on_disk(node) == 0, "no erasure could find the customer's click any more"
     assert desk.browser("Ana").get("/api/v1/notes")["items"] == []
     replay = desk.admin.post(f"{project}/what-if", {"from": start, "changes": {}})
     assert replay["asItWas"]["assigned"] == 1 and replay["record"]["different"] == 0

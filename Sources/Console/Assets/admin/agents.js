@@ -136,7 +136,8 @@ function head() {
 function viewOf(agent, projects) {
     const { id, name, login, isAdmin, openSessions, openLimit, newPerMinute } = agent;
     return {
-        id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted', hasTwoFactor: agent.hasTwoFactor,
+        id, name, login, isAdmin, status: statusOf(agent), isDeleted: agent.status === 'deleted',
+        hasTwoFactor: agent.hasTwoFactor,
         projects: new Intl.ListFormat(locale, { style: 'narrow' }).format(projects),
         open: [openSessions, openLimit].filter((each, at) => each || !at).map(number).join(' / '),
         rate: newPerMinute ? number(newPerMinute) : t('agents.noLimit'),

@@ -34,7 +34,8 @@ function hours(value) {
 /** How to show the values of a field. The values of other fields are text that users wrote. */
 const FORMATS = new Map([
     [word, ['isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
-        'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor', 'twoFactorRequired']],
+        'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
+        'twoFactorRequired']],
     [seconds, ['assignOffline', 'hiddenGraceSeconds', 'reopenSeconds', 'firstReplySeconds',
         'goneSeconds', 'autoCompleteSeconds', 'untilSeconds']],
     [moment, ['ends', 'expires']],
