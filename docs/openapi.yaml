@@ -455,7 +455,8 @@ paths:
       description: >-
         While it is required, a sign-in of an account without it gets `enrolment_required`, except from the operations
         that enrol and sign out, and its WebSockets are closed with code 4403. API tokens are not affected. Requires an
-        administrator and feature level 3. To require it, the caller's account must have it.
+        administrator and feature level 3. To require it, the caller's account must have it. An API token cannot
+        make it optional.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

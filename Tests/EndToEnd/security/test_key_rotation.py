@@ -4,6 +4,7 @@ import concurrent.futures
 import contextlib
 import json
 import pathlib
+import re
 import shutil
 import signal
 import sqlite3
@@ -17,7 +18,7 @@ from desk import Desk, new_user
 from driver.api import Api, request
 from driver.authenticator import Authenticator
 from driver.configuration import write_secret
-from driver.processes import Node, binary
+from driver.processes import ROOT, Node, binary
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
 
@@ -211,6 +212,34 @@ def test_a_node_that_joins_with_only_the_old_key_stops(make_desk):
                "--config", cluster[2].path)
     assert joiner.child.wait(30) == EX_CONFIG
     assert "rotated out" in joiner.log.read_text()
+
+
+def test_the_procedure_in_the_manual(make_desk, tmp_path):
+    desk = make_desk(1)
+    node, early = desk.cluster[1], click(desk)
+    (tmp_path / "node1").mkdir()
+    (tmp_path / "machine").mkdir()
+    shutil.copy(key_file(node), tmp_path / "node1/cluster.key")
+    page = (ROOT / "docs/operating/security.md").read_text()
+    section = page.split("## Rotate the cluster key")[1].split("\n## ")[0]
+    for block in re.findall(r"```sh\n(.*?)```", section, re.DOTALL):
+        for old, new in [
+                ("systemctl reload roundhouse", f"kill -HUP {node.pid()}"), ("sudo ", ""),
+                ("/etc/roundhouse/cluster.key", key_file(node)),
+                ("/etc/roundhouse/node.json", node.path),
+                ("roundhouse key", f"{binary('roundhouse')} key")]:
+            block = block.replace(old, str(new))
+        place = tmp_path if "# workstation" in block else tmp_path / "machine"
+        subprocess.run(["sh", "-ec", block], cwd=place, check=True, timeout=60)
+        for file in tmp_path.glob("*.key"):
+            shutil.copy(file, tmp_path / "machine")
+    node.stop()
+    node.start()
+    node.wait_ready()
+    assert attributed(desk, early)
+    current = key_file(node).read_text()
+    assert (tmp_path / "node1/cluster.key").read_text() == current
+    assert (tmp_path / "old.key").read_text().strip() not in current
 
 
 def test_a_third_key_is_refused(new_cluster):
