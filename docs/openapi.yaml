@@ -4201,8 +4201,8 @@ components:
             - code_required
             - confirm_text
             - cross_site
-            - deleted
             - current_password_required
+            - deleted
             - disk_full
             - disks_full
             - enrolment_required

@@ -21,7 +21,7 @@ package struct NoProxyList {
         if entry == "*" { return true }
         let address = SocketAddress(ip: server.host, port: 0)
         if let range = IPRange(entry) { return address.map(range.contains) ?? false }
-        guard let named = ServiceURL("http://\(entry)") else { return false }
+        guard !entry.contains("/"), let named = ServiceURL("http://\(entry)") else { return false }
         let hasPort = entry.reversed().prefix { $0 != "]" }.contains(":")
         guard !hasPort || named.port == server.port else { return false }
         if let address { return SocketAddress(ip: named.host, port: 0) == address }

@@ -449,7 +449,7 @@ def test_the_links_of_a_project_are_compared_in_one_report(new_desk):
     for each in (link, other):
         alone = report(desk, each)
         assert items[each["id"]] == {
-            "link": each["id"], "name": each["name"], "code": each["code"],
+            "link": each["id"], "name": each["name"], "code": each["code"], "status": "active",
             **{part: alone[part] for part in ("clicks", "funnel", "attribution")}}
     assert found["funnel"]["starts"] == 1 and found["attribution"]["sessions"]["first"] == 1
     answer = desk.admin.attempt(

@@ -33,7 +33,7 @@ SEEDS = range(int(os.environ.get("VISIBILITY_SEEDS", "1")))
 # These replace or end the caller's sign-in. The live feed has its own tests below.
 NOT_COMPARED = {
     "/sign-in", "/sign-in/move", "/sign-in/link", "/sign-in/link/check", "/sign-out", "/me/move",
-    "/live"}
+    "/live", "/me/two-factor/secret"}
 # Log indexes, measured durations and random values.
 VOLATILE = {
     "journal", "onlineSeconds", "meanOpen", "median", "p90", "expectedWaitSeconds", "secret",
