@@ -74,6 +74,7 @@ def test_each_setting_that_holds_a_session_is_fixed_and_undone_with_one_click(of
 
     def settings():
         found = {**office.admin.get(project), "limit": office.admin.get(account)["openLimit"]}
+        del found["openSessions"]
         return {name: value for name, value in found.items() if not name.lower().endswith("etag")}
 
     def check(change):
