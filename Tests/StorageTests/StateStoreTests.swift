@@ -129,7 +129,8 @@ struct StateStoreTests {
             keys.append(key)
             #expect(table.isLoadedAtStart && model.rows[key] == value)
         }
-        let kept = Set([RowTable.history, .click, .note, .onlineSpan, .revision].map(\.rawValue))
+        let kept = Set(
+            [RowTable.history, .click, .note, .onlineSpan, .revision, .purgeMark].map(\.rawValue))
         #expect(keys == model.rows.keys.filter { !kept.contains($0.table) }.sorted())
     }
 

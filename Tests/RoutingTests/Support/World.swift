@@ -146,7 +146,9 @@ struct World {
         done(
             .signIn(
                 agent, tokenHash: cookie(agent), idleMilliseconds: 86_400_000,
-                absoluteMilliseconds: 30 * 86_400_000))
+                absoluteMilliseconds: 30 * 86_400_000,
+                details: state.twoFactor(of: agent) == nil
+                    ? nil : SignInDetails(network: 0, hasSecondFactor: true)))
     }
 
     func cookie(_ agent: AgentID) -> [UInt8] {
