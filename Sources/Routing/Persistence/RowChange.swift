@@ -98,14 +98,14 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case settingVersion = 112
     /// Console preferences: (agent).
     case preferences = 120
-    /// The latest rotation of the cluster key: (0).
-    case keyRotation = 128
     /// The number of history items that a deleted session still has: (session).
     case tombstone = 121
     /// The log index of the last entry that deleted history items: (1).
     case purgeMark = 122
     /// Second factors: (agent).
     case twoFactor = 125
+    /// The latest rotation of the cluster key: (0).
+    case keyRotation = 128
 
     /// Whether both parts of the key are used; otherwise `minor` is 0.
     public var hasMinorKey: Bool {
