@@ -10,6 +10,9 @@ extension Program {
 
     static func members(_ words: ArraySlice<String>) throws -> Int32 {
         let arguments = try Arguments(words, of: "members")
+        guard CommandSpec.path(in: ["members"] + arguments.words).count == 2 else {
+            throw arguments.misuse
+        }
         let command = try command(arguments)
         let words = arguments.words
         switch (words.first, words.count) {
