@@ -82,7 +82,7 @@ import Testing
             "Package.swift", "Sources", "Tests", "cluster", "chaos", "docs", "README.md",
             "Makefile", "LICENSE", "CHANGELOG.md",
         ]
-        let local: Set = ["var"]
+        let local: Set = ["var", "dist"]
         let names = try FileManager.default.contentsOfDirectory(atPath: SourceTree.root.path)
         let others = names.filter {
             !$0.hasPrefix(".") && !agreed.contains($0) && !local.contains($0)
