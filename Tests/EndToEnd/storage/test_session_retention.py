@@ -7,8 +7,8 @@ import json
 import sqlite3
 
 import pytest
-from command import admin_json
 from clicks import clicks_on_disk
+from command import admin_json
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
