@@ -70,7 +70,21 @@ extension Session {
         if asides != Flood() { writer.put(asides) }
         if delivery != 0 { writer.u8(delivery) }
         if !rest.isEmpty { encode(rest, into: &writer) }
+        if !Session.extras.areDefault(in: self) { Session.extras.encode(self, into: &writer) }
         return writer.bytes
+    }
+
+    /// The fields of level 4. The block ends the row, and is omitted if all have their defaults.
+    private static let extras = ExtraFields<Session>([
+        .init(1, \.wait)
+    ])
+
+    private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
+        let start = reader.offset
+        try Session.extras.decode(into: &self, from: &reader)
+        guard !Session.extras.areDefault(in: self) else {
+            throw WireError(.badValue("session"), offset: start)
+        }
     }
 
     /// Beside the state: `earlier`, `moving` and `asides` follow. From the second level on.
@@ -306,6 +320,7 @@ extension Session {
         if bits & Session.asidesBit != 0 { asides = try reader.take() }
         if bits & Session.deliveryBit != 0 { try takeDeliveryMarks(from: &reader) }
         if bits & Session.restBit != 0 { try takeRest(from: &reader) }
+        if reader.remaining > 0 { try takeExtras(from: &reader) }
         try reader.expectEnd()
     }
 }

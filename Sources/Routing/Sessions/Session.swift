@@ -130,6 +130,8 @@ public struct Session: Hashable, Sendable {
     var restsFrom: LogTime?
     /// The topic of the private chat in which the customer wrote last; 0 outside topics.
     public internal(set) var topic: Int64 = 0
+    /// The customer's latest wait for an answer (level 4).
+    var wait: LogTime?
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {
