@@ -969,8 +969,23 @@ paths:
         Fetches the file from Telegram with the project's bot token. Nodes do not store files. A file sent by an agent
         is available once its `delivery` is `sent`. The Bot API limits downloads to 20 MB; a larger file fails with 422
         `file_too_large`. A node that reads from a Bot API server in local mode has no such limit. The file is streamed,
-        so a transfer that fails midway closes the connection before the body is complete.
+        so a transfer that fails midway closes the connection before the body is complete. `HEAD`
+        returns the headers of the whole file.
       parameters:
+        - name: Range
+          in: header
+          description: >-
+            One range of bytes, such as `bytes=0-99`, `bytes=100-` or `bytes=-100`. An invalid header, or one with
+            several satisfiable ranges, returns the whole file.
+          schema: {type: string}
+        - name: If-Range
+          in: header
+          description: The file's `ETag`. With any other value, `Range` is ignored.
+          schema: {type: string}
+        - name: If-None-Match
+          in: header
+          description: The `ETag` of a cached copy.
+          schema: {type: string}
         - name: size
           in: query
           description: >-
@@ -994,11 +1009,26 @@ paths:
           headers:
             Roundhouse-Index: {$ref: '#/components/headers/Index'}
             Content-Disposition: {schema: {type: string}}
+            Accept-Ranges: {schema: {type: string}}
+            ETag: {schema: {type: string}}
           content:
             application/octet-stream: {schema: {type: string, format: binary}}
             image/*: {schema: {type: string, format: binary}}
             audio/*: {schema: {type: string, format: binary}}
             video/*: {schema: {type: string, format: binary}}
+        '206':
+          description: The requested range, with the same headers as the whole file.
+          headers: {Content-Range: {schema: {type: string}}}
+          content:
+            application/octet-stream: {schema: {type: string, format: binary}}
+            image/*: {schema: {type: string, format: binary}}
+            audio/*: {schema: {type: string, format: binary}}
+            video/*: {schema: {type: string, format: binary}}
+        '304': {description: The cached copy is current.}
+        '416':
+          description: The range contains no byte of the file (`range_not_satisfiable`).
+          headers: {Content-Range: {schema: {type: string}}}
+          content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1299,9 +1329,11 @@ paths:
       tags: [sessions]
       summary: Search messages and sessions
       description: >-
-        With `text`, returns matching messages, team notes and customers together with their sessions. A customer
-        matches by name, username or Telegram ID, once for each session. Private notes are not searched. Without `text`,
-        returns the sessions that match the filters. Results include only sessions that are visible to the caller.
+        With `text`, returns matching messages, team notes and customers together with their sessions. A message also
+        matches by its file's name. A customer matches by name, username or Telegram ID, once for each session. If
+        `text` is a session's ID, with or without `#`, that session is the first result. Private notes are not searched.
+        Without `text`, returns the sessions that match the filters. Results include only sessions that are visible to
+        the caller.
       parameters:
         - name: text
           in: query
@@ -4275,6 +4307,7 @@ components:
             - disks_full
             - enrolment_required
             - file_too_large
+            - range_not_satisfiable
             - forbidden
             - foreign_webhook
             - head_too_large
@@ -5428,11 +5461,13 @@ components:
                 $ref: '#/components/schemas/HistoryItem'
                 description: >-
                   The matching history item, or the session's first customer message if the customer matched. Present
-                  only in a text search.
+                  only in a text search, and not if `match` is `id`.
               match:
                 type: string
-                enum: [text, customer]
-                description: Whether the words were found in the item or in the customer. Present only in a text search.
+                enum: [text, customer, id]
+                description: >-
+                  Whether the words were found in the item or in the customer, or are the session's ID. Present only in
+                  a text search.
         next: {$ref: '#/components/schemas/Next'}
         searchIndex:
           type: string

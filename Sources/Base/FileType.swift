@@ -22,6 +22,8 @@ package enum FileType {
         ([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a], "image/png"),
         (Array("GIF87a".utf8), "image/gif"), (Array("GIF89a".utf8), "image/gif"),
         (Array("OggS".utf8), "audio/ogg"), (Array("ID3".utf8), "audio/mpeg"),
+        ([0xff, 0xfa], "audio/mpeg"), ([0xff, 0xf3], "audio/mpeg"), ([0xff, 0xf2], "audio/mpeg"),
+        ([0xff, 0xf1], "audio/aac"), (Array("fLaC".utf8), "audio/flac"),
         ([0xff, 0xfb], "audio/mpeg"), ([0x1a, 0x45, 0xdf, 0xa3], "video/webm"),
     ]
 }

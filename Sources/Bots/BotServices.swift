@@ -36,7 +36,7 @@ package final class BotServices {
         frontDoor = FrontDoorWatch(node: node)
         watch = BotWatch(node: node)
         files = BotFiles(
-            client: client, local: access.localFiles,
+            loop: node.loop, client: client, local: access.localFiles,
             stall: .seconds(node.configuration.limits.transferStallSeconds))
         inquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(client: client)

@@ -142,6 +142,8 @@ package struct Exchange {
 
     /// Whether the client can still receive a response.
     package var isOpen: Bool { session.connection.isOpen }
+    /// Whether the client has closed the connection, or at least its sending side.
+    package var hasClientFinished: Bool { !isOpen || session.connection.hasPeerFinished }
     /// Whether it came over TLS.
     package var isSecure: Bool { session.connection.isSecure }
     /// The client's address as text: the peer's, or what a trusted proxy says.

@@ -3,10 +3,11 @@ import HTTP
 import HTTPService
 import Routing
 import Telegram
+import Transport
 import Wire
 
 /// Brings files of messages from Telegram to this node, for those who may read them. Nothing is
-/// kept, here or on disk. Loop's thread only.
+/// kept on disk. Loop's thread only.
 ///
 /// It has connections of its own: a large file on its way holds up no message.
 package final class BotFiles {
@@ -47,13 +48,34 @@ package final class BotFiles {
     /// Told once per file, on a later turn or this one.
     package typealias Completion = (Result<any FileSource, Failure>) -> Void
 
+    /// A client's request for a file.
+    package struct Request {
+        let file: DownloadCache.Key
+        let agent: AgentID
+        let seeks: Bool
+        let isWanted: () -> Bool
+        let hasHungUp: () -> Bool
+
+        /// A request for the file with this ID, of the bot with this token. If it `seeks`, the
+        /// source knows its length, and a download is shared with other such requests.
+        package init(_ id: Text, token: Text, agent: AgentID, seeks: Bool, exchange: Exchange) {
+            file = DownloadCache.Key(token: token, fileID: id)
+            self.agent = agent
+            self.seeks = seeks
+            isWanted = { exchange.isOpen }
+            hasHungUp = { exchange.hasClientFinished }
+        }
+    }
+
+    private let cache: DownloadCache
     private let lookups: BotClient
     private let downloads: BotClient
     private let local: LocalBotFiles?
     private let quota = Quota("files", each: Limits.files, total: Limits.files)
 
     /// Asks the server of this client.
-    init(client: BotClient, local: LocalBotFiles?, stall: Duration) {
+    init(loop: EventLoop, client: BotClient, local: LocalBotFiles?, stall: Duration) {
+        cache = DownloadCache(loop: loop)
         self.local = local
         lookups = client.sibling(
             maxConnections: Limits.lookups, answerBytes: Limits.lookupBytes,
@@ -63,32 +85,38 @@ package final class BotFiles {
             answerBytes: Limits.answerBytes, answer: stall, stall: stall)
     }
 
-    /// Opens the file with this id of the bot with this token. `isWanted` is asked before each
-    /// request that had to wait for a connection.
-    package func open(
-        _ id: Text, token: Text, for agent: AgentID, isWanted: @escaping () -> Bool,
-        completion: @escaping Completion
-    ) {
-        guard let ticket = quota.take(for: .account(agent)) else {
+    /// Opens a file.
+    package func open(_ request: Request, completion: @escaping Completion) {
+        guard let ticket = quota.take(for: .account(request.agent)) else {
             return completion(.failure(.busy))
         }
-        lookups.call(.getFile(id: id), token: token, begin: isWanted) { [self] result in
+        if let source = cached(request, holding: ticket) { return completion(.success(source)) }
+        let (id, token) = (request.file.fileID, request.file.token)
+        lookups.call(.getFile(id: id), token: token, begin: request.isWanted) { [self] result in
             switch BotFiles.told(result) {
             case .failure(let failure): completion(.failure(failure))
             case .success(let file):
                 if let local, file.isOnDisk {
                     local.open(file.path, holding: ticket, completion: completion)
                 } else {
-                    download(file, token, FileDownload(holding: ticket), isWanted, completion)
+                    download(file, for: request, holding: ticket, completion)
                 }
             }
         }
     }
 
+    private func cached(_ request: Request, holding ticket: Quota.Ticket) -> (any FileSource)? {
+        guard request.seeks else { return nil }
+        return cache.download(of: request.file)?
+            .reader(for: request, holding: ticket, isCached: true)
+    }
+
     private func download(
-        _ file: BotFile, _ token: Text, _ download: FileDownload,
-        _ isWanted: @escaping () -> Bool, _ completion: Completion
+        _ file: BotFile, for request: Request, holding ticket: Quota.Ticket,
+        _ completion: Completion
     ) {
+        // Another request may have started the download during the lookup.
+        if let source = cached(request, holding: ticket) { return completion(.success(source)) }
         // A web server in front of a `--local` server may serve its paths, so try to download.
         let needsDirectory: Failure? =
             file.isOnDisk
@@ -100,7 +128,11 @@ package final class BotFiles {
             let invalid = Failure.refused("the Bot API returned an invalid file path")
             return completion(.failure(needsDirectory ?? invalid))
         }
-        downloads.download(file.path, token: token, begin: isWanted) {
+        let download = FileDownload(expectedBytes: file.size.map { Int($0) } ?? Limits.answerBytes)
+        let isCached = request.seeks && cache.insert(download, as: request.file)
+        let source = download.reader(for: request, holding: ticket, isCached: isCached)
+        let isWanted = isCached ? { [weak download] in download != nil } : request.isWanted
+        downloads.download(file.path, token: request.file.token, begin: isWanted) {
             [weak download] head, bytes in
             download?.receive(bytes, of: head) ?? false
         } completion: { [weak download] result in
@@ -113,7 +145,7 @@ package final class BotFiles {
             case .failure(let failure): download?.finish(.failure(BotFiles.refused(failure)))
             }
         }
-        completion(.success(download))
+        completion(.success(source))
     }
 
     private static func told(

@@ -7,6 +7,9 @@ package protocol FileSource: AnyObject {
     /// Reads the next part, now or later. One read at a time, and none after the last part or a
     /// failure. The first part is long enough to identify the file's type.
     func read(_ completion: @escaping (Result<FilePart, BotFiles.Failure>) -> Void)
+    /// Makes further reads return these bytes, which must lie within `byteCount`. Call it after the
+    /// first part, even if that was the last.
+    func seek(to range: Range<Int>)
 }
 
 /// Consecutive bytes of a file.

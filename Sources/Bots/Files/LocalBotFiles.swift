@@ -44,22 +44,23 @@ final class LocalBotFiles {
         private let file: BotFilesDirectory.File
         private let files: LocalBotFiles
         private let ticket: Quota.Ticket
-        private var offset = 0
+        private var unread: Range<Int>
 
         init(_ file: BotFilesDirectory.File, files: LocalBotFiles, ticket: Quota.Ticket) {
             self.file = file
             self.files = files
             self.ticket = ticket
+            unread = 0..<file.byteCount
         }
 
+        func seek(to range: Range<Int>) { unread = range }
+
         func read(_ completion: @escaping (Result<FilePart, BotFiles.Failure>) -> Void) {
-            let (start, count) = (offset, min(HTTPFront.partBytes, file.byteCount - offset))
-            offset += count
+            let part = unread.prefix(HTTPFront.partBytes)
+            unread = part.upperBound..<unread.upperBound
             files.run(
-                { [file] () throws(BotFiles.Failure) -> FilePart in
-                    FilePart(
-                        bytes: try file.read(count, at: start),
-                        isLast: start + count == file.byteCount)
+                { [file, isLast = unread.isEmpty] () throws(BotFiles.Failure) -> FilePart in
+                    FilePart(bytes: try file.read(part.count, at: part.lowerBound), isLast: isLast)
                 }, completion: completion)
         }
     }

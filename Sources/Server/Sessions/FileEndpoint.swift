@@ -17,10 +17,27 @@ extension APIServer {
         }
     }
 
+    private static let fileCaching = "private, max-age=300"
+    private static let fileVary = "Cookie, Authorization"
+
     /// What of a message is asked for.
     private struct WantedFile {
         var id: Text
         var name: Text
+
+        /// The bytes behind a file ID never change.
+        var entityTag: String {
+            var digest = Digest64()
+            digest.absorb(id.utf8)
+            return "\"\(String(digest.value, radix: 16))\""
+        }
+
+        /// Whether the request's `If-None-Match` names this file.
+        func isKnown(to request: HTTPRequest) -> Bool {
+            [entityTag, "W/" + entityTag, "*"].contains {
+                request.headers.hasToken("If-None-Match", $0)
+            }
+        }
     }
 
     private func file(_ call: APICall) throws(Problem) {
@@ -47,16 +64,28 @@ extension APIServer {
         guard let project = (state.session(session)?.project).flatMap({ state.project($0) }),
             let token = secrets.open(project.settings.sealedToken, for: .botToken)
         else { return call.respond(Problem.fileRefused(StoredReason.text(DeliveryWords.noToken))) }
+        if wanted.isKnown(to: call.exchange.request) {
+            let headers: HTTPHeaders = [
+                "ETag": wanted.entityTag, "Cache-Control": Self.fileCaching, "Vary": Self.fileVary,
+            ]
+            return call.exchange.respond(HTTPResponse(status: 304, headers: headers))
+        }
         guard !call.exchange.isFrontFull else { return call.respond(Problem.overloaded) }
         // The Bot API client has its own timeouts, and waiting for it is not idleness.
         call.exchange.suspendIdleTimeout()
-        services.botFiles.open(
-            wanted.id, token: token, for: call.caller.agent, isWanted: { call.exchange.isOpen }
-        ) { [weak self] result in
+        let ranges = ByteRange.requested(
+            by: call.exchange.request, entityTag: Text(wanted.entityTag))
+        let request = BotFiles.Request(
+            wanted.id, token: token, agent: call.caller.agent, seeks: !ranges.isEmpty,
+            exchange: call.exchange)
+        services.botFiles.open(request) { [weak self] result in
             guard let self else { return call.respond(Problem.overloaded) }
             switch result {
             case .success(let source):
-                relay(Relay(source: source, name: wanted.name, session: session, from: from), call)
+                relay(
+                    Relay(
+                        source: source, wanted: wanted, ranges: ranges, session: session, from: from
+                    ), call)
             case .failure(let failure):
                 let isVisible = state.canRead(call.caller.agent, session, from: from)
                 call.respond(isVisible ? Problem.file(failure) : Problem.notFound)
@@ -67,9 +96,12 @@ extension APIServer {
     /// A file on its way to a client.
     private struct Relay {
         var source: any FileSource
-        var name: Text
+        var wanted: WantedFile
+        var ranges: [ByteRange]
         var session: SessionID
         var from: SessionID
+        /// The head and length of a 206 response, once the first part has shown the file's type.
+        var partial: (response: HTTPResponse, byteCount: Int)?
     }
 
     /// Sends the next part. After the first part, an error response aborts the connection.
@@ -92,23 +124,49 @@ extension APIServer {
         let next: () -> Void = { [self] in relay(file, call) }
         if exchange.isStreaming { return exchange.send(part.bytes, then: part.isLast ? nil : next) }
         guard !exchange.isFrontFull else { return call.respond(Problem.overloaded) }
-        let response = fileResponse(part.bytes, named: file.name)
+        if file.partial == nil, let length = file.source.byteCount {
+            switch ByteRange.select(file.ranges, of: length) {
+            case .whole: break
+            case .part(let range): return seek(to: range, of: length, file, first: part, call)
+            case .unsatisfiable:
+                exchange.addHeader("Content-Range", "bytes */\(length)")
+                return call.respond(Problem.rangeNotSatisfiable(length))
+            }
+        }
+        var response = file.partial?.response ?? fileResponse(file.wanted, first: part)
+        response.body = part.bytes
         if part.isLast { return exchange.respond(response) }
         exchange.hold(bytes: file.source.bufferBytes)
-        exchange.begin(response, byteCount: file.source.byteCount, then: next)
+        exchange.begin(
+            response, byteCount: file.partial?.byteCount ?? file.source.byteCount, then: next)
     }
 
-    /// A response with a customer's file: never shown as a page of this site, whatever is in it.
-    private func fileResponse(_ bytes: [UInt8], named name: Text) -> HTTPResponse {
-        var response = HTTPResponse(
-            status: 200, contentType: FileType.of(bytes), body: bytes)
-        response.headers.append("Content-Disposition", FileName.attachment(name))
+    private func seek(
+        to range: Range<Int>, of length: Int, _ file: Relay, first: FilePart, _ call: APICall
+    ) {
+        var response = fileResponse(file.wanted, first: first)
+        response.status = 206
+        response.headers.append(
+            "Content-Range", "bytes \(range.lowerBound)-\(range.upperBound - 1)/\(length)")
+        var file = file
+        file.partial = (response, range.count)
+        file.source.seek(to: range)
+        call.exchange.hold(bytes: file.source.bufferBytes)
+        relay(file, call)
+    }
+
+    /// The head of a response with a customer's file, which is never shown as a page of this site.
+    private func fileResponse(_ file: WantedFile, first: FilePart) -> HTTPResponse {
+        var response = HTTPResponse(status: 200, contentType: FileType.of(first.bytes), body: [])
+        response.headers.append("Accept-Ranges", "bytes")
+        response.headers.append("ETag", file.entityTag)
+        response.headers.append("Content-Disposition", FileName.attachment(file.name))
         response.headers.append("Content-Security-Policy", "default-src 'none'; sandbox")
         response.headers.append("X-Content-Type-Options", "nosniff")
         response.headers.append("Cross-Origin-Resource-Policy", "same-origin")
         response.headers.append("Referrer-Policy", "no-referrer")
-        response.headers.append("Cache-Control", "private, max-age=300")
-        response.headers.append("Vary", "Cookie, Authorization")
+        response.headers.append("Cache-Control", Self.fileCaching)
+        response.headers.append("Vary", Self.fileVary)
         response.headers.append("Roundhouse-Index", "\(appliedIndex)")
         if services.usesTLS {
             response.headers.append("Strict-Transport-Security", "max-age=31536000")
@@ -189,6 +247,13 @@ extension Problem {
         422, "file_too_large", "File too large",
         detail: "Telegram does not let bots download files larger than 20 MB.",
         hint: "Ask the customer for a smaller file, or for a link to it.")
+
+    fileprivate static func rangeNotSatisfiable(_ length: Int) -> Problem {
+        Problem(
+            416, "range_not_satisfiable", "Range not satisfiable",
+            detail: "The requested range contains none of the file's \(length) bytes.",
+            hint: "Request a range that starts within the file, or omit the Range header.")
+    }
 
     fileprivate static func file(_ failure: BotFiles.Failure) -> Problem {
         switch failure {
