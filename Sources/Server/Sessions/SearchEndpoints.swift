@@ -61,8 +61,33 @@ extension APIServer {
                 "text", .length, "must be at most \(SearchLimits.textBytes) bytes long.")
         }
         try call.hold(quotas.scans)
-        let search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
+        var search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
+        if before == .max, let id = Self.sessionID(typed: text), let named = named(id, search) {
+            // It comes before every text, and a cursor after it leads to the first text.
+            (search.named, search.last) = (named.id, .max - 1)
+            search.limit -= 1
+        }
         find(search, before: before)
+    }
+
+    /// The ID in a text such as "1234" or "#1234", in the digits of any script.
+    private static func sessionID(typed text: String) -> SessionID? {
+        let digits = text.unicodeScalars.filter {
+            !$0.properties.isWhitespace && $0.properties.generalCategory != .format
+                && !"#＃.,".unicodeScalars.contains($0)
+        }.map { scalar in
+            scalar.properties.numericType == .decimal
+                ? "\(Int(scalar.properties.numericValue ?? 0))" : "?"
+        }
+        return Int64(digits.joined()).map { SessionID($0) }
+    }
+
+    /// The session with an ID, if the caller sees it and it passes the filter.
+    private func named(_ id: SessionID, _ search: TextSearch) -> Session? {
+        guard state.canSee(search.call.caller.agent, id), let session = state.session(id),
+            search.filter.matches(session, state), search.filter.matchesTime(session)
+        else { return nil }
+        return session
     }
 
     /// The sessions that a search looks through.
@@ -102,8 +127,10 @@ extension APIServer {
     private struct TextSearch {
         let text: Text
         let filter: SearchFilter
-        let limit: Int
+        var limit: Int
         let call: APICall
+        /// The session whose ID is the text.
+        var named: SessionID?
         var found: [SearchHit] = []
         /// How many visible texts were looked at, and the last of them.
         var examined = 0
@@ -201,8 +228,11 @@ extension APIServer {
             return (read, bytes)
         } completion: { [self] (rows: [(hit: SearchHit, item: HistoryItem)], bytes: Int) in
             // Who sees what may have changed while the rows were read.
-            let found = rows.filter { isFound($0.hit, search) }.compactMap { row in
-                state.session(row.hit.session).map { (session: $0, row: row) }
+            var found = rows.filter { isFound($0.hit, search) }.compactMap { row in
+                state.session(row.hit.session).map { (session: $0, row: Optional(row)) }
+            }
+            if let session = search.named.flatMap({ named($0, search) }) {
+                found.insert((session, nil), at: 0)
             }
             let page = API.FoundPage(
                 index: "\(appliedIndex)", items: [], next: next.map { "\($0)" },
@@ -210,8 +240,8 @@ extension APIServer {
             call.respond(page, with: found, holding: bytes) { [self] found in
                 API.Found(
                     session: state.view(found.session, for: call.caller.agent, at: logTime),
-                    item: state.view(found.row.item, ordinal: found.row.hit.ordinal),
-                    match: found.row.hit.isCustomer ? .customer : .text)
+                    item: found.row.map { state.view($0.item, ordinal: $0.hit.ordinal) },
+                    match: found.row.map { $0.hit.isCustomer ? .customer : .text } ?? .id)
             }
         }
     }

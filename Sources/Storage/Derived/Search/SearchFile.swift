@@ -41,7 +41,7 @@ struct SearchFile: DerivedConnection {
     private let sql: StatementCache
 
     /// The layout; another one's files are made anew.
-    private static let layout = 3
+    private static let layout = 4
     /// Ends the progress record of a file that keeps words. A file without it was written without
     /// a `PageWiper`, may have stale copies of words, and is rebuilt.
     private static let wipedMark: UInt8 = 1

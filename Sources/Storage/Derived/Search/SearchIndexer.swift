@@ -102,11 +102,25 @@ struct SearchWork: Following {
         let item: SearchItem?
         /// The time of a customer's message; nil for other rows.
         var customerWroteAt: Int64?
+        /// The ordinal of the agent's message that this row edits.
+        var edited: Int64?
 
         init(_ row: StateRow, _ history: HistoryItem) {
             (session, ordinal, item) = (row.major, row.minor, SearchItem(history))
             if case .inbound = history.what { customerWroteAt = history.at.milliseconds }
+            if case .revised(_, let ordinal, _) = history.what { edited = ordinal }
+            if case .rewritten(_, let ordinal, _, _) = history.what { edited = ordinal }
         }
+    }
+
+    /// An edited caption replaces its message in search results, so it needs the file's name too.
+    private func editedFileName(_ arrival: Arrival) throws(StorageError) -> Text? {
+        guard let ordinal = arrival.edited,
+            let row = try reader.row(.history, major: arrival.session, minor: ordinal),
+            // The scrub reports a row that cannot be decoded.
+            case .outbound(let message)? = (try? HistoryItem(value: row))?.what
+        else { return nil }
+        return message.file?.attachment.name
     }
 
     /// The texts of some rows, and each customer who wrote: a name changes only with a message.
@@ -119,7 +133,10 @@ struct SearchWork: Following {
                     SearchEntry(
                         session: arrival.session, ordinal: arrival.ordinal, content: content))
             }
-            if let item = arrival.item { add(.text(item)) }
+            if var item = arrival.item {
+                if let name = try editedFileName(arrival) { item.text = item.text.joined(name) }
+                add(.text(item))
+            }
             guard let at = arrival.customerWroteAt, seen.insert(arrival.session).inserted,
                 let row = try reader.row(.session, major: arrival.session),
                 // The scrub reports a row that cannot be decoded.

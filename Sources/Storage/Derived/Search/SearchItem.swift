@@ -38,9 +38,10 @@ extension HistoryItem {
 }
 
 extension MessageExtras {
-    /// The words of a place, a person, an origin or a quote that came with a message.
+    /// The words of a file name, a place, a person, an origin or a quote that came with a message.
     fileprivate var enclosureWords: Text {
-        let words = (enclosure?.words ?? "").joined(context?.words ?? "")
+        if isEmpty { return "" }
+        let words = attachment.name.joined(enclosure?.words ?? "").joined(context?.words ?? "")
         guard case .contact(let person) = enclosure else { return words }
         return person.phoneNumber.joined(words)
     }
@@ -59,7 +60,8 @@ extension HistoryItem.What {
         case .outbound(let message), .revised(let message, _, _):
             (
                 OutboxMessage.partsPerReply
-                    + message.outbox.rawValue % OutboxMessage.partsPerReply, message.text
+                    + message.outbox.rawValue % OutboxMessage.partsPerReply,
+                message.text.joined(message.file?.attachment.name ?? "")
             )
         // No words of people are in these; of a private note the history has none.
         case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted,
