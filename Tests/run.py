@@ -35,6 +35,7 @@ MAY_SKIP = not os.environ.get("ROUNDHOUSE_NO_SKIPS")
 END_TO_END = ["Tests/EndToEnd"]
 OTHER_FOLDERS = ["Tests/Conformance", "Tests/Chaos", "Tests/Packaging"]
 CONSOLE = ["Tests/Console"]
+ENGINES = "Tests/Console/engines"
 SHOWN_FAILURE_LINES = 60
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100, 30
@@ -161,7 +162,8 @@ def rounds_after_build():
         chaos_report)
     end_to_end = pytest_stage(
         "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
-    console = pytest_stage("console", ["-m", "not alone", "-n", "3"], CONSOLE)
+    console = pytest_stage("console", ["-m", "not alone", "-n", "3", "--ignore", ENGINES], CONSOLE)
+    engines = pytest_stage("firefox and webkit", ["-n", "2", "--dist", "loadgroup"], [ENGINES])
     conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
     alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END + CONSOLE)
     simulation = Stage(
@@ -171,7 +173,7 @@ def rounds_after_build():
         is_test=True)
     build = build_stage("build of tests", "--build-tests", prefix=IDLE)
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
-    yield [[end_to_end, console, alone], [build, simulation]]
+    yield [[end_to_end, console, engines, alone], [build, simulation]]
     # After a build that failed, the tests of the one before would pass.
     yield [[chaos], [conformance], [] if build.failed else [units]]
 
