@@ -34,7 +34,7 @@ def test_typing_never_changes_a_session(desk):
     desk.keyboard.type("e, b")
     desk.locator(".head h1").click()
     desk.keyboard.type("just 1 sec?")
-    expect(reply_box(desk)).to_have_value("Yes, suree, bjust 1 sec?")
+    expect(reply_box(desk)).to_have_js_property("value", "Yes, suree, bjust 1 sec?")
     # A click on the session that is already open also leads to the composer.
     open_session(desk, "First One")
     expect(reply_box(desk)).to_be_focused()

@@ -89,7 +89,7 @@ def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(desk, off
     wire.mend()
     expect(desk.locator(".message.theirs")).to_have_count(3)
     expect(desk.locator(".log").get_by_text("Said meanwhile", exact=True)).to_have_count(1)
-    expect(reply_box(desk)).to_have_value("a draft")
+    expect(reply_box(desk)).to_have_js_property("value", "a draft")
 
 
 def test_a_reply_with_an_unknown_outcome_is_looked_for_and_never_doubled(desk, office):
@@ -132,7 +132,7 @@ def test_a_refresh_brings_missed_sessions_and_does_not_interrupt_typing(desk, of
     wire.refresh()
     desk.keyboard.type("bee came back", delay=30)
     expect(desk.locator(".session")).to_have_count(2)
-    expect(reply_box(desk)).to_have_value("The bee came back")
+    expect(reply_box(desk)).to_have_js_property("value", "The bee came back")
     assert office.session_of(MARTA)["state"] == "assigned"
 
 

@@ -55,9 +55,9 @@ def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, se
     left = time.monotonic() - began
     page.wait_for_function("() => document.querySelector('.belief')?.dataset.seen === 'receiving'")
     took = time.monotonic() - began
-    expect(reply_box(page)).to_have_value("half a sentence, “ä 猫”")
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence, “ä 猫”")
     assert page.evaluate("location.hash") == view
-    expect(page.get_by_role("group", name="Preview").locator("strong")).to_have_text("猫")
+    expect(page.locator("rich-text strong")).to_have_text("猫")
     expect(page.locator(".notice", has_text="Reconnected to")).to_be_visible()
     send(page, "And the rest")
     expect(page.locator(".message.ours:not(.pending)")).to_contain_text("And the rest")
@@ -88,7 +88,7 @@ def test_the_page_leaves_a_draining_node_after_its_upload(new_office):
         uploads[0].continue_()
     assert upload.value.status == 201
     expect_moved(page, office)
-    expect(reply_box(page)).to_have_value("half a sentence")
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
     assert node.child.wait(30) == 0
     [(_, user)] = office.chats
     assert [each["kind"] for each in office.chat(user) if each["from"] == "bot"] == ["document"]
@@ -105,7 +105,7 @@ def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(ne
     page.evaluate("view => { location.hash = view; }", view)
     with page.expect_response("**/api/v1/me/move"):
         page.evaluate("localStorage.language = 'zh'; location.reload()")
-    box = page.locator(".composer textarea")
+    box = page.locator(".composer rich-text")
     page.route("**/reply", lambda route: route.abort())
     box.fill("Lost on the way")
     box.press("Control+Enter")
@@ -121,9 +121,10 @@ def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(ne
     expect_moved(page, office)
     expect(page.locator(".message.pending")).to_contain_text("Lost on the way")
     box.press("Enter")
-    expect(box).to_have_value(re.compile("^\n?half a sentence\n?$"))
+    expect(box.locator("div")).to_have_count(2)
+    expect(box).to_have_text("half a sentence")
     page.reload()
-    expect(box).to_have_value(re.compile("half a sentence"))
+    expect(box).to_have_text("half a sentence")
     assert page.evaluate("firstPaint") == ["dark", "zh-Hans"]
 
 
@@ -177,13 +178,13 @@ def test_no_page_moves_to_an_unready_node_but_the_banners_link_takes_the_draft(n
     links.filter(has_text=second.url.removeprefix("http://")).click()
     expect(page).to_have_url(re.compile(f"^{second.url}/"))
     office.cluster[1].start()
-    expect(reply_box(page)).to_have_value("half a sentence")
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
 
     # The draft does not stay behind, where it would return after being sent.
     office.cluster[1].wait_ready()
     page.goto(f"{office.url}/{page.evaluate('location.hash')}")
     expect(page.locator(".message.theirs")).to_have_count(1)
-    expect(reply_box(page)).to_have_value("")
+    expect(reply_box(page)).to_have_js_property("value", "")
 
 
 def test_a_forged_link_signs_nobody_in_and_plants_nothing(office):
@@ -199,7 +200,7 @@ def test_a_forged_link_signs_nobody_in_and_plants_nothing(office):
     victim = office.page(at=f"#/mine/{session}?move={luggage}")
     office.sign_in(victim, office.agents["Ana"], f"{office.agents['Ana']}-password")
     expect(victim.locator(".message.theirs")).to_have_count(1)
-    expect(reply_box(victim)).to_have_value("")
+    expect(reply_box(victim)).to_have_js_property("value", "")
     expect(victim.locator("html")).to_have_attribute("data-theme", "auto")
     assert "move" not in victim.url
 

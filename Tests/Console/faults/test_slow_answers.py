@@ -40,7 +40,7 @@ def test_canned_replies_are_offered_for_the_session_that_asked(desk, office):
     let_go()
     desk.get_by_role("button", name="Canned").click()
     desk.get_by_text("Thanks", exact=True).click()
-    expect(reply_box(desk)).to_have_value("Thank you Second One")
+    expect(reply_box(desk)).to_have_js_property("value", "Thank you Second One")
 
 
 def test_of_two_searches_the_second_is_shown(desk, office):

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 from steps import open_session, send, style
 
-REPLY = ".composer textarea"
+REPLY = ".composer rich-text"
 STORED = "JSON.stringify(localStorage).includes('half a thought')"
 
 
@@ -32,22 +32,22 @@ def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
     message.get_by_role("button", name="Reply").click()
     style(desk.locator(REPLY), "thought", "Control+b")
     desk.reload()
-    expect(desk.locator(REPLY)).to_have_value("half a thought")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "half a thought")
     desk.locator(REPLY).press("End")
     desk.keyboard.type("!")
     page, url = desk.context.new_page(), desk.url
     with desk.expect_event("close"):
         desk.close(run_before_unload=True)
     page.goto(url)
-    expect(page.locator(REPLY)).to_have_value("half a thought!")
-    expect(page.get_by_role("group", name="Preview").locator("strong")).to_contain_text("thought")
+    expect(page.locator(REPLY)).to_have_js_property("value", "half a thought!")
+    expect(page.locator("rich-text strong")).to_contain_text("thought")
     expect(page.locator(".composer")).to_contain_text("In reply to: Where is my parcel?")
     expect(page.locator(".panel textarea")).to_have_value("Likes tea")
     send(page, "A whole thought")
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
     page.reload()
     expect(page.locator(".message.ours")).to_have_count(1)
-    expect(page.locator(REPLY)).to_have_value("")
+    expect(page.locator(REPLY)).to_have_js_property("value", "")
 
 
 def test_an_ended_sign_in_keeps_the_draft_for_its_agent_only(desk, office):
@@ -58,10 +58,10 @@ def test_an_ended_sign_in_keeps_the_draft_for_its_agent_only(desk, office):
 
     expire()
     sign_in(office, desk, "Ana")
-    expect(desk.locator(REPLY)).to_have_value("half a thought")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "half a thought")
     expire()
     sign_in(office, desk, "Mia")
-    expect(desk.locator(REPLY)).to_have_value("")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "")
     assert not desk.evaluate(STORED)
 
 
@@ -69,11 +69,11 @@ def test_signing_out_deletes_the_drafts_of_all_tabs(desk, office):
     desk.wait_for_function(f"() => {STORED}")
     tab = desk.context.new_page()
     tab.goto(desk.url)
-    expect(tab.locator(REPLY)).to_have_value("half a thought")
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
     expect(tab.locator(".belief")).to_have_text("Online")
     desk.get_by_role("button", name="settings and sign-out").click()
     desk.get_by_role("button", name="Sign out").click()
     expect(desk.get_by_text("You are signed out.")).to_be_visible()
     sign_in(office, tab, "Ana")
-    expect(tab.locator(REPLY)).to_have_value("")
+    expect(tab.locator(REPLY)).to_have_js_property("value", "")
     assert not tab.evaluate(STORED)

@@ -120,7 +120,7 @@ def test_an_administrator_requires_it_while_an_agent_is_writing(office):
     expect(ana.get_by_role("heading", name="Set up two-factor sign-in")).to_be_visible()
     check(ana, "forced")
     code, _ = enrol(ana, f"{office.agents['Ana']}-password")
-    expect(reply).to_have_value("Half a sentence")
+    expect(reply).to_have_js_property("value", "Half a sentence")
     expect(ana.locator(".belief")).to_have_attribute("data-seen", "receiving")
 
     url = office.admin.post(f"/api/v1/agents/{office.ids['Ana']}/invitation")["url"]

@@ -52,7 +52,7 @@ def test_a_picture_goes_with_the_text_as_its_caption(office):
     expect(bubble.locator(".text")).to_have_text("See this")
     expect(bubble.locator(".delivery")).to_have_text("Sent")
     expect(bubble.locator("img")).to_have_js_property("naturalWidth", 1)
-    expect(reply_box(page)).to_have_value("")
+    expect(reply_box(page)).to_have_js_property("value", "")
     assert uploads(chat, 1) == [("photo", "See this")]
     assert chat.received(1)[0]["entities"] == [{"type": "bold", "offset": 4, "length": 4}]
 
@@ -105,7 +105,7 @@ def test_a_file_that_is_refused_stays_with_its_reason_and_the_text_comes_back(of
     reply_box(page).press("Enter")
     row = strip(page).get_by_role("listitem")
     expect(row.get_by_role("alert")).to_contain_text("moderation rule")
-    expect(reply_box(page)).to_have_value("words")
+    expect(reply_box(page)).to_have_js_property("value", "words")
     expect(page.locator(".message.ours")).to_have_count(0)
     row.get_by_role("button", name="Remove refuse.pdf").click()
     expect(strip(page)).to_be_hidden()

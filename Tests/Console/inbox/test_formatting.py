@@ -1,4 +1,4 @@
-"""Formatting in the composer: toolbar, shortcuts, preview, and entities that follow edits."""
+"""Formatting in the composer: toolbar, shortcuts, and entities that follow edits."""
 
 import pytest
 from accessibility import violations
@@ -15,7 +15,7 @@ class Composer:
         self.page = self.chat.page
         self.keys = self.page.keyboard
         self.field = self.page.get_by_role("textbox", name="Reply", exact=True)
-        self.preview = self.page.get_by_role("group", name="Preview")
+        self.styled = self.field.locator("div > :not(br)")
         self.count = 0
 
     def button(self, name):
@@ -37,23 +37,23 @@ def composer(office):
     return Composer(office)
 
 
-def test_each_style_has_a_button_a_shortcut_and_a_preview(composer):
+def test_each_style_has_a_button_and_a_shortcut_and_shows_in_place(composer):
     for name, shortcut, kind, shown in [
             ("Bold", "Control+b", "bold", "strong"), ("Italic", "Control+i", "italic", "em"),
             ("Underline", "Control+u", "underline", "u"),
             ("Strikethrough", "Control+Shift+X", "strikethrough", "s"),
-            ("Spoiler", "Control+Shift+P", "spoiler", ".spoiler"),
+            ("Spoiler", "Control+Shift+P", "spoiler", ".covered"),
             ("Monospace", "Control+Shift+M", "code", "code")]:
         composer.field.fill("👩‍💻 a 🎉word b")
         style(composer.field, "🎉word", shortcut)
         expect(composer.button(name)).to_have_attribute("aria-pressed", "true")
         composer.button(name).click()
         expect(composer.button(name)).to_have_attribute("aria-pressed", "false")
-        expect(composer.preview).to_be_hidden()
+        expect(composer.styled).to_have_count(0)
         composer.button(name).click()
-        expect(composer.preview.locator(shown)).to_have_text("🎉word")
+        expect(composer.field.locator(shown)).to_have_text("🎉word")
         assert composer.send() == ("👩‍💻 a 🎉word b", [(kind, 8, 6)])
-        expect(composer.preview).to_be_hidden()
+        expect(composer.styled).to_have_count(0)
 
 
 def test_shortcuts_work_on_a_cyrillic_layout_and_leave_altgr_alone(composer):
@@ -97,7 +97,7 @@ def test_a_correction_keeps_the_formatting_and_whole_characters(composer):
     composer.keys.press("End")
     for corrected in ("x 😀 the end", "x 😁 the end"):
         composer.field.evaluate("""(field, text) => {
-            field.value = text;
+            field.firstChild.textContent = text;
             field.dispatchEvent(new InputEvent('input', { inputType: 'insertReplacementText' }));
         }""", corrected)
     assert composer.send() == ("x 😁 the end", [("bold", 2, 2), ("italic", 5, 3)])
@@ -108,16 +108,16 @@ def test_undo_and_redo_cover_text_and_formatting(composer):
     style(composer.field, "two", "Control+b")
     composer.keys.press("Control+i")
     composer.keys.press("Backspace")
-    expect(composer.preview).to_be_hidden()
+    expect(composer.styled).to_have_count(0)
     composer.keys.press("Control+z")
-    expect(composer.preview.locator("strong em")).to_have_text("two")
+    expect(composer.field.locator("strong em")).to_have_text("two")
     composer.keys.press("Control+z")
-    expect(composer.preview.locator("em")).to_have_count(0)
+    expect(composer.field.locator("em")).to_have_count(0)
     composer.keys.press("Control+z")
-    expect(composer.preview).to_be_hidden()
-    expect(composer.field).to_have_value("one two")
+    expect(composer.styled).to_have_count(0)
+    expect(composer.field).to_have_js_property("value", "one two")
     composer.keys.press("Control+z")
-    expect(composer.field).to_have_value("")
+    expect(composer.field).to_have_js_property("value", "")
     for _ in range(2):
         composer.keys.press("Control+Shift+Z")
     assert composer.send() == ("one two", [("bold", 4, 3)])
@@ -138,7 +138,7 @@ def test_links_are_added_checked_edited_and_removed(composer):
             "validationMessage", "Enter a web address, such as example.com/help.")
     address.fill(" a.example/_x_(1) ")
     address.press("Enter")
-    expect(composer.preview.locator("a")).to_have_attribute("href", "https://a.example/_x_(1)")
+    expect(composer.field.get_by_role("link")).to_have_attribute("title", "https://a.example/_x_(1)")
     style(composer.field, "there", "Control+k")
     address.fill("https://b.example")
     address.press("Enter")
@@ -176,7 +176,7 @@ def test_each_draft_keeps_its_formatting(composer, office):
     style(composer.field, "Marta", "Control+b")
     office.customer_writes("Other One", "Hi")
     open_session(composer.page, "Other One")
-    expect(composer.preview).to_be_hidden()
+    expect(composer.styled).to_have_count(0)
     open_session(composer.page, "Marta Kowalska")
     assert composer.send() == ("for Marta", [("bold", 4, 5)])
 
@@ -191,7 +191,7 @@ def test_too_much_formatting_is_refused_and_the_draft_is_kept(composer):
     }""")
     composer.field.press("Enter")
     expect(composer.page.locator("#alerts")).to_contain_text("this one has 101")
-    expect(composer.preview.locator("strong")).to_have_count(101)
+    expect(composer.field.locator("strong")).to_have_count(101)
 
 
 def test_the_toolbar_is_one_tab_stop_and_accessible(composer):

@@ -66,7 +66,7 @@ def test_a_message_is_changed_and_deleted_and_the_desk_keeps_its_words(office):
     bubble.hover()
     bubble.get_by_role("button", name="Edit").click()
     dialog = page.get_by_role("dialog", name="Edit message")
-    expect(dialog.get_by_label("Text")).to_have_value("The old words")
+    expect(dialog.get_by_label("Text")).to_have_js_property("value", "The old words")
     dialog.get_by_label("Text").fill("The new words")
     style(dialog.get_by_label("Text"), "new", "Control+i")
     dialog.get_by_role("button", name="Save").click()

@@ -7,7 +7,8 @@ PASTE = """(field, [texts, name, type]) => {
     const clipboardData = new DataTransfer();
     for (const [kind, text] of Object.entries(texts)) clipboardData.setData(`text/${kind}`, text);
     clipboardData.items.add(new File(['content'], name, { type }));
-    return field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
+    return field.value;
 }"""
 
 PICTURE = ("image.png", "image/png")
@@ -34,7 +35,8 @@ def test_text_wins_over_its_picture_and_files_over_their_names(office):
     field = page.get_by_role("textbox", name="Reply", exact=True)
     attached = page.get_by_role("list", name="Attached").get_by_role("listitem")
     for texts in TEXT_PASTES:
-        assert field.evaluate(PASTE, [texts, *PICTURE]), texts
+        assert field.evaluate(PASTE, [texts, *PICTURE]) == texts["plain"].replace("\r", "")
+        field.clear()
     expect(attached).to_have_count(0)
     for paste in FILE_PASTES:
         assert not field.evaluate(PASTE, list(paste)), paste
@@ -70,12 +72,12 @@ def confirm_in_every_order(field):
     field.fill("日本語")
     field.evaluate("""(field) => {
         window.submits = 0;
-        field.form.addEventListener('submit', () => { window.submits += 1; });
+        field.closest('form').addEventListener('submit', () => { window.submits += 1; });
     }""")
     for browser, events in ORDERS.items():
         field.evaluate(REPLAY, events)
         assert field.page.evaluate("submits") == 0, browser
-    expect(field).to_have_value("日本語")
+    expect(field).to_have_js_property("value", "日本語")
     field.press("Enter")
     assert field.page.evaluate("submits") == 1
 
@@ -108,6 +110,6 @@ def test_a_real_composition_keeps_its_style_and_its_escape_key(office):
                 "type": kind, "key": key, "code": key, "windowsVirtualKeyCode": 229})
     browser.send("Input.insertText", {"text": "日本"})
     expect(field).to_be_focused()
-    expect(field).to_have_value("a 日本")
+    expect(field).to_have_js_property("value", "a 日本")
     field.press("Enter")
     expect(page.locator(".message.ours strong")).to_have_text("日本")

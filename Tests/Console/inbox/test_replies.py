@@ -25,12 +25,12 @@ def test_opening_a_session_focuses_the_composer_and_each_draft_is_kept(office):
     expect(page.locator(".log")).to_contain_text("Can you help?")
     open_session(page, "Tom Okafor")
     page.keyboard.type("!")
-    expect(chat.field).to_have_value("Yes, sure!")
+    expect(chat.field).to_have_js_property("value", "Yes, sure!")
     page.locator(".session", has_text="Marta").press("Enter")
-    expect(chat.field).to_have_value("")
+    expect(chat.field).to_have_js_property("value", "")
     expect(chat.field).to_be_focused()
     open_session(page, "Tom Okafor")
-    expect(chat.field).to_have_value("Yes, sure!")
+    expect(chat.field).to_have_js_property("value", "Yes, sure!")
     expect(page.locator(".head")).to_contain_text("Assigned to you")
 
 
@@ -71,13 +71,14 @@ def test_a_slash_searches_and_inserts_canned_replies(office):
     expect(field).to_have_attribute("aria-activedescendant", options.last.get_attribute("id"))
     keys.press("ArrowDown")
     keys.press("Enter")
-    expect(field).to_have_value("You are welcome. Ana")
+    expect(field).to_have_js_property("value", "You are welcome. Ana")
     keys.type(" /gr")
     expect(options).to_have_count(1)
     keys.press("Tab")
-    expect(field).to_have_value("You are welcome. Ana Hello Marta Kowalska,\nhow can I help?")
+    expect(field).to_have_js_property(
+        "value", "You are welcome. Ana Hello Marta Kowalska,\nhow can I help?")
     keys.press("Control+z")
-    expect(field).to_have_value("You are welcome. Ana /gr")
+    expect(field).to_have_js_property("value", "You are welcome. Ana /gr")
 
     field.clear()
     keys.type("/re")
@@ -106,7 +107,7 @@ def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(office
     with page.expect_request("**/canned"):
         keys.type("/th")
     keys.press("Enter")
-    expect(chat.field).to_have_value("/th")
+    expect(chat.field).to_have_js_property("value", "/th")
     release(lambda route: route.abort())
     expect(page.locator(".canned")).to_contain_text("could not be loaded")
     chat.field.clear()
@@ -122,9 +123,9 @@ def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(office
                 "type": kind, "key": key, "code": key, "windowsVirtualKeyCode": 229})
     browser.send("Input.insertText", {"text": "退款"})
     expect(options).to_have_count(1)
-    expect(chat.field).to_have_value("、退款")
+    expect(chat.field).to_have_js_property("value", "、退款")
     keys.press("Enter")
-    expect(chat.field).to_have_value(CANNED[3]["text"])
+    expect(chat.field).to_have_js_property("value", CANNED[3]["text"])
 
 
 def test_moderation_rules_confirm_block_and_hide(office):
@@ -144,12 +145,12 @@ def test_moderation_rules_confirm_block_and_hide(office):
     expect(log).to_contain_text('Sent by you despite rule "price"')
     send(page, "The *price* is 6")
     dialog.get_by_role("button", name="Cancel").click()
-    expect(chat.field).to_have_value("The *price* is 6")
+    expect(chat.field).to_have_js_property("value", "The *price* is 6")
     expect(page.locator(".message.pending")).to_have_count(0)
     send(page, "Take a bribe")
     expect(log).to_contain_text('A reply from you was blocked by rule "bribe"')
     page.locator(".message.pending").get_by_role("button", name="Edit").click()
-    expect(chat.field).to_have_value("Take a bribe")
+    expect(chat.field).to_have_js_property("value", "Take a bribe")
     assert [each["text"] for each in chat.received(1)] == ["The price is 5"]
 
 

@@ -107,7 +107,7 @@ def test_completing_moves_on_and_undo_restores_the_session_and_its_draft(office)
     assert owner(office, marta) == "completed"
     undo(page, "Completed")
     expect(page.locator(".head h1")).to_have_text(MARTA)
-    expect(reply_box(page)).to_have_value("half a thought")
+    expect(reply_box(page)).to_have_js_property("value", "half a thought")
     assert owner(office, marta) == "Ana"
 
     action(page, "Complete").click()
@@ -141,7 +141,7 @@ def test_unassigning_can_be_undone_although_a_colleague_is_free(office):
     action(page, "Unassign").click()
     expect(page.locator(".head h1")).to_have_text(TOM)
     undo(page, "Unassigning")
-    expect(reply_box(page)).to_have_value("half a thought")
+    expect(reply_box(page)).to_have_js_property("value", "half a thought")
     page.clock.fast_forward(UNDO_OVER)
     send(page, "Still here")
     expect(page.locator(".message.ours .delivery")).to_have_text("Sent")

@@ -61,7 +61,7 @@ def test_a_console_whose_node_is_killed_goes_on_elsewhere_and_is_given_sessions(
     answer.fill("a draft that nobody sent")
     desk.cluster[1].kill()
     page.wait_for_url(re.compile("^http://localhost:"), timeout=60_000)
-    expect(answer).to_have_value("a draft that nobody sent", timeout=20_000)
+    expect(answer).to_have_js_property("value", "a draft that nobody sent", timeout=20_000)
     expect(page.get_by_text("Hello from the first node").first).to_be_visible()
     assert page.evaluate("location.hash") == f"#/mine/{session['id']}"
     expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")

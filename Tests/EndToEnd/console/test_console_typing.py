@@ -92,7 +92,7 @@ def test_cells_paste_as_text_and_a_screenshot_as_a_file_with_a_caption(desk, pag
     page.evaluate(COPY, {
         "text/plain": "_a_\t1\r\n*b*\t2\r\n", "text/html": "<table><tr><td>_a_</td></tr></table>"})
     field.press("Control+v")
-    expect(field).to_have_value("_a_\t1\n*b*\t2\n")
+    expect(field).to_have_js_property("value", "_a_\t1\n*b*\t2\n")
     field.press("Enter")
     cells = ("_a_\t1\n*b*\t2", [])
     expect_received(desk, user, cells)
@@ -132,7 +132,7 @@ def test_an_edit_keeps_the_text_and_moves_the_formatting(desk, page, user, field
     message.hover()
     message.get_by_role("button", name="Edit").click()
     dialog = page.get_by_role("dialog")
-    expect(dialog.get_by_role("group", name="Preview").locator("u")).to_have_text("now")
+    expect(dialog.locator("rich-text u")).to_have_text("now")
     dialog.get_by_label("Text").press("Control+Home")
     page.keyboard.insert_text("🎉 **x** ")
     dialog.get_by_role("button", name="Save").click()

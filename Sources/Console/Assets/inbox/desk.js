@@ -71,7 +71,8 @@ export function openDesk(main) {
         const active = document.activeElement;
         // The composer appears only when the session is known.
         if (session(id)) writing = null;
-        if (active === focused || !active.matches('input, textarea')) rest.talk.focusComposer();
+        const isInField = active.matches('input, textarea, rich-text');
+        if (active === focused || !isInField) rest.talk.focusComposer();
     }
 
     /** Focuses the composer once an address is shown, unless the agent enters another field. */

@@ -9,7 +9,7 @@ import { choice } from '../lib/theme.js';
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 const ACTIONS = { c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen' };
 const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
-const FIELDS = 'input, textarea, select';
+const FIELDS = 'input, textarea, rich-text, select';
 
 /** The label of a shortcut, such as "Alt+E". */
 export const shortcutLabel = (key) => `${IS_APPLE ? 'Ctrl+Option' : 'Alt'}+${key.toUpperCase()}`;

@@ -4,7 +4,8 @@ import { dialog } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
-import { SHORTCUTS } from './conversation/toolbar.js';
+import { doesEnterSend } from './conversation/sendkey.js';
+import { keyLabel, SHORTCUTS } from './conversation/toolbar.js';
 
 await loadStyles('/assets/inbox/shortcuts.css');
 
@@ -15,12 +16,19 @@ export function showShortcuts(alt) {
         type: 'checkbox', checked: choice('shortcuts') === 'yes',
         onchange: () => choose('shortcuts', single.checked ? 'yes' : 'no'),
     });
+    const sendKey = doesEnterSend() ? 'Enter' : keyLabel('Enter');
     dialog(t('keys.title'), h('div.shortcut-groups',
         group(t('keys.navigation'), [
             [alt('j'), t('keys.next')], [alt('k'), t('keys.previous')],
             [alt('1…5'), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
+        ]),
+        group(t('keys.writing'), [
+            [sendKey, t('keys.send')],
+            [doesEnterSend() ? 'Shift+Enter' : 'Enter', t('keys.newLine')],
+            ['↑', t('keys.editLast')], [sendKey, t('keys.saveEdit')], ['/', t('canned.title')],
+            [keyLabel('Shift+V'), t('keys.pastePlain')],
         ]),
         group(t('keys.formatting'), SHORTCUTS),
         group(t('keys.session'), [

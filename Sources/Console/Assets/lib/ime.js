@@ -26,7 +26,10 @@ export function guardComposition() {
         isHeld = isEnter && (isConsumed || isEcho);
         if (!isConsumed && !isEcho) return;
         event.stopImmediatePropagation();
+        // A touch keyboard's Return ends the composition and is also meant to break the line.
+        const isReturn = !isConsumed && event.target.isContentEditable
+            && matchMedia('(pointer: coarse)').matches;
         // After the composition, the default action would submit a form or break the line.
-        if (event.key === 'Enter' && !event.isComposing) event.preventDefault();
+        if (event.key === 'Enter' && !event.isComposing && !isReturn) event.preventDefault();
     }, true);
 }

@@ -20,15 +20,23 @@ function matching(replies, query) {
     ])];
 }
 
+/** Whether a word of a reply's title starts with the query. Chinese titles have no spaces. */
+function isNamed({ name }, query) {
+    const at = folded(name).indexOf(folded(query));
+    return at >= 0 && !/[a-z\d]/.test(folded(name)[at - 1] ?? '');
+}
+
 /**
- * Adds the popover to a textarea. `sessionID` returns the open session, and `insert` replaces a
+ * Adds the popover to a text field. `sessionID` returns the open session, and `insert` replaces a
  * range of the text. Returns { node, toggle, close, keyed }.
  */
 export function openCanned(field, sessionID, insert) {
     /** While open: { start, from, replies, hasFailed }. The query begins at `from`. */
     let search = null;
     let found = [];
-    let active = 0;
+    /** The index of the reply that Enter inserts; -1 while Enter belongs to the text. */
+    let active = -1;
+    const keys = h('span');
     const list = h('ul', {
         id: 'canned-list', role: 'listbox', 'aria-label': t('canned.title'), tabindex: '0',
     });
@@ -38,7 +46,7 @@ export function openCanned(field, sessionID, insert) {
     const results = h('div.results', list, preview);
     const status = h('p.status', { role: 'status' });
     const node = h('div.canned', { hidden: true, onmousedown: (event) => event.preventDefault() },
-        h('p.heading', h('strong', t('canned.title')), h('span', t('canned.keys'))),
+        h('p.heading', h('strong', t('canned.title')), keys),
         results, status);
 
     field.setAttribute('aria-autocomplete', 'list');
@@ -82,13 +90,22 @@ export function openCanned(field, sessionID, insert) {
         }
         list.replaceChildren(...found.map((each, at) => h('li', {
             id: `canned-${at}`, role: 'option', onclick: () => choose(each),
-            onpointermove: () => highlight(at),
+            onpointermove: () => (active < 0 ? setText(preview, each.text) : highlight(at)),
         }, h('strong', { dir: 'auto' }, each.name), h('span', { dir: 'auto' }, each.text))));
         node.hidden = false;
         results.hidden = !found.length;
         setText(status, found.length ? '' : emptyText());
-        highlight(0);
+        highlight(isRequested() && (!isSlashed() || found.some((each) => isNamed(each, query)))
+            ? Math.max(0, found.findIndex((each) => isNamed(each, query))) : -1);
         list.scrollTop = 0;
+    }
+
+    const isSlashed = () => search.start < search.from;
+
+    /** A slash among other text, as in "send /help", is more likely a command or a path. */
+    function isRequested() {
+        const { value, selectionEnd } = field;
+        return !isSlashed() || !(value.slice(0, search.start) + value.slice(selectionEnd)).trim();
     }
 
     function emptyText() {
@@ -106,7 +123,8 @@ export function openCanned(field, sessionID, insert) {
             'aria-controls': found.length ? list.id : null,
             'aria-activedescendant': list.children[at]?.id,
         });
-        setText(preview, found[at]?.text ?? '');
+        setText(preview, found[Math.max(at, 0)]?.text ?? '');
+        setText(keys, at < 0 ? t('canned.keysInText') : t('canned.keys'));
     }
 
     function choose({ text }) {
@@ -116,19 +134,21 @@ export function openCanned(field, sessionID, insert) {
         close();
     }
 
-    /** Handles a keydown in the textarea; returns whether the popover consumed it. */
+    /** Handles a keydown in the field; returns whether the popover consumed it. */
     function keyed(event) {
         if (!search || event.altKey || event.shiftKey) return false;
         const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-        const isChoice = event.key === 'Enter' || event.key === 'Tab';
+        const isEnter = event.key === 'Enter';
+        const isChoice = event.key === 'Tab' || (isEnter && !event.ctrlKey && !event.metaKey
+            && (search.replies ? active >= 0 : isRequested()));
         if (event.key === 'Escape') close();
         else if (step && found.length) {
-            highlight((active + step + found.length) % found.length);
+            highlight(((active < 0 && step < 0 ? 0 : active) + step + found.length) % found.length);
             list.children[active].scrollIntoView({ block: 'nearest' });
-        } else if (isChoice && found.length) choose(found[active]);
+        } else if (isChoice && found.length) choose(found[Math.max(active, 0)]);
         // While the replies load, Enter must not send the query to the customer.
         else if (!isChoice || search.replies) {
-            if (isChoice || step || /^(Arrow|Home|End|Page)/.test(event.key)) close();
+            if (isEnter || isChoice || step || /^(Arrow|Home|End|Page)/.test(event.key)) close();
             return false;
         }
         event.preventDefault();

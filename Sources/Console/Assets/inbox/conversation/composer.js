@@ -10,12 +10,13 @@ import { t } from '../../lib/i18n.js';
 import { openEditor } from './editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
 import { alertOf } from '../../lib/notice.js';
+import { editLastReply } from './lastreply.js';
 import { replyBar } from './quotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
+import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
     changed, isErased, isMine, isWritable, may, session, state, talk,
 } from '../../state/store.js';
-import { choice } from '../../lib/theme.js';
 import { presenceName, reachOf } from '../../lib/words.js';
 
 /** Telegram's limit for one message; longer answers are split. */
@@ -25,9 +26,8 @@ const TYPING = 4_500;
 
 /** Builds the composer; gives { node, draw, opened, focus }. */
 export function openComposer({ onSent }) {
-    const text = h('textarea', {
-        rows: 2, 'aria-label': t('composer.label'), dir: 'auto',
-        onkeydown: keyed, onpaste: pasted,
+    const text = h('rich-text', {
+        'aria-label': t('composer.label'), onkeydown: keyed, onpaste: pasted,
     });
     const editor = openEditor(text, typed);
     const attachments = openAttachments({ onChanged: () => drawHint() });
@@ -41,7 +41,7 @@ export function openComposer({ onSent }) {
     }, icon('note'));
     const answered = replyBar();
     const form = h('form', { onsubmit: submitted }, canned.node,
-        h('div.box', answered.node, attachments.node, editor.preview, text,
+        h('div.box', answered.node, attachments.node, text,
             h('div.under', editor.toolbar, hint, attachments.button, cannedButton, button)));
     const bar = h('div.closed', { role: 'note' });
     const node = h('div.composer', form, bar);
@@ -146,9 +146,9 @@ export function openComposer({ onSent }) {
     }
 
     function keyed(event) {
-        if (canned.keyed(event) || event.key !== 'Enter' || event.shiftKey) return;
-        const isSending = choice('enterSends') === 'yes' || event.ctrlKey || event.metaKey;
-        if (!isSending) return;
+        if (canned.keyed(event)) return;
+        if (!editor.value().text && attachments.isEmpty()) editLastReply(event, id);
+        if (!isSendKey(event)) return;
         event.preventDefault();
         form.requestSubmit();
     }
@@ -172,7 +172,7 @@ export function openComposer({ onSent }) {
                 ? t('composer.hint.longCaption', { length, limit: CAPTION })
                 : t('composer.hint.caption'));
         } else if (parts > 1) setText(hint, t('composer.hint.split', { length, parts }));
-        else if (choice('enterSends') === 'yes') setText(hint, t('composer.hint.newLine'));
+        else if (doesEnterSend()) setText(hint, t('composer.hint.newLine'));
         else setText(hint, t('composer.hint.send'));
     }
 

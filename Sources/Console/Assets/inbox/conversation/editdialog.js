@@ -7,10 +7,11 @@ import { openEditor } from './editor.js';
 import { trimmed } from './entities.js';
 import { t } from '../../lib/i18n.js';
 import { ruleWarning } from './sending.js';
+import { isSendKey } from './sendkey.js';
 
 /** Edits the message at an API path, starting from its current { text, entities }. */
 export function editMessage(path, current) {
-    const words = h('textarea', { rows: 6, dir: 'auto' });
+    const words = h('rich-text', { 'aria-label': t('message.edit.text'), onkeydown: keyed });
     let isConfirmed = false;
     const editor = openEditor(words, () => {
         isConfirmed = false;
@@ -19,7 +20,7 @@ export function editMessage(path, current) {
     editor.load(current);
     const node = formDialog(t('message.edit.title'), [
         field(t('message.edit.text'), words, t('message.edit.hint')),
-        editor.toolbar, editor.preview,
+        h('div.edit-tools', editor.toolbar),
     ], {
         verb: t('common.save'),
         submit: async ({ button, said }) => {
@@ -40,4 +41,11 @@ export function editMessage(path, current) {
         },
     });
     words.focus();
+
+    function keyed(event) {
+        if (!isSendKey(event)) return;
+        event.preventDefault();
+        // A held key must not also confirm a moderation warning.
+        if (!event.repeat) node.querySelector('button[type=submit]').click();
+    }
 }

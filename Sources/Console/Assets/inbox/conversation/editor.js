@@ -1,108 +1,190 @@
-// A text field with formatting. The text stays in a plain <textarea> and is never parsed. Entities
-// are kept beside it, follow every edit, and are shown in a preview.
+// The editor of a <rich-text> field. Its model is text with entities; the field only shows it.
+//
+// The browser performs typing, composition and corrections, and the editor then reads the text
+// back. The editor performs every other edit itself, because browsers disagree about them.
 
 import { h, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { isAddress, misleads, withoutStaleLinks } from './addresses.js';
 import {
-    cleared, difference, editable, EMPTY, inherited, replaced, styled, trimmed, wholeLines,
+    cleared, difference, editable, EMPTY, inherited, replaced, sliced, spliced, styled, wholeLines,
 } from './entities.js';
-import { formatted } from './format.js';
+import { handleExchange } from './exchange.js';
 import { askLanguage, askLink } from './formatdialogs.js';
+import './richtext.js';
 import { commandOf, openToolbar, shortcutOf } from './toolbar.js';
 import { openRevisions } from './undo.js';
 
 /** Directions in the undo history, by shortcut and by `inputType`. */
 const DIRECTIONS = { Z: -1, 'Shift+Z': 1, Y: 1, historyUndo: -1, historyRedo: 1 };
+/** The commands of a browser's own formatting menu. */
+const FORMATS = {
+    formatBold: 'bold', formatItalic: 'italic', formatUnderline: 'underline',
+    formatStrikeThrough: 'strikethrough', formatRemove: 'clear',
+};
+const BREAKS = ['insertParagraph', 'insertLineBreak'];
+/** The `inputType`s of which a sequence is one undo step. */
+const CONTINUOUS = /^(insertText|deleteContent.+|.*Composition.*)$/;
 
-/** After a dialog, Chromium can return the focus to a field without its caret, and ignore keys. */
-function refocus(field) {
-    field.blur();
-    field.focus();
+const isLink = (type) => type === 'text_link';
+const rangeOf = ({ offset, length }) => [offset, offset + length];
+const caretAt = (at) => [at, at];
+
+/** Types text over a range. `armed` has the styles that were switched for that place. */
+function typed(value, range, words, armed, isCorrection) {
+    const isReplaced = (link) => isLink(link.type) && String(rangeOf(link)) === String(range);
+    const kept = !isCorrection && value.entities.some(isReplaced)
+        ? cleared(value, range, isLink) : value;
+    let next = replaced(kept, range, words);
+    if (words && armed?.at === range[0]) {
+        const place = [range[0], range[0] + words.length];
+        next = cleared(next, place, (type) => !armed.types.includes(type));
+        for (const type of armed.types) {
+            const has = inherited(next, place).some((each) => each.type === type);
+            if (!has && !isLink(type)) next = styled(next, place, { type });
+        }
+    }
+    return withoutStaleLinks(next, value);
 }
 
-addEventListener('close', () => {
-    if (document.activeElement?.matches('textarea')) refocus(document.activeElement);
-}, true);
+/** Whether an edit stays inside a text node, where all browsers do the same. */
+function isSimple({ collapsed, startContainer, endContainer, startOffset, endOffset }) {
+    return collapsed || (startContainer === endContainer && startContainer instanceof Text
+        && endOffset - startOffset < startContainer.length);
+}
 
 /**
- * Adds formatting to a textarea, and calls `onChanged` after each change by the user. Returns
- * { toolbar, preview, value, insert, load }; the caller places the two elements.
+ * Makes a <rich-text> an editor, and calls `onChanged` after each change by the user. Returns
+ * { toolbar, value, insert, type, load }; the caller places the toolbar.
  */
 export function openEditor(field, onChanged) {
     let revisions = openRevisions(EMPTY);
     /** Styles switched without a selection, for the text typed next: { at, types }. */
     let armed = null;
-    let selectionBeforeInput = [0, 0];
+    /** The state before the browser's current edit: { selection, target }. */
+    let beforeInput = null;
+    /** The state before the current composition, which is one edit: { value, target, armed }. */
+    let beforeComposition = null;
     const toolbar = openToolbar(run);
-    const sample = h('div.text', {
-        dir: 'auto', role: 'group', 'aria-label': t('editor.preview'), tabindex: '0',
-    });
-    const language = h('button.quiet', { type: 'button', onclick: editLanguage });
-    const preview = h('div.preview', h('p.hint', t('editor.previewHint'), language), sample);
+    const language = h('button.quiet.language', { type: 'button', onclick: editLanguage });
 
     const value = () => revisions.current();
-    const selection = () => [field.selectionStart, field.selectionEnd];
+    const selection = () => field.selection();
     const entityAt = (type) => inherited(value(), selection()).find((each) => each.type === type);
-    const rangeOf = ({ offset, length }) => [offset, offset + length];
 
     field.addEventListener('keydown', keyed);
-    field.addEventListener('beforeinput', (event) => {
-        selectionBeforeInput = selection();
-        stepFormatting(event, DIRECTIONS[event.inputType]);
+    field.addEventListener('beforeinput', intercept);
+    field.addEventListener('input', readBack);
+    field.addEventListener('compositionstart', () => {
+        beforeComposition = { value: value(), target: selection(), armed };
     });
-    field.addEventListener('input', edited);
-    // Older browsers send no `selectionchange` to a textarea.
-    for (const type of ['selectionchange', 'select', 'keyup', 'pointerup']) {
-        field.addEventListener(type, drawControls);
-    }
-    field.addEventListener('scroll', followScroll, { passive: true });
-    draw();
+    field.addEventListener('compositionend', () => {
+        readBack({ inputType: 'insertFromComposition' }, true);
+        beforeComposition = null;
+        // An input method may start its next composition in the same keystroke.
+        setTimeout(() => field.isComposing || field.show(value(), selection()));
+    });
+    field.addEventListener('caretmove', drawControls);
+    handleExchange(field, { value, put, move });
+    field.show(EMPTY, caretAt(0));
+    drawControls();
 
     function keyed(event) {
         const shortcut = shortcutOf(event);
-        stepFormatting(event, DIRECTIONS[shortcut]);
         const command = commandOf(shortcut);
-        if (!command) return;
+        if (!command && !DIRECTIONS[shortcut]) return;
         event.preventDefault();
-        run(command);
+        if (command) run(command);
+        else step(DIRECTIONS[shortcut]);
     }
 
-    function stepFormatting(event, direction) {
-        if (!direction || !revisions.stepFormatting(direction)) return;
+    function intercept(event) {
+        const { inputType } = event;
+        const [aim] = event.getTargetRanges();
+        const target = (aim && field.offsetsOf(
+            [aim.startContainer, aim.startOffset], [aim.endContainer, aim.endOffset]))
+            ?? selection();
+        beforeInput = { selection: selection(), target };
+        if (!event.cancelable || field.isComposing) return;
+        const words = BREAKS.includes(inputType) ? '\n'
+            : event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
+        const isTyping = /^(insertText|insertReplacementText|delete)/.test(inputType);
+        if (isTyping && !/[\r\n]/.test(words) && (!aim || isSimple(aim))) return;
         event.preventDefault();
+        beforeInput = null;
+        if (DIRECTIONS[inputType]) step(DIRECTIONS[inputType]);
+        else if (FORMATS[inputType]) run(FORMATS[inputType]);
+        else if (words || isTyping) put(target, editable({ text: words }), inputType);
+    }
+
+    /** Takes over an edit that the browser has made. */
+    function readBack({ inputType }, isComposing = field.isComposing) {
+        const before = beforeInput;
+        beforeInput = null;
+        const text = field.value;
+        if (text === value().text) return;
+        const after = selection();
+        const base = (isComposing && beforeComposition)
+            || { value: value(), target: before?.target ?? caretAt(0), armed };
+        const { range, inserted } = difference(base.value.text, text, base.target, after[1]);
+        const next = typed(
+            base.value, range, inserted, base.armed, inputType === 'insertReplacementText');
+        revisions.add({
+            value: next, before: before?.selection ?? range, after, kind: kindOf(inputType),
+        });
+        // Changing the elements would break the composition.
+        if (isComposing) field.classList.toggle('blank', !text);
+        else field.show(next, after);
         announce();
     }
 
-    function edited({ inputType }) {
-        const direction = DIRECTIONS[inputType];
-        const before = selectionBeforeInput;
-        selectionBeforeInput = [0, 0];
-        if (field.value === value().text) return;
-        if (!direction || !revisions.seek(direction, field.value)) {
-            const { range, inserted } = difference(
-                value().text, field.value, before, field.selectionEnd);
-            let next = replaced(value(), range, inserted);
-            if (inserted && armed?.at === range[0]) {
-                const typed = [range[0], range[0] + inserted.length];
-                next = cleared(next, typed, (type) => !armed.types.includes(type));
-                for (const type of armed.types) {
-                    const has = inherited(next, typed).some((each) => each.type === type);
-                    if (!has) next = styled(next, typed, { type });
-                }
-            }
-            revisions.add(next);
-        }
-        announce();
+    function kindOf(inputType) {
+        if (!CONTINUOUS.test(inputType)) return null;
+        return inputType.startsWith('deleteContent') ? 'delete' : 'type';
     }
 
-    function activeTypes() {
-        return armed?.types ?? inherited(value(), selection()).map((each) => each.type);
+    /** Makes and shows a change, and reports it with an `input` event as the browser would. */
+    function commit(next, after, inputType = '') {
+        revisions.add({ value: next, before: selection(), after, kind: kindOf(inputType) });
+        show(after, inputType);
+    }
+
+    function show(range, inputType) {
+        field.show(value(), range);
+        announce();
+        field.dispatchEvent(new InputEvent('input', { bubbles: true, inputType }));
+    }
+
+    function step(direction) {
+        const range = revisions.step(direction);
+        if (range) show(range, direction < 0 ? 'historyUndo' : 'historyRedo');
+    }
+
+    /** Replaces a range. A piece without formatting takes that of its place. */
+    function put(range, piece, inputType) {
+        if (!piece.text && range[0] === range[1]) return;
+        const next = piece.entities.length
+            ? withoutStaleLinks(spliced(value(), range, piece), value(), piece)
+            : typed(value(), range, piece.text, armed, inputType === 'insertReplacementText');
+        commit(next, caretAt(range[0] + piece.text.length), inputType);
+    }
+
+    function move([start, end], to) {
+        if (start <= to && to <= end) return;
+        const piece = sliced(value(), [start, end]);
+        const at = to > end ? to - piece.text.length : to;
+        const next = spliced(replaced(value(), [start, end], ''), caretAt(at), piece);
+        commit(withoutStaleLinks(next, value()), [at, at + piece.text.length], 'insertFromDrop');
+    }
+
+    function activeTypes(range = selection()) {
+        if (range.some((at) => at !== armed?.at)) armed = null;
+        return armed?.types ?? inherited(value(), range).map((each) => each.type);
     }
 
     function run(command) {
         field.focus();
-        drawControls();
-        if (command === 'text_link') {
+        if (isLink(command)) {
             editLink();
             return;
         }
@@ -115,6 +197,8 @@ export function openEditor(field, onChanged) {
         if (range[0] === range[1]) {
             const others = activeTypes().filter((each) => each !== type);
             const types = isOn ? others : [...others, type];
+            // A touch keyboard's composition spans the whole word, and must end here.
+            if (field.isComposing) field.show(value(), range);
             armed = { at: range[0], types: type === 'clear' ? [] : types };
             drawControls();
         } else if (type === 'clear') format(cleared(value(), range));
@@ -124,20 +208,25 @@ export function openEditor(field, onChanged) {
 
     function editLink() {
         const link = entityAt('text_link');
-        const [start, end] = link ? rangeOf(link) : selection();
+        const range = link ? rangeOf(link) : selection();
         const opened = value();
-        askLink({ url: link?.url, needsLabel: start === end }, (url, label) => {
+        const shown = opened.text.slice(...range);
+        // The text of a link that shows its own address follows a new address.
+        const follows = link && isAddress(shown);
+        const text = follows ? '' : shown;
+        askLink({ url: link?.url, text, needsLabel: !shown }, (url, label) => {
             // Another draft may have been loaded while the dialog was open.
             if (value() !== opened) return;
-            refocus(field);
-            if (start === end) {
-                field.setSelectionRange(start, end);
-                // Unlike setRangeText, this keeps the browser's undo history.
-                document.execCommand('insertText', false, label);
+            field.blur();
+            field.focus();
+            if (!url) format(cleared(opened, range, isLink));
+            else if (shown && !(follows && misleads(shown, url))) {
+                format(styled(opened, range, { type: 'text_link', url }));
+            } else {
+                const place = [range[0], range[0] + label.length];
+                const next = typed(opened, range, label, armed);
+                commit(styled(next, place, { type: 'text_link', url }), caretAt(place[1]));
             }
-            const range = [start, end + value().text.length - opened.text.length];
-            format(url ? styled(value(), range, { type: 'text_link', url })
-                : cleared(value(), range, (type) => type === 'text_link'));
         });
     }
 
@@ -146,68 +235,51 @@ export function openEditor(field, onChanged) {
         const opened = value();
         askLanguage(block.language, (name) => {
             if (value() !== opened) return;
-            refocus(field);
+            field.focus();
             format(styled(opened, rangeOf(block), { type: 'pre', language: name || undefined }));
         });
     }
 
-    /** Replaces a range with unformatted text, as an edit that can be undone. */
-    function insert(range, words) {
-        const { text } = editable({ text: words });
-        field.focus();
-        field.setSelectionRange(...range);
-        selectionBeforeInput = range;
-        document.execCommand('insertText', false, text);
-        format(cleared(value(), [range[0], range[0] + text.length]));
-    }
-
     function format(next) {
         if (JSON.stringify(next.entities) === JSON.stringify(value().entities)) return;
-        revisions.add(next);
-        announce();
+        commit(next, selection());
     }
 
     function announce() {
         armed = null;
-        draw();
+        drawControls();
         onChanged();
     }
 
-    function draw() {
-        const { text, entities } = trimmed(value());
-        preview.hidden = !entities.length;
-        if (entities.length) {
-            sample.replaceChildren(...formatted(text, entities));
-            followScroll();
-        } else setText(sample, '');
-        drawControls();
-    }
-
     function drawControls() {
-        if (selection().some((at) => at !== armed?.at)) armed = null;
-        toolbar.draw(activeTypes());
-        const block = entityAt('pre');
+        const range = selection();
+        toolbar.draw(activeTypes(range));
+        const block = inherited(value(), range).find((each) => each.type === 'pre');
         language.hidden = !block;
         setText(language, block?.language
             ? t('editor.languageIs', { language: block.language }) : t('editor.setLanguage'));
     }
 
-    /** Keeps the part that is being edited visible in a long preview. */
-    function followScroll() {
-        const hidden = field.scrollHeight - field.clientHeight;
-        const part = hidden > 0 ? field.scrollTop / hidden
-            : field.selectionEnd / (field.value.length || 1);
-        sample.scrollTop = part * (sample.scrollHeight - sample.clientHeight);
-    }
-
     return {
-        toolbar: toolbar.node, preview, value, insert,
+        toolbar: [toolbar.node, language], value,
+        /** Replaces a range with unformatted text, as an edit that can be undone. */
+        insert(range, words) {
+            const piece = editable({ text: words });
+            field.focus();
+            commit(withoutStaleLinks(spliced(value(), range, piece), value()),
+                caretAt(range[0] + piece.text.length));
+        },
+        /** Types text at the selection. */
+        type(words) {
+            field.focus();
+            put(selection(), { text: words, entities: [] });
+        },
         /** Replaces the content and starts a new undo history. */
         load(next) {
             revisions = openRevisions(editable(next));
-            field.value = value().text;
             armed = null;
-            draw();
+            field.show(value(), caretAt(value().text.length));
+            drawControls();
         },
     };
 }

@@ -6,6 +6,7 @@ export const ENTITY_LIMIT = 100;
 export const EMPTY = { text: '', entities: [] };
 
 const MONOSPACE = ['code', 'pre'];
+const COMBINABLE = ['bold', 'italic', 'underline', 'strikethrough', 'spoiler', 'blockquote'];
 
 const endOf = (entity) => entity.offset + entity.length;
 const placed = (entity, start, end) => ({ ...entity, offset: start, length: end - start });
@@ -66,6 +67,32 @@ export function replaced(value, [start, end], inserted) {
     };
 }
 
+/** The part of a formatted text in a range. */
+export function sliced(value, [start, end]) {
+    return replaced(replaced(value, [end, value.text.length], ''), [0, start], '');
+}
+
+/** Replaces a range with a formatted text, which keeps exactly its own formatting. */
+export function spliced(value, [start, end], piece) {
+    const { text, entities } = cleared(
+        replaced(value, [start, end], piece.text), [start, start + piece.text.length]);
+    const moved = piece.entities.map((each) => ({ ...each, offset: each.offset + start }));
+    return { text, entities: merged([...entities, ...moved]) };
+}
+
+/** Reduces entities from elsewhere to the types, fields and combinations that the API accepts. */
+export function conforming({ text, entities }) {
+    const all = (types) => merged(entities.filter((each) => types.includes(each.type))
+        .map(({ type, offset, length, url, language }) => ({
+            type, offset, length, ...type === 'text_link' && { url },
+            ...type === 'pre' && typeof language === 'string' && { language },
+        })));
+    // A later style replaces those that conflict with it, so a link in code keeps its address.
+    return [...all(['code']), ...all(['pre']), ...all(['text_link'])].reduce(
+        (value, each) => styled(value, [each.offset, endOf(each)], each),
+        { text, entities: all(COMBINABLE) });
+}
+
 /**
  * Finds the edit that turned `before` into `after`: { range, inserted }. Repeated characters make
  * a comparison ambiguous, so the selection before the edit and the caret after it are tried first.
@@ -117,7 +144,7 @@ export function trimmed(value) {
     let end = value.text.length;
     while (' \t\n'.includes(value.text[end - 1])) end -= 1;
     const start = value.text.lastIndexOf('\n', value.text.search(/[^ \t\n]/)) + 1;
-    return replaced(replaced(value, [end, value.text.length], ''), [0, start], '');
+    return sliced(value, [start, end]);
 }
 
 /** Extends a range to whole lines. */

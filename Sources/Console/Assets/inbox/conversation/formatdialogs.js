@@ -3,29 +3,16 @@
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { ADDRESS_BYTES, isTooLong, misleads, webAddress } from './addresses.js';
 
-/** The API's limit for a link's address. */
-const ADDRESS_BYTES = 2_048;
-
-/** The address as typed, with a scheme added if it has none; null if it is no web address. */
-function webAddress(typed) {
-    const hasScheme = /^https?:\/\//i.test(typed);
-    const address = hasScheme ? typed : `https://${typed}`;
-    try {
-        const { hostname, username } = new URL(address);
-        // Without a scheme, an email address would pass as a user name and a host.
-        const isWeb = /[.:]/.test(hostname) && !/\s/.test(typed) && (hasScheme || !username);
-        return isWeb ? address : null;
-    } catch {
-        return null;
-    }
-}
-
-function addressError(typed) {
+function addressError(typed, label) {
     const address = webAddress(typed);
-    if (!address) return t('editor.link.invalid');
-    return new TextEncoder().encode(address).length > ADDRESS_BYTES
-        ? t('editor.link.tooLong', { limit: ADDRESS_BYTES }) : '';
+    if (!address) {
+        return t(/^(https?:\/\/)?[\p{L}\d-]+(:\d+)?\/|^https?:\/\/[\p{L}\d:-]+$/iu.test(typed)
+            ? 'editor.link.internal' : 'editor.link.invalid');
+    }
+    if (isTooLong(address)) return t('editor.link.tooLong', { limit: ADDRESS_BYTES });
+    return misleads(label, address) ? t('editor.link.misleading') : '';
 }
 
 /** Calls `apply` on submission, after closing: an open dialog makes the text field inert. */
@@ -40,14 +27,19 @@ function prompt(title, fields, apply) {
     node.querySelector('input').focus();
 }
 
-/** Asks for an address, and for a label if `needsLabel`. An empty address removes the link. */
-export function askLink({ url = '', needsLabel }, apply) {
+/** Asks for the address of `text`, or also for a label. An empty address removes the link. */
+export function askLink({ url = '', text, needsLabel }, apply) {
     const address = h('input', {
         value: url, required: !url, inputmode: 'url', autocapitalize: 'off', spellcheck: 'false',
-        oninput: () => address.setCustomValidity(
-            url && !address.value.trim() ? '' : addressError(address.value.trim())),
+        oninput: check,
     });
-    const label = h('input', { dir: 'auto' });
+    const label = h('input', { dir: 'auto', oninput: check });
+
+    function check() {
+        const typed = address.value.trim();
+        address.setCustomValidity(url && !typed ? '' : addressError(typed, text || label.value));
+    }
+
     prompt(url ? t('editor.link.edit') : t('editor.link.add'), [
         field(t('editor.link.address'), address, url && t('editor.link.removeHint')),
         needsLabel && field(t('editor.link.label'), label, t('editor.link.labelHint')),

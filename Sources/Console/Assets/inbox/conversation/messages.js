@@ -74,7 +74,7 @@ function ownTools(item, session, revision) {
 
 const address = (item, session) => `/sessions/${session}/messages/${item.ordinal}`;
 
-async function changeDialog(item, now, session) {
+export async function changeDialog(item, now, session) {
     try {
         const { editMessage } = await import('./editdialog.js');
         if (!document.querySelector('dialog[open]')) editMessage(address(item, session), now);

@@ -22,11 +22,11 @@ const COMMANDS = [
 const PUNCTUATION = { Period: '.', Backslash: '\\' };
 
 const nameOf = (type) => t(`editor.style.${type}`);
-const label = (key) => `${IS_APPLE ? 'Cmd' : 'Ctrl'}+${key}`;
+export const keyLabel = (key) => `${IS_APPLE ? 'Cmd' : 'Ctrl'}+${key}`;
 
 /** [shortcut, name] pairs for the keyboard help. */
 export const SHORTCUTS = COMMANDS.filter(({ keys }) => keys.length)
-    .map(({ keys, type }) => [label(keys[0]), nameOf(type)]);
+    .map(({ keys, type }) => [keyLabel(keys[0]), nameOf(type)]);
 
 /** The keys pressed with Ctrl or Cmd, such as "Shift+X". Non-Latin layouts go by key position. */
 export function shortcutOf(event) {
@@ -43,7 +43,7 @@ export const commandOf = (shortcut) => COMMANDS.find(({ keys }) => keys.includes
 export function openToolbar(run) {
     const buttons = COMMANDS.map(({ type, keys, icon: picture }, at) => h('button.bare', {
         type: 'button', 'aria-label': nameOf(type), tabindex: at ? '-1' : '0',
-        title: keys.length ? `${nameOf(type)} (${label(keys[0])})` : nameOf(type),
+        title: keys.length ? `${nameOf(type)} (${keyLabel(keys[0])})` : nameOf(type),
         'aria-keyshortcuts': keys.length ? `${IS_APPLE ? 'Meta' : 'Control'}+${keys[0]}` : null,
         // The text field keeps the focus, so its selection and a phone's keyboard stay visible.
         onmousedown: (event) => event.preventDefault(),

@@ -1,33 +1,35 @@
-// The undo history of formatting. The browser undoes text edits and knows nothing of entities, so
-// this history restores the entities of each text and adds the steps that only changed formatting.
+// The editor's undo history. The browser's own knows nothing of entities or of scripted edits.
 
-/** The number of revisions kept. Beyond it, undone text takes the formatting of its place. */
+/** The number of revisions kept. */
 const LIMIT = 1_000;
 
-/** Starts a history at a formatted text. A direction is -1 for undo and 1 for redo. */
+/** Starts a history at a formatted text. */
 export function openRevisions(first) {
-    const revisions = [first];
+    /** Each is { value, before, after, kind }, with the selections around the change. */
+    const revisions = [{ value: first }];
     let at = 0;
+    let canJoin = false;
     return {
-        current: () => revisions[at],
-        add(value) {
-            revisions.splice(at + 1, Infinity, value);
+        current: () => revisions[at].value,
+        /** Adds a revision. Changes of one `kind` that continue each other are one step. */
+        add(revision) {
+            const last = revisions[at];
+            if (canJoin && revision.kind && revision.kind === last.kind
+                && String(revision.before) === String(last.after)) {
+                revisions[at] = { ...revision, before: last.before };
+                return;
+            }
+            revisions.splice(at + 1, Infinity, revision);
             if (revisions.length > LIMIT) revisions.shift();
             at = revisions.length - 1;
+            canJoin = true;
         },
-        /** Takes one step if it changes only formatting; returns whether it did. */
-        stepFormatting(direction) {
-            if (revisions[at + direction]?.text !== revisions[at].text) return false;
+        /** Undoes (-1) or redoes (1) a step. Returns the selection, or null if there is no step. */
+        step(direction) {
+            if (!revisions[at + direction]) return null;
             at += direction;
-            return true;
-        },
-        /** Moves to the nearest revision with the text; returns whether there is one. */
-        seek(direction, text) {
-            let next = at + direction;
-            while (revisions[next] && revisions[next].text !== text) next += direction;
-            if (!revisions[next]) return false;
-            at = next;
-            return true;
+            canJoin = false;
+            return direction < 0 ? revisions[at + 1].before : revisions[at].after;
         },
     };
 }

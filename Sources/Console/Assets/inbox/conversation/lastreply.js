@@ -1,0 +1,20 @@
+// The Up key in an empty composer, which edits the agent's last reply.
+
+import { isWritable, itemsOf, state, talk } from '../../state/store.js';
+import { changeDialog, revisionsOf } from './messages.js';
+
+/** Handles a keydown. If the last reply cannot be edited now, no earlier one is opened instead. */
+export function editLastReply(event, id) {
+    const isModified = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+    if (event.key !== 'ArrowUp' || isModified || event.repeat || !isWritable()) return;
+    const { pending } = talk(id);
+    const items = itemsOf(talk(id));
+    const revisions = revisionsOf(items);
+    const last = items.findLast((item) => item.kind === 'message' && item.from === 'agent'
+        && item.agent?.id === state.me.agent.id && !revisions.get(item.ordinal)?.isDeleted);
+    if (pending.length || !last?.outbox || !['sent', 'queued'].includes(last.delivery)) return;
+    const revision = revisions.get(last.ordinal);
+    if (revision?.isUnderWay) return;
+    event.preventDefault();
+    changeDialog(last, revision?.shown ?? last, id);
+}

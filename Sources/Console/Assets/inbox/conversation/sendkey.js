@@ -1,0 +1,10 @@
+// The key that sends a reply or saves an edit.
+
+import { choice } from '../../lib/theme.js';
+
+/** Whether Enter alone sends. A touch keyboard has no Shift+Enter, so its Return is a new line. */
+export const doesEnterSend = () => choice('enterSends') === 'yes'
+    && !matchMedia('(pointer: coarse)').matches;
+
+export const isSendKey = (event) => event.key === 'Enter' && !event.shiftKey
+    && (doesEnterSend() || event.ctrlKey || event.metaKey);
