@@ -635,7 +635,8 @@ paths:
       description: >-
         Returns a ticket that lets the console continue the current sign-in on another node. The ticket is valid for 15
         minutes, and only for the origin that requested it. The `Origin` header must be the public URL of a node. Not
-        available to API tokens.
+        available to API tokens. A page of that origin may also call the other nodes with `Authorization: Ticket <ticket>`,
+        and can renew the ticket that way while its own node is not ready.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -652,6 +653,42 @@ paths:
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/me/requests/cancel:
+    post:
+      operationId: cancelRequest
+      tags: [sessions]
+      summary: Cancel a request by its idempotency key
+      description: >-
+        Settles a request of the caller's account that got status 504 or no response. If it has not taken effect, every
+        request with its key fails from now on with `cancelled`, for as long as keys are kept. Safe to repeat. Requires
+        feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [key]
+              properties:
+                key: {type: string, minLength: 1, maxLength: 128, description: The request's `Idempotency-Key`.}
+      responses:
+        '200':
+          description: The request's final outcome.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Cancellation'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
 
   /api/v1/me/preferences:
     put:
@@ -4208,7 +4245,7 @@ components:
       description: >-
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
-        `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`).
+        `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -4299,6 +4336,7 @@ components:
             - archived
             - behind
             - code_required
+            - cancelled
             - confirm_text
             - cross_site
             - current_password_required
@@ -4514,6 +4552,14 @@ components:
         from:
           type: string
           description: The origin that requested the ticket. The console takes it from `document.referrer`.
+    Cancellation:
+      type: object
+      required: [isCancelled]
+      properties:
+        isCancelled: {type: boolean, description: False if the request had already taken effect.}
+        id:
+          type: string
+          description: What the request created or changed, if it took effect. For a message, this is its outbox ID.
     MoveTicket:
       type: object
       required: [ticket, seconds, nodes]

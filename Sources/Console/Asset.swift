@@ -46,17 +46,18 @@ public struct Asset: Sendable {
         frame-ancestors 'none'
         """
 
-    /// The policy of a node whose page may also ask these addresses, other nodes', whether they are
-    /// ready. What is no plain address is left out.
+    /// The policy of a node whose page may also connect to these addresses, other nodes', over
+    /// HTTP and WebSocket. What is no plain address is left out.
     public static func contentSecurityPolicy(asking urls: [String]) -> String {
         let known = urls.filter { url in
             url.hasPrefix("http") && url.utf8.allSatisfy { (0x21...0x7e).contains($0) }
                 && !url.contains { ";,'\"".contains($0) }
         }
         guard !known.isEmpty else { return contentSecurityPolicy }
+        let sources = known + known.map { "ws" + $0.dropFirst("http".count) }
         let own = "connect-src 'self'"
         let parts = contentSecurityPolicy.split(separator: ";").map { part in
-            part.hasSuffix(own) ? part + " " + known.joined(separator: " ") : part
+            part.hasSuffix(own) ? part + " " + sources.joined(separator: " ") : part
         }
         return parts.joined(separator: ";")
     }

@@ -57,6 +57,8 @@ package final class PeerLinks {
     private let log: Log
     private var plan = PeerPlan()
     private var open: [NodeID: PeerLink] = [:]
+    /// The public URL that each node last announced, kept while it is down.
+    package private(set) var lastURLs: [NodeID: String] = [:]
     private let madeAt: Int64
     private var lostAt: [NodeID: Int64] = [:]
     /// Links that have not proved themselves, and those for snapshots.
@@ -287,6 +289,7 @@ package final class PeerLinks {
             onDown?(node)
         }
         open[node] = link
+        lastURLs[node] = link.url.string
         waits[node] = nil
         complaints.settled(node)
         log.info(

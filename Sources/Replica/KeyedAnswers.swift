@@ -58,7 +58,13 @@ struct KeyedAnswers: Sendable, Equatable {
     /// Looks a request up.
     func verdict(_ key: RequestKey) -> Verdict {
         guard let known = kept[Name(high: key.high, low: key.low)] else { return .new }
-        return known.request == key.request ? .answered(known.outcome) : .mismatch
+        let isAnswer = known.request == key.request || known.outcome == .refused(.cancelled)
+        return isAnswer ? .answered(known.outcome) : .mismatch
+    }
+
+    /// The outcome that is stored under a key, for whichever request.
+    func outcome(under key: RequestKey) -> Outcome? {
+        kept[Name(high: key.high, low: key.low)]?.outcome
     }
 
     /// Keeps the answer of a request that was `new`, and forgets the oldest beyond the limits.

@@ -61,6 +61,7 @@ extension Refusal {
         case .needsLevel(let level):
             writer.u8(12)
             writer.varint(UInt64(level.rawValue))
+        case .cancelled: writer.u8(13)
         }
     }
 
@@ -83,6 +84,7 @@ extension Refusal {
         case 11: self = .invalid(try reader.text())
         case 12:
             self = .needsLevel(FeatureLevel(UInt32(try reader.count(limit: Int(UInt32.max)))))
+        case 13: self = .cancelled
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

@@ -69,6 +69,9 @@ public struct ReplicatedState: Sendable, Equatable {
         switch key.map(keyedAnswers.verdict) {
         case .answered(let earlier): return earlier
         case .mismatch:
+            if command.isCancellation, let earlier = key.flatMap(keyedAnswers.outcome) {
+                return earlier
+            }
             return .refused(.invalid("The key was used for another request; take a new one."))
         case .new, nil: break
         }

@@ -24,6 +24,10 @@ extension APIServer {
         response.headers.append("ETag", etag)
         response.headers.append("Cache-Control", "no-cache")
         response.headers.append("Vary", "Accept-Encoding")
+        // The relay serves the page at `/`, which is outside its own folder.
+        if asset.path == "/assets/relay.js" {
+            response.headers.append("Service-Worker-Allowed", "/")
+        }
         addSecurityHeaders(&response)
         exchange.respond(response)
     }

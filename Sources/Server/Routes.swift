@@ -27,6 +27,7 @@ extension APIServer {
             try server.signOut(call)
         }
         addMoveRoutes(&routes)
+        addCancelRoutes(&routes)
         addPasswordLinkRoutes(&routes)
         api(.post, "/api/v1/bots/check", &routes) { server, call throws(Problem) in
             try server.checkBot(call)
@@ -76,7 +77,7 @@ extension APIServer {
                     let caller = try authorizedCaller(exchange, method, pattern)
                     let call = APICall(
                         server: self, exchange: exchange, caller: caller, parts: parts)
-                    if method != .get { try refuseCrossSite(exchange, takes: type) }
+                    if method != .get { try refuseCrossSite(exchange, takes: type, by: caller) }
                     try call.hold(quotas.requests)
                     exchange.charge(to: .account(caller.agent))
                     try body(self, call)
@@ -90,10 +91,12 @@ extension APIServer {
     package func route(_ exchange: Exchange) {
         let request = exchange.request
         guard node.isVoter || !needsWholeState(request) else {
-            return refuse(exchange, .joining)
+            if !admitGuest(exchange) { refuse(exchange, .joining) }
+            return
         }
         if request.hasPathPrefix(APIServer.webhookPrefix) { return webhook(exchange) }
         if !preparedLinks.isEmpty, clickPrepared(exchange) { return }
+        if admitGuest(exchange) { return }
         let segments = request.pathSegments.filter { !$0.isEmpty }
         let method = request.method == .head ? HTTPMethod.get : request.method
         switch routes.match(method, segments) {
@@ -165,7 +168,9 @@ extension APIServer {
     // MARK: Live
 
     private func openLive(_ exchange: Exchange) {
-        guard let origin = exchange.request.header("Origin"), isOwnOrigin(origin, exchange) else {
+        guard let origin = exchange.request.header("Origin"),
+            isOwnOrigin(origin, exchange) || guestTicket(exchange.request) != nil
+        else {
             return refuse(exchange, .crossSite)
         }
         whenCallerIsCertain(exchange) { [self] result in
@@ -192,7 +197,10 @@ extension APIServer {
             return refuse(exchange, problem)
         }
         do {
-            let response = try WebSocketHandshake.response(to: exchange.request)
+            var response = try WebSocketHandshake.response(to: exchange.request)
+            if presentedTicket(exchange.request) != nil {
+                response.headers.append("Sec-WebSocket-Protocol", APIServer.guestProtocol)
+            }
             let after = exchange.request.queryItem("after").flatMap { UInt64($0.string) }
             let hidden = exchange.request.queryItem("hidden").map { UInt32($0.string) ?? 0 }
             guard let (connection, first) = exchange.upgrade(response) else { return }

@@ -105,6 +105,31 @@ import Wire
         state.checkInvariants()
     }
 
+    @Test func `a cancellation and its request agree on whichever came first`() throws {
+        var state = ReplicatedState()
+        var index: UInt64 = 0
+        func run(_ command: Command, name: UInt64, request: UInt64) throws -> Outcome {
+            index += 1
+            let key = RequestKey(high: name, low: 1, request: request)
+            return try apply(&state, index, command, key: key, client: index)
+        }
+        let cancel = Command.requests(.cancel(by: AgentID(7)))
+        let change = Command.bootstrap(login: "a", name: "A", passwordHash: "x")
+        #expect(try run(cancel, name: 1, request: 0) == .refused(.needsLevel(.fourth)))
+        _ = try run(.raiseLevel(to: .fourth), name: 2, request: 0)
+
+        #expect(try run(cancel, name: 3, request: 0) == .refused(.cancelled))
+        #expect(try run(change, name: 3, request: 5) == .refused(.cancelled))
+        #expect(try run(cancel, name: 3, request: 0) == .refused(.cancelled))
+        #expect(state.routing.agent(login: "a") == nil)
+
+        let done = try run(change, name: 4, request: 5)
+        #expect(done == .done(id: try #require(state.routing.agent(login: "a")).id.rawValue))
+        #expect(try run(cancel, name: 4, request: 0) == done)
+        #expect(try run(change, name: 4, request: 5) == done)
+        state.checkInvariants()
+    }
+
     @Test func `owners survive a restart`() throws {
         var table = KeyedAnswers(limits: .init(answers: 3, milliseconds: 1_000))
         var rows: [RowChange] = []

@@ -37,6 +37,10 @@ final class KeyedRequests {
         try submit(asked.count - 1)
         // Some clients are impatient.
         if cluster.chance.happens(permille: 300) { try submit(asked.count - 1) }
+        // Some change their mind. The cancellation must be answered like the request.
+        if level >= .fourth, let owned, cluster.chance.happens(permille: 300) {
+            try submit(asked.count - 1, cancelledBy: owned.owner)
+        }
     }
 
     /// A request comes again, rather one of the last.
@@ -57,13 +61,15 @@ final class KeyedRequests {
             [self] answer in
             if case .applied(_, let outcome) = answer {
                 if case .refused(.invalid) = outcome { return }
+                if outcome == .refused(.cancelled), known.outcome == outcome { return }
                 violation = Violation("a key used for another request was answered by \(outcome)")
             }
         }
     }
 
-    private func submit(_ number: Int) throws {
-        let one = asked[number]
+    private func submit(_ number: Int, cancelledBy agent: AgentID? = nil) throws {
+        var one = asked[number]
+        if let agent { (one.command, one.key.request) = (.requests(.cancel(by: agent)), .max) }
         _ = try cluster.submit(
             one.command, at: cluster.chance.pick(cluster.ids), key: one.key
         ) { [self] answer in

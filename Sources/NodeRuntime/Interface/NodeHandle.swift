@@ -105,6 +105,13 @@ package struct NodeHandle {
     package var members: [NodeID] { node.members }
     /// The public URLs of the other nodes.
     package var peerURLs: [String] { node.peers.urls }
+    /// The other members that were connected at some time since this node started.
+    package var knownPeers: [(url: String, isReady: Bool)] {
+        node.members.compactMap { member in
+            let isReady = node.peers.isUp(member) && node.sharedStatus(of: member)?.isReady == true
+            return node.peers.lastURLs[member].map { ($0, isReady) }
+        }
+    }
     /// The skew of the members' clocks and of log time.
     package var clockReport: ClockReport { node.replica.clockReport }
     /// Why the node is not ready; nil if it is.

@@ -34,6 +34,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LegacyReply.self,
         LifecycleCommand.self,
         PreferenceCommand.self,
+        RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,
     ]

@@ -38,6 +38,8 @@ public enum Refusal: Hashable, Sendable {
     case invalid(Text)
     /// The cluster's feature level is below this one, from which on there is such a command.
     case needsLevel(FeatureLevel)
+    /// Level 4: the client cancelled the request by its idempotency key.
+    case cancelled
 }
 
 /// Why an agent is refused a session: every reason that applies.

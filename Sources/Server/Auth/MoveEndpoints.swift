@@ -31,7 +31,10 @@ extension APIServer {
     private func giveTicket(_ call: APICall) throws(Problem) {
         guard call.caller.scopes == nil else { throw .needsScope }
         guard node.level >= .second else { throw .needsLevel }
-        guard let origin = call.exchange.request.header("Origin"), isConsole(origin) else {
+        guard let origin = call.exchange.request.header("Origin") else { throw .crossSite }
+        // A ticket renews itself only while its page cannot return to the node with its cookie.
+        let isGuest = presentedTicket(call.exchange.request) != nil
+        guard isGuest ? member(at: origin)?.isReady == false : isConsole(origin) else {
             throw .crossSite
         }
         let ticket = MoveTicket(
@@ -58,17 +61,9 @@ extension APIServer {
     private func takeTicket(_ exchange: Exchange) throws(Problem) {
         try refuseCrossSite(exchange)
         let body = try exchange.body(API.MoveBody.self)
-        let tickets = secrets.signers.compactMap { key, until in
-            MoveTicket(body.ticket, key: HMACKey(key.moveKey)).flatMap {
-                $0.ends.adding(milliseconds: -MoveTicket.milliseconds) <= until ? $0 : nil
-            }
+        guard let ticket = validTicket(body.ticket, from: Text(body.from)) else {
+            throw .notSignedIn
         }
-        guard let ticket = tickets.first,
-            // The upper bound ends tickets from before log time was set back.
-            ticket.ends > logTime,
-            ticket.ends < logTime.adding(milliseconds: 2 * MoveTicket.milliseconds),
-            ticket.origin == Text(body.from)
-        else { throw .notSignedIn }
         if let caller = caller(exchange) {
             // The cookie followed, or another page of this browser was quicker.
             guard caller.agent == ticket.agent, caller.scopes == nil else { throw .notSignedIn }
@@ -80,6 +75,22 @@ extension APIServer {
             if case .failure(let problem) = result { return refuse(exchange, problem) }
             moveSignIn(of: ticket, exchange)
         }
+    }
+
+    /// The ticket in a text, if the cluster issued it to this origin and it has not expired.
+    func validTicket(_ text: String, from origin: Text) -> MoveTicket? {
+        let tickets = secrets.signers.compactMap { key, until in
+            MoveTicket(text, key: HMACKey(key.moveKey)).flatMap {
+                $0.ends.adding(milliseconds: -MoveTicket.milliseconds) <= until ? $0 : nil
+            }
+        }
+        guard let ticket = tickets.first,
+            // The upper bound ends tickets from before log time was set back.
+            ticket.ends > logTime,
+            ticket.ends < logTime.adding(milliseconds: 2 * MoveTicket.milliseconds),
+            ticket.origin == origin
+        else { return nil }
+        return ticket
     }
 
     private func moveSignIn(of ticket: MoveTicket, _ exchange: Exchange) {
@@ -102,7 +113,7 @@ extension APIServer {
 
 extension ServiceURL {
     /// The site alone. Both names of this machine are one: clusters are tried out under either.
-    fileprivate var origin: ServiceURL {
+    var origin: ServiceURL {
         var origin = self
         origin.path = ""
         if origin.host == "localhost" { origin.host = "127.0.0.1" }

@@ -243,13 +243,17 @@ extension APIServer {
 
     /// Throws unless a changing request comes from this site's own pages (or from no page).
     func refuseCrossSite(
-        _ exchange: Exchange, takes kind: BodyType = .json
+        _ exchange: Exchange, takes kind: BodyType = .json, by caller: Caller? = nil
     ) throws(Problem) {
         let headers = exchange.request
-        if let site = headers.header("Sec-Fetch-Site"), site != "same-origin", site != "none" {
+        // The caller's ticket names this origin, and no browser adds one by itself.
+        let isGuest = caller != nil && guestTicket(headers) != nil
+        if !isGuest, let site = headers.header("Sec-Fetch-Site"), site != "same-origin",
+            site != "none"
+        {
             throw .crossSite
         }
-        if let origin = headers.header("Origin"), !isOwnOrigin(origin, exchange) {
+        if !isGuest, let origin = headers.header("Origin"), !isOwnOrigin(origin, exchange) {
             throw .crossSite
         }
         if kind == .anything {

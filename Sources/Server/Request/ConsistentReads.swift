@@ -57,7 +57,7 @@ extension APIServer {
         }
         // No identifier is less than the log index of the entry that made its thing.
         if let id = subject.flatMap({ UInt64($0.string) }), LogIndex(id) > appliedIndex,
-            Credential(exchange) != nil
+            credential(exchange) != nil
         {
             return whenCurrent(exchange, proceed)
         }

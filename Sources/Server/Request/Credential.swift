@@ -43,7 +43,13 @@ extension Exchange {
 
 extension APIServer {
     /// Who sent a request, by this node's state; nil without a good sign-in or API token.
-    func caller(_ exchange: Exchange) -> Caller? { Credential(exchange).flatMap(caller) }
+    func caller(_ exchange: Exchange) -> Caller? { credential(exchange).flatMap(caller) }
+
+    /// A ticket stands for the cookie of its sign-in, and replaces any other credential.
+    func credential(_ exchange: Exchange) -> Credential? {
+        guard presentedTicket(exchange.request) != nil else { return Credential(exchange) }
+        return guestTicket(exchange.request).map { .cookie(hash: $0.tokenHash) }
+    }
 
     /// The routes that a sign-in may use while its account must enrol a second factor.
     private static let enrolmentRoutes: Set<String> = [
@@ -74,7 +80,7 @@ extension APIServer {
     func whenCallerIsCertain(
         _ exchange: Exchange, _ proceed: @escaping (Result<Void, Problem>) -> Void
     ) {
-        guard let credential = Credential(exchange) else { return proceed(.success(())) }
+        guard let credential = credential(exchange) else { return proceed(.success(())) }
         if let caller = caller(credential), caller.scopes != nil || !state.mustEnrol(caller.agent) {
             return proceed(.success(()))
         }

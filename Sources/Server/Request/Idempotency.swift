@@ -43,6 +43,19 @@ extension APICall {
         }
     }
 
+    /// The key with which the caller cancels the request that it gave this name.
+    func cancellationKey(_ name: [UInt8]) -> RequestKey {
+        Hashes(name: hash(name: name), request: Self.hash()).key(under: nil)
+    }
+
+    private func hash(name: [UInt8]) -> [UInt8] { Self.hash(Array("\(caller.agent)".utf8), name) }
+
+    private static func hash(_ parts: [UInt8]...) -> [UInt8] {
+        var writer = ByteWriter()
+        for part in parts { writer.blob(part) }
+        return SHA256.hash(writer.bytes)
+    }
+
     private struct Hashes {
         /// Of the account and the client's key.
         var name: [UInt8]
@@ -68,11 +81,6 @@ extension APICall {
                     "\(APICall.keyHeader) must be 1 to \(APICall.maxKeyBytes) characters long.",
                     .length, field: APICall.keyHeader)
             }
-            func hash(_ parts: [UInt8]...) -> [UInt8] {
-                var writer = ByteWriter()
-                for part in parts { writer.blob(part) }
-                return SHA256.hash(writer.bytes)
-            }
             // A file's bytes are not copied once more.
             let isLarge = request.body.count > APICall.hashedBodyBytes
             let body = isLarge ? bodyHash ?? SHA256.hash(request.body) : request.body
@@ -80,8 +88,8 @@ extension APICall {
             let query = (request.query ?? []).split(separator: UInt8(ascii: "&"))
                 .filter { !$0.starts(with: "fresh=".utf8) }.joined(separator: [UInt8(ascii: "&")])
             return Hashes(
-                name: hash(Array("\(caller.agent)".utf8), Array(name.utf8)),
-                request: hash(Array("\(request.method)".utf8), request.path, body + query))
+                name: hash(name: Array(name.utf8)),
+                request: Self.hash(Array("\(request.method)".utf8), request.path, body + query))
         }
     }
 }

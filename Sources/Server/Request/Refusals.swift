@@ -59,6 +59,11 @@ extension APICall {
                 hint: "Choose a specific agent, or try again later.")
         case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
+        case .cancelled:
+            return Problem(
+                409, "cancelled", "Request cancelled",
+                detail: "The request with this idempotency key was cancelled. Nothing was changed.",
+                hint: "To make the change after all, use a new key.")
         }
     }
 

@@ -44,7 +44,7 @@ extension APIServer {
             do throws(Problem) {
                 try result.get()
                 let caller = try authorizedCaller(body.head, .post, APIServer.uploadPattern)
-                try refuseCrossSite(body.head, takes: .anything)
+                try refuseCrossSite(body.head, takes: .anything, by: caller)
                 let call = APICall(
                     server: self, exchange: body.head, caller: caller, parts: [segments[3]])
                 body.take(holding: try room(for: WantedUpload(call), body.byteCount, call))
@@ -57,6 +57,9 @@ extension APIServer {
     private func refuse(_ body: LargeBody, _ problem: Problem) {
         var response = problem.response
         addAnswerHeaders(&response)
+        for (name, value) in guestHeaders(body.head.request) {
+            response.headers.append(name, value)
+        }
         body.refuse(response)
     }
 

@@ -36,6 +36,12 @@ def own_sign_in(world: World, op: Operation) -> None:
     op.worst("no input", caller=world.browser())
 
 
+@case("cancelRequest")
+def cancel_request(_world: World, op: Operation) -> None:
+    op.worst("the longest key", body={"key": "k" * 128})
+    op.over("a key of 129 bytes", body={"key": "k" * 129})
+
+
 @case("moveSignIn")
 def move_sign_in(world: World, op: Operation) -> None:
     ticket, nobody = world.browser().post(f"{API}/me/move")["ticket"], Api(world.node.url)

@@ -116,7 +116,9 @@ def test_the_page_may_ask_the_other_nodes_whether_they_are_ready(desk):
     page = desk.browser("Ana").attempt("GET", "/")
     policy = page.headers["Content-Security-Policy"]
     connect = next(part for part in policy.split(";") if "connect-src" in part)
-    assert connect.split() == ["connect-src", "'self'", desk.cluster[2].url, desk.cluster[3].url]
+    others = [desk.cluster[2].url, desk.cluster[3].url]
+    sockets = [url.replace("http", "ws", 1) for url in others]
+    assert connect.split() == ["connect-src", "'self'", *others, *sockets]
     tag = page.headers["ETag"]
     same = desk.browser("Ana").attempt("GET", "/", headers={"If-None-Match": tag})
     assert same.status == 304 and same.headers["Content-Security-Policy"] == policy

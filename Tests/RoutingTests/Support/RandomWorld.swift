@@ -95,6 +95,7 @@ struct RandomWorld {
                 .setPreferences(
                     dice.pick(agents),
                     [AccountPreference(name: "theme", value: dice.once(in: 2) ? "dark" : "")]))
+        case 19 where isNewest && dice.once(in: 8): .requests(.cancel(by: dice.pick(agents)))
         case 55 where isNewest: security()
         case 20: .setAway(dice.pick(agents), dice.once(in: 4))
         case 21...25: .renewLeases(node: 1, incarnation: 11, randomLeases())

@@ -103,7 +103,8 @@ enum Samples {
 
     private static var newer: [Command] {
         let parts: [[Command]] = [
-            [rotation], intake, [preferences, lifecycle], retention, security, sends, zonesAndBots,
+            [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
+            retention, security, sends, zonesAndBots,
         ]
         return parts.flatMap { $0 }
     }
