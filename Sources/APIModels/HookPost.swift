@@ -48,9 +48,9 @@ package struct HookPost: Encodable {
         case .assigned(let id, let agent, let version):
             data.session = HookPost.session(id, version, in: state)
             data.agent = state.named(agent)
-        case .completed(let id, let lastOwner, let version):
+        case .completed(let id, let agent, let version), .overdue(let id, let agent, let version):
             data.session = HookPost.session(id, version, in: state)
-            data.agent = lastOwner.map(state.named)
+            data.agent = agent.map(state.named)
         case .clicked(let id, let key, let clickedAt):
             let link = state.link(id)?.settings
             data.link = Data.Link(
@@ -88,6 +88,7 @@ extension HookDelivery.Kind {
         case .assigned: "session.assigned"
         case .completed: "session.completed"
         case .clicked: "link.clicked"
+        case .overdue: "session.overdue"
         case .ping: "ping"
         }
     }
@@ -96,7 +97,7 @@ extension HookDelivery.Kind {
 extension HookEvents {
     private static let names: [(HookEvents, String)] = [
         (.assigned, "session.assigned"), (.completed, "session.completed"),
-        (.clicked, "link.clicked"),
+        (.clicked, "link.clicked"), (.overdue, "session.overdue"),
     ]
     /// The API's words.
     package var words: [String] { HookEvents.names.filter { contains($0.0) }.map(\.1) }

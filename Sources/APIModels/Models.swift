@@ -74,6 +74,8 @@ package enum API {
             var members: [AgentSummary]
             /// What its sessions can be tagged with.
             var tags: [String]
+            /// Absent without a reply target. When it changes, any `replyDueAt` may have changed.
+            var replyTargetRevision: String?
         }
     }
     /// A customer.
@@ -137,6 +139,16 @@ package enum API {
         var tags: [String]
         /// The customer's session before this one, whose history is shown together with it.
         @Null var previous: String?
+        /// When the oldest unanswered message arrived.
+        @Null var unansweredSince: String?
+        /// When the reply target runs out, while it runs.
+        var replyDueAt: String?
+        /// True if the customer still waits after the reply target ran out.
+        var isOverdue: Bool?
+        /// When the customer last edited a message, until that is answered.
+        var editedAt: String?
+        /// Only for a session with an edit after its completion: the agent who had it last.
+        var lastOwner: Named?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -188,6 +200,11 @@ package enum API {
         /// Given by a person's word although load or presence spoke against it.
         var override: Bool
         var candidates: [Candidate]
+    }
+    /// Whether a wait was answered within the reply target.
+    struct TargetResult: Encodable {
+        var since: String
+        var met: Bool
     }
     /// Something that happened in a session.
     package struct Item: Encodable {
@@ -251,6 +268,7 @@ package enum API {
         var removed: [String]?
         /// What the project's rules say of the text of the item before, or of one not taken.
         var moderation: ModerationMark?
+        var replyTarget: TargetResult?
         package var decision: Decision?
     }
     /// A list with the key of its next page, if there is one.

@@ -47,6 +47,9 @@ extension Workload {
             settings.timers.firstReplyMilliseconds = cluster.chance.pick(spans)
             settings.timers.goneMilliseconds = cluster.chance.pick(spans)
             settings.timers.completeMilliseconds = cluster.chance.pick(spans)
+            if view.state.level >= .fourth {
+                settings.replyTargetMilliseconds = cluster.chance.pick(spans)
+            }
             try submit(.updateProject(project, by: agents[0], settings))
         case 1:
             settings.hours = cluster.chance.happens(permille: 500) ? Self.hours : nil

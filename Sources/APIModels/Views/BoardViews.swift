@@ -13,14 +13,22 @@ extension API {
             var load: Int
             @Null var limit: Int?
             @Null var place: Int?
+            /// The agent's customers who wait for an answer, and their oldest unanswered message.
+            var unanswered: Int
+            @Null var unansweredSince: String?
         }
         var index: String
         var at: String
         var rule: String
         var waiting: Int
         @Null var waitingSince: String?
+        /// Customers who wait for an answer, in the queue or assigned.
+        var unanswered: Int
+        @Null var unansweredSince: String?
         var agents: [Member]
         var sessions: [Session]
+        /// The assigned ones, longest wait first.
+        var unansweredSessions: [Session]
     }
 }
 
@@ -35,20 +43,27 @@ extension RoutingState {
         let members = rotation.candidates.map { candidate in
             let id = candidate.agent
             let (load, limit) = load(of: candidate, in: project, for: viewer)
+            let own = unanswered(of: id, in: project.id)
             return API.Board.Member(
                 agent: summary(id, presence: presence(of: id, in: project.id, at: time)),
                 reasons: candidate.reasonViews, openSessions: openCount(of: id, in: project.id),
-                load: load, limit: limit, place: places[id])
+                load: load, limit: limit, place: places[id], unanswered: own.count,
+ unansweredSince: own.since?.text)
         }
         let listed =
             agent.map { openSessions(of: $0, in: project.id, limit: limit) }
             ?? waiting(in: project.id, limit: limit)
         let longest = waiting(in: project.id, limit: 1).first.flatMap(session)
+        let all = unanswered(in: project.id)
+        func views(_ ids: [SessionID]) -> [API.Session] {
+            ids.compactMap(session).map { view($0, for: viewer, at: time) }
+        }
         return API.Board(
             index: index, at: time.text, rule: rotation.rule.rawValue,
             waiting: waitingCount(in: project.id), waitingSince: longest?.waitingSince?.text,
-            agents: members,
-            sessions: listed.compactMap(session).map { view($0, for: viewer, at: time) })
+            unanswered: all.count, unansweredSince: all.since?.text, agents: members,
+            sessions: views(listed),
+            unansweredSessions: views(unansweredSessions(of: agent, in: project.id, limit: limit)))
     }
 
     /// The account's or the project's limit, whichever leaves less capacity. Sessions that the

@@ -66,7 +66,8 @@ extension RoutingState {
             members: project.members.map {
                 summary($0.agent, presence: presence(of: $0.agent, in: project.id, at: time))
             },
-            tags: deskBook(of: project.id).tags.map(\.string))
+            tags: deskBook(of: project.id).tags.map(\.string),
+            replyTargetRevision: replyTargetRevision(of: project.id))
     }
 
     /// A session as lists show it to an agent.
@@ -89,7 +90,11 @@ extension RoutingState {
             isAlerted: session.isAlerted, pool: session.pool.map(named),
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
-            previous: sessionBefore(session).map { "\($0.id)" })
+            previous: sessionBefore(session).map { "\($0.id)" },
+            unansweredSince: session.unansweredSince?.text,
+            replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
+            editedAt: session.editedAt?.text,
+            lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map(named) : nil)
     }
 
     /// Where a customer came from.
@@ -171,6 +176,9 @@ extension RoutingState {
             view.text = why == .gone ? "gone" : "unanswered"
             view.to = item.decision?.chosen.map(named)
         case .alerted(let agent): (view.kind, view.agent) = ("alerted", named(agent))
+        case .replyTarget(let result):
+            (view.kind, view.agent) = ("replyTarget", result.agent.map(named))
+            view.replyTarget = API.TargetResult(since: result.since.text, met: result.isMet)
         case .autoCompleted: view.kind = "autoCompleted"
         case .tookOver(let from, let by):
             (view.kind, view.agent) = ("tookOver", named(by))

@@ -42,6 +42,12 @@ struct ProjectMetrics {
             "roundhouse_project_sessions_assigned", series: sum(\.assignedSessions),
             help: "Open sessions that have an agent.")
         out.gauge(
+            "roundhouse_project_sessions_unanswered", series: sum(\.unanswered.count),
+            help: "Open sessions whose customer waits for an answer, queued or assigned.")
+        out.gauge(
+            "roundhouse_project_oldest_unanswered_seconds", series: age(\.unanswered.since),
+            help: "Age of the oldest unanswered message; 0 if there is none.")
+        out.gauge(
             "roundhouse_project_agents_online", series: sum(\.agentsOnline),
             help: "Members who may reply and are online, including those at capacity.")
         out.gauge(

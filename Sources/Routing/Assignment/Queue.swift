@@ -158,10 +158,17 @@ extension RoutingState {
 
     /// Keeps a changed session.
     mutating func store(_ session: Session) {
+        var session = session
+        let slot = roomSlots[session.project]!
+        runTargetTimer(of: &session, in: slot)
         sessions.put(session)
         draft.sessions.note(session.id)
-        let slot = roomSlots[session.project]!
-        if session.isAlerted, session.state != .completed {
+        if rooms[slot].unanswered.update(session),
+            rooms[slot].project.settings.replyTargetMilliseconds != nil
+        {
+            scheduleTarget(slot)
+        }
+        if session.needsManager {
             rooms[slot].alerted.insert(session.id)
         } else if rooms[slot].alerted.count > 0 {
             rooms[slot].alerted.remove(session.id)

@@ -89,6 +89,11 @@ extension HookDelivery {
             writer.put(key)
             writer.put(clickedAt)
         case .ping: writer.u8(3)
+        case .overdue(let session, let owner, let version):
+            writer.u8(4)
+            writer.put(session)
+            writer.put(owner)
+            writer.put(version)
         }
         return writer.bytes
     }
@@ -108,6 +113,8 @@ extension HookDelivery {
                 try reader.take(), lastOwner: try reader.take(), version: try reader.take())
         case 2: what = .clicked(try reader.take(), try reader.take(), at: try reader.take())
         case 3: what = .ping
+        case 4:
+            what = .overdue(try reader.take(), owner: try reader.take(), version: try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
         self.init(sequence: sequence, at: at, what: what)

@@ -22,8 +22,13 @@ public struct HookEvents: OptionSet, Hashable, Sendable {
     public static let completed = HookEvents(rawValue: 2)
     /// A person clicked on a link of the project.
     public static let clicked = HookEvents(rawValue: 4)
+    /// A session missed the reply target (level 4).
+    public static let overdue = HookEvents(rawValue: 8)
     /// All of them.
-    public static let all: HookEvents = [.assigned, .completed, .clicked]
+    public static let all: HookEvents = [.assigned, .completed, .clicked, .overdue]
+
+    /// The lowest feature level that has these events.
+    var level: FeatureLevel { contains(.overdue) ? .fourth : .second }
 }
 
 /// What managers set of a hook.
@@ -106,6 +111,8 @@ public struct HookDelivery: Hashable, Sendable {
         case completed(SessionID, lastOwner: AgentID?, version: UInt64)
         /// A person clicked on a link, by the clock of the node that answered.
         case clicked(LinkID, ClickKey, at: LogTime)
+        /// A session missed the reply target; its agent and version then.
+        case overdue(SessionID, owner: AgentID?, version: UInt64)
         /// Nothing: a manager tries the hook.
         case ping
 
@@ -115,6 +122,7 @@ public struct HookDelivery: Hashable, Sendable {
             case .assigned: .assigned
             case .completed: .completed
             case .clicked: .clicked
+            case .overdue: .overdue
             case .ping: .ping
             }
         }
@@ -125,6 +133,7 @@ public struct HookDelivery: Hashable, Sendable {
         case completed = 1
         case clicked = 2
         case ping = 3
+        case overdue = 4
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

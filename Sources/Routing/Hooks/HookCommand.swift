@@ -24,11 +24,11 @@ extension Command {
 extension HookCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .createHook(let by, _, _, _):
-            CommandTraits(.second, by: by, audit: (.createdHook, .hook(nil)))
-        case .updateHook(let id, let by, _, _):
+        case .createHook(let by, _, let settings, _):
+            CommandTraits(settings.events.level, by: by, audit: (.createdHook, .hook(nil)))
+        case .updateHook(let id, let by, let settings, _):
             CommandTraits(
-                .second, by: by, audit: (.changedHook, .hook(id)),
+                settings.events.level, by: by, audit: (.changedHook, .hook(id)),
                 on: .setting(Setting(.hook, of: id)))
         case .removeHook(let id, let by):
             CommandTraits(

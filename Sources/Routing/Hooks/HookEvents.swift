@@ -17,6 +17,12 @@ extension RoutingState {
             .completed(session.id, lastOwner: session.lastOwner, version: session.version))
     }
 
+    /// A session missed the reply target.
+    mutating func tellHooks(overdue session: Session) {
+        guard let ids = hooks.ofProject[session.project] else { return }
+        tell(ids, .overdue, .overdue(session.id, owner: session.owner, version: session.version))
+    }
+
     /// A person clicked on a link.
     mutating func tellHooks(of click: Click, on link: Link) {
         guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[link.settings.project] else {

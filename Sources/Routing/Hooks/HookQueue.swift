@@ -40,7 +40,7 @@ struct HookQueue: Equatable, Sendable {
     /// Adds the newest.
     mutating func append(_ delivery: HookDelivery) {
         switch delivery.what {
-        case .assigned, .completed: sessions.append(delivery)
+        case .assigned, .completed, .overdue: sessions.append(delivery)
         case .clicked, .ping: others.append(delivery)
         }
     }

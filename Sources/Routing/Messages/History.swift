@@ -27,4 +27,13 @@ extension Session.Preview {
         self.at = at
         self.from = from
     }
+
+    /// The beginning of a customer's message. Lists do not show a text that moderation withholds.
+    init(of message: InboundMessage, _ verdict: Verdict?, at: LogTime, level: FeatureLevel) {
+        let isWithheld = verdict?.action == .confirm
+        self.init(
+            of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
+            at: at, from: .customer, level: level)
+        isForwarded = message.extras.context?.forwardedFrom != nil
+    }
 }

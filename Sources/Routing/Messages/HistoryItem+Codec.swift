@@ -59,6 +59,7 @@ private enum HistoryTag: UInt8 {
     case unreachable = 80
     case inboundWithContext = 90
     case editedWithContext = 91
+    case replyTarget = 108
 }
 
 extension ByteWriter {
@@ -116,6 +117,7 @@ extension HistoryItem.What: Coded {
             writer.put(.rerouted, agent)
             writer.put(why)
         case .alerted(let agent): writer.put(.alerted, agent)
+        case .replyTarget(let result): writer.put(.replyTarget, result)
         case .autoCompleted: writer.put(.autoCompleted)
         case .tookOver(let from, let by): writer.put(.tookOver, from, by)
         case .handedOver(let from, let to): writer.put(.handedOver, from, to)
@@ -200,6 +202,7 @@ extension HistoryItem.What: Coded {
         case .requeued: self = .requeued(from: try r.take())
         case .rerouted: self = .rerouted(from: try r.take(), because: try r.takeCase())
         case .alerted: self = .alerted(noReplyFrom: try r.take())
+        case .replyTarget: self = .replyTarget(try r.take())
         case .autoCompleted: self = .autoCompleted
         case .tookOver: self = .tookOver(from: try r.take(), by: try r.take())
         case .handedOver: self = .handedOver(from: try r.take(), to: try r.take())

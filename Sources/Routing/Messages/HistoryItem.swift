@@ -30,6 +30,8 @@ public struct HistoryItem: Hashable, Sendable {
         case rerouted(from: AgentID, because: Neglect)
         /// A manager is told that it gets no first reply.
         case alerted(noReplyFrom: AgentID)
+        /// An answer met the project's reply target, or the target ran out (level 4).
+        case replyTarget(ReplyTargetResult)
         /// A manager took it from its agent, or out of the queue.
         case tookOver(from: AgentID?, by: AgentID)
         /// Its agent left it to a successor.

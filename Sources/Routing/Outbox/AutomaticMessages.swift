@@ -21,7 +21,7 @@ extension RoutingState {
         if decision.way == .behindQueue {
             noteUntold(&session)
         } else if decision.chosen == nil || decision.way == .offline {
-            texts.append(waitingText(of: book, in: session.project))
+            texts.append(waitingText(of: book, for: &session))
         }
         say(texts.flatMap { automatic($0, for: session) }, from: 0, in: &session)
     }
@@ -36,7 +36,7 @@ extension RoutingState {
             let slot = roomSlots[session.project]!
             let isServed = session.owner.map { isReceiving(deskSlots[$0]!, in: slot) } ?? false
             let book = isServed || session.isOutOfReach ? nil : records.books[session.project]
-            let text = book.map { waitingText(of: $0, in: session.project) } ?? ""
+            let text = book.map { waitingText(of: $0, for: &session) } ?? ""
             let parts = automatic(text, for: session)
             guard number == 0 || number + parts.count <= OutboxMessage.partsPerReply else { return }
             forgetUntold(&session)
@@ -59,11 +59,24 @@ extension RoutingState {
         untold.remove(session.id)
     }
 
-    /// What is said to who has to wait; may be empty.
-    private func waitingText(of book: DeskBook, in project: ProjectID) -> Text {
-        let opens = openTimes(of: project)?.opens(after: now.time)
-        let isClosed = opens != nil && !book.outOfHours.isEmpty
-        return isClosed ? book.outOfHours : book.nobodyAvailable
+    /// A customer wrote in an open session. Outside business hours they get the out-of-hours message.
+    mutating func tellIfClosed(_ session: inout Session) {
+        guard level >= .fourth, openTimes(of: session.project)?.isOpen(at: now.time) == false,
+            let book = records.books[session.project], !book.outOfHours.isEmpty
+        else { return }
+        let text = waitingText(of: book, for: &session)
+        if !text.isEmpty { say(automatic(text, for: session), from: 0, in: &session) }
+    }
+
+    /// What is said to who has to wait; may be empty. From level 4 on, a customer gets the
+    /// out-of-hours message once per closed period.
+    private func waitingText(of book: DeskBook, for session: inout Session) -> Text {
+        let opens = openTimes(of: session.project)?.opens(after: now.time)
+        guard opens != nil, !book.outOfHours.isEmpty else { return book.nobodyAvailable }
+        guard level >= .fourth else { return book.outOfHours }
+        let period = rooms[roomSlots[session.project]!].businessTime(at: now.time)
+        defer { session.toldClosedAt = period }
+        return session.toldClosedAt == period ? "" : book.outOfHours
     }
 
     /// Queues parts of texts, of which an entry has `partsPerReply` at most; `number` were queued

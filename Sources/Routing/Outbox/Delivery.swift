@@ -17,6 +17,7 @@ extension RoutingState {
         if let file { message.act = .sendFile(file) }
         keep(message)
         record(message.historyWhat, in: &session)
+        if agent != .automatic { session.answer?.messages &+= 1 }
     }
 
     /// A new leader's office: what an older one was sending is in doubt. What it was changing or
@@ -110,6 +111,7 @@ extension RoutingState {
         message.state = .queued
         message.notBefore = nil
         keep(message)
+        noteResending(message, by: agent)
         return .done(id: id.rawValue)
     }
 
@@ -141,6 +143,9 @@ extension RoutingState {
     /// A message reached a state that the history shows.
     mutating func settle(_ id: OutboxID, _ state: DeliveryState, _ sent: SentFile? = nil) {
         var message = outgoing[id]!
+        if level >= .fourth, let change = ReplyChange(message, becoming: state) {
+            draft.replyChanges.append(change)
+        }
         message.state = state
         message.sentFile = sent
         switch state {

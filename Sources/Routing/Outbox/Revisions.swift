@@ -157,6 +157,7 @@ extension RoutingState {
         let change = HistoryItem.What.rewritten(
             by: message.agent, of: message.ordinal, text: text, entities: entities)
         record(change, in: &session)
+        showReply((message.ordinal, message.at), as: text, in: &session)
         store(session)
     }
 

@@ -68,6 +68,7 @@ extension RoutingState {
             rooms[slot].seat(desks: desks, slots: deskSlots)
             schedulePatience(slot)
             scheduleRest(slot)
+            scheduleTarget(slot)
             scheduleOpening(slot)
             expiries.set(.gone(rooms[slot].project.id), rooms[slot].gone?.next)
             for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
@@ -134,7 +135,8 @@ extension RoutingState {
         guard unplaced.isOpen, let session = sessions[unplaced.id] else {
             return listCompleted(unplaced.id, lastOwner: unplaced.lastOwner, in: slot)
         }
-        if session.isAlerted { rooms[slot].alerted.insert(session.id) }
+        if session.needsManager { rooms[slot].alerted.insert(session.id) }
+        rooms[slot].unanswered.update(session)
         if session.isUntold { untold.insert(session.id) }
         if let resting = session.restingPlace { rooms[slot].resting.insert(resting) }
         guard session.state == .assigned else {

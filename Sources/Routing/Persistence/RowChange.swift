@@ -106,4 +106,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case twoFactor = 125
     /// The latest rotation of the cluster key: (0).
     case keyRotation = 128
+    /// The time in which a project was open: (project).
+    case businessClock = 136
 }

@@ -120,6 +120,11 @@ extension RowTable {
                 try reader.expectEnd()
                 state.rooms[slot].openTimes = times
             }
+        case .businessClock:
+            .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                let slot = try state.slot(ofOwner: ProjectID(row.major))
+                state.rooms[slot].clock = try BusinessClock(alone: row.value)
+            }
         case .note: .onDisk(.majorAndMinor, customerData: true)
         case .deskBook:
             .loaded(.major, journal: .redact(JournalBase.deskBook), customerData: false) {

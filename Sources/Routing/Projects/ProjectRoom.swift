@@ -39,13 +39,17 @@ struct ProjectRoom: Equatable, Sendable {
     var resting = OrderedSet<QueuePlace>()
     /// The hours in UTC; nil while they are not resolved.
     var openTimes: OpenTimes?
+    /// The time in which the project was open.
+    var clock = BusinessClock()
+    /// Open sessions whose customers wait for an answer.
+    var unanswered = UnansweredSessions()
     /// Customers whom the desk has barred.
     var barred = OrderedSet<TelegramID>()
     /// Agents who went while they had sessions.
     var gone: GoneWatch?
     /// Every session.
     var sessions = OrderedSet<SessionID>()
-    /// Open sessions that got no first reply, of which a manager is told.
+    /// Open sessions that got no first reply or missed the reply target; managers see them.
     var alerted = OrderedSet<SessionID>()
     /// Every completed session.
     var completed = OrderedSet<SessionID>()

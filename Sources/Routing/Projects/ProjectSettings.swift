@@ -116,6 +116,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var reopenMilliseconds: Int64 = 86_400_000
     /// What happens by itself.
     public var timers = Timers()
+    /// The business time within which a customer should get each answer; nil: no target.
+    public var replyTargetMilliseconds: Int64?
     /// When it is open; nil: always.
     public var hours: Hours?
     /// How many messages of one customer are taken in a minute; 0 is no limit.
@@ -139,7 +141,7 @@ extension ProjectSettings {
     /// The settings in the order shown. The project's name and the bot's name and secrets have
     /// their own checks and are not listed. A new setting is a property above and an entry such as
     ///
-    ///     SettingField("maxTags", .count(\.maxTags, max: 80), number: 2, since: .fourth)
+    ///     SettingField("maxTags", .count(\.maxTags, max: 80), number: 99, since: .fourth)
     ///
     /// Its encoding, range check, feature level, journal entry, audit entry, API field, export and
     /// import follow from that. Number 1 is `botID`.
@@ -177,6 +179,9 @@ extension ProjectSettings {
         SettingField(
             "autoCompleteSeconds", .timeout(\.timers.completeMilliseconds, max: year, never: 0),
             fixedSince: .second),
+        SettingField(
+            "replyTargetSeconds", .timeout(\.replyTargetMilliseconds, max: 604_800, never: 0),
+            number: 2, since: .fourth),
         SettingField(
             "messagesPerMinute", .count(\.messagesPerMinute, max: FieldLimits.messagesPerMinute),
             fixedSince: .second),

@@ -34,6 +34,11 @@ extension RoutingState {
             return .refused(.alreadyExists)
         }
         let wasHeld = heldUntil(slot, at: now.time) != nil
+        let startsTarget =
+            before.replyTargetMilliseconds == nil && settings.replyTargetMilliseconds != nil
+        if startsTarget || before.hours != settings.hours {
+            storeBusinessTime(slot, startsTarget: startsTarget)
+        }
         rooms[slot].project.settings = settings
         noteIntakeChange(slot, from: before)
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
@@ -47,6 +52,7 @@ extension RoutingState {
         if before.timers.goneMilliseconds == nil { beginGone(slot) }
         schedulePatience(slot)
         scheduleRest(slot)
+        scheduleTarget(slot)
         return .done(id: id.rawValue)
     }
 

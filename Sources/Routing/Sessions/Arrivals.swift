@@ -76,6 +76,7 @@ extension RoutingState {
             }
             take(arrival, opening: .none, nil, into: &session)
             if session.state == .assigned { wrote(&session, in: slot) }
+            tellIfClosed(&session)
         case .completed:
             guard mayReopen(session, arrival.touch, in: slot) else {
                 return open(arrival, chat, after: session, in: slot)
@@ -116,6 +117,7 @@ extension RoutingState {
             username: message.username, language: message.language, openedAt: now.time,
             place: now.time)
         session.flood = flood
+        session.toldClosedAt = previous?.toldClosedAt
         if level >= .second {
             session.earlier = previous?.touchesForNext
             session.previous = previous?.id
@@ -212,18 +214,13 @@ extension RoutingState {
         session.unreachable = nil
         resumeReply(&session, in: roomSlots[session.project]!)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
+        if session.isAnswered || opening == .reopened { beginWait(&session) }
         session.isAnswered = false
+        session.answer = nil
         session.unread &+= 1
-        // What an agent has to ask for in the conversation is not shown in the list either.
-        let isWithheld = verdict?.action == .confirm
-        session.last = Session.Preview(
-            of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
-            at: now.time, from: .customer, level: level)
-        session.topic = 0
-        if let context = message.extras.context {
-            session.topic = context.topic
-            session.last?.isForwarded = context.forwardedFrom != nil
-        }
+        session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
+        if level >= .fourth { session.lastKey = message.messageID }
+        session.topic = message.extras.context?.topic ?? 0
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }
@@ -250,6 +247,9 @@ extension RoutingState {
         edited.fileID = message.fileID
         edited.extras = message.extras
         let writtenAt = message.extras.context?.writtenAt
+        if level >= .fourth, message.isCorrection {
+            return correct(message, edited, verdict, in: slot)
+        }
         guard case .location = message.extras.enclosure else {
             return note(.edited(edited), verdict, message.user, writtenAt: writtenAt, in: slot)
         }
@@ -268,6 +268,30 @@ extension RoutingState {
             messageID: message.messageID, ordinal: session.historyCount)
         record(.edited(edited), in: &session)
         if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        store(session)
+        return .done(id: id.rawValue)
+    }
+
+    /// A customer's edit of a text or file, which an agent must see.
+    private mutating func correct(
+        _ message: InboundMessage, _ edited: HistoryItem.Edited, _ verdict: Verdict?, in slot: Int
+    ) -> Outcome {
+        let chat = Chat(project: rooms[slot].project.id, user: message.user)
+        guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
+        let writtenAt = message.extras.context?.writtenAt
+        let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
+        // An edit beyond the flood limit still ends the answer: the journal cannot repeat the limit.
+        guard isKept || session.isAnswered || session.answer != nil else {
+            return .done(id: id.rawValue)
+        }
+        if isKept {
+            record(.edited(edited), in: &session)
+            if let verdict { record(.moderated(by: nil, verdict), in: &session) }
+        }
+        if !rooms[slot].barred.contains(chat.user) {
+            noteEdit(of: &session, in: slot)
+            if isKept { showEdit(message, verdict, in: &session) }
+        }
         store(session)
         return .done(id: id.rawValue)
     }

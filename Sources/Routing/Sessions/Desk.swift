@@ -39,7 +39,7 @@ extension RoutingState {
         {
             claim(&session, by: agent)
         }
-        answer(&session, text, kind: file?.kind.word ?? "text")
+        answer(&session, by: agent, text, kind: file?.kind.word ?? "text")
         for (number, part) in parts.enumerated() {
             queue(
                 part.text, part.entities, file: file, number: Int64(number), by: agent,
@@ -89,8 +89,18 @@ extension RoutingState {
     }
 
     /// The customer has an answer.
-    private mutating func answer(_ session: inout Session, _ text: Text, kind: Text) {
+    private mutating func answer(_ session: inout Session, by agent: AgentID, _ text: Text, kind: Text) {
         let slot = roomSlots[session.project]!
+        endWait(&session, by: agent, writtenAt: now.time)
+        markAnswered(&session, in: slot)
+        session.last = Session.Preview(
+            of: text, kind: kind, at: now.time, from: .agent, level: level)
+        if level >= .fourth { session.lastKey = session.historyCount }
+        rest(session, in: slot)
+    }
+
+    /// Stops the timers of an unanswered session. The caller starts the auto-complete timer.
+    mutating func markAnswered(_ session: inout Session, in slot: Int) {
         unwatch(&session)
         forgetUntold(&session)
         wake(session, in: slot)
@@ -98,9 +108,6 @@ extension RoutingState {
         session.forgetNeglect(byHand: session.isByHand)
         session.isAnswered = true
         session.unread = 0
-        session.last = Session.Preview(
-            of: text, kind: kind, at: now.time, from: .agent, level: level)
-        rest(session, in: slot)
     }
 
     /// Puts a session back into the queue at its old place; its giver is excluded.

@@ -76,12 +76,13 @@ extension Session {
 
     /// The fields of level 4. The block ends the row, and is omitted if all have their defaults.
     private static let extras = ExtraFields<Session>([
-        .init(1, \.wait)
+        .init(1, \.lastKey), .init(2, \.answer), .init(3, \.laterWaitStart),
+        .init(4, \.targetTimer), .init(5, \.editedAt), .init(6, \.toldClosedAt)
     ])
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        try Session.extras.decode(into: &self, from: &reader)
+        try Session.extras.decode(intoDefaults: &self, from: &reader)
         guard !Session.extras.areDefault(in: self) else {
             throw WireError(.badValue("session"), offset: start)
         }

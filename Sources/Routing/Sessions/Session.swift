@@ -130,8 +130,20 @@ public struct Session: Hashable, Sendable {
     var restsFrom: LogTime?
     /// The topic of the private chat in which the customer wrote last; 0 outside topics.
     public internal(set) var topic: Int64 = 0
-    /// The customer's latest wait for an answer (level 4).
-    var wait: LogTime?
+    /// Identifies the message in `last`: Telegram's number for a customer's, the history ordinal
+    /// for an agent's. This and the following fields exist from level 4 on.
+    var lastKey: Int64?
+    /// The answer to the latest wait; nil once the customer writes again.
+    var answer: StandingAnswer?
+    /// The start of the latest wait, if the session kept an earlier `place` in the queue.
+    var laterWaitStart: LogTime?
+    /// The reply target of the latest wait.
+    var targetTimer: TargetTimer?
+    /// When the customer last edited a message; nil once that is answered.
+    public internal(set) var editedAt: LogTime?
+    /// The business clock's reading when the customer last got the out-of-hours message. The clock
+    /// stands while the project is closed, so its reading identifies the closed period.
+    var toldClosedAt: Int64?
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

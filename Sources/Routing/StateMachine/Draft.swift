@@ -21,6 +21,8 @@ struct Draft: Sendable {
     var links: [Int] = []
     var connections = Touched<Connection.Key>()
     var messages: [OutboxID] = []
+    /// Replies whose sessions are updated after the command.
+    var replyChanges: [ReplyChange] = []
     var waits: [ProjectID] = []
     var scalars: [Scalar] = []
     /// Hooks whose rows change, and those for which something waits since.

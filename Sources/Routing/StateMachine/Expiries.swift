@@ -52,6 +52,7 @@ extension RoutingState {
         case .firstReply(let key): endReply(key)
         case .gone(let project): endGone(project)
         case .rest(let project): endRest(project)
+        case .replyTarget(let project): endTarget(project)
         }
     }
 }

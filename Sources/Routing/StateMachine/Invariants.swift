@@ -88,8 +88,13 @@ extension RoutingState {
             let watch = watches.first { $0.project == session.project }!
             precondition(watch.dues.contains(.init(reading: reading, session: session.id)))
         }
-        let isAlerted = session.isAlerted && session.state != .completed
-        precondition(rooms[slot].alerted.contains(session.id) == isAlerted)
+        precondition(rooms[slot].alerted.contains(session.id) == session.needsManager)
+        precondition(rooms[slot].unanswered[session.id] == UnansweredSessions.Entry(session))
+        precondition(session.isAnswered || (session.answer?.messages ?? 0) == 0)
+        if case .running = session.targetTimer { precondition(session.targetStart != nil) }
+        if let deadline = replyDeadline(of: session) {
+            precondition(expiries[.replyTarget(session.project)]! <= deadline)
+        }
         precondition(
             (session.queuedAt == nil && !session.isReturning) || session.state == .unassigned)
         precondition(!session.isReplyPaused || (session.owner != nil && session.replyDue == nil))
@@ -114,6 +119,10 @@ extension RoutingState {
         if let cursor = room.cursor {
             precondition(room.project.members.contains { $0.agent == cursor })
         }
+        let unanswered = room.unanswered
+        precondition(unanswered.count == unanswered.byOwner.values.reduce(0) { $0 + $1.count })
+        precondition(
+            unanswered.count == unanswered.assigned.count + (unanswered.byOwner[nil]?.count ?? 0))
         for place in room.resting.ascending() {
             precondition(sessions[place.session]!.restingPlace == place)
         }

@@ -99,6 +99,7 @@ public struct RoutingState: Sendable {
         if !draft.overdue.isEmpty { moveOverdue() }
         let outcome = performAudited(command)
         if !cleanups.isEmpty { cleanUp() }
+        if !draft.replyChanges.isEmpty { followReplies() }
         settle(&budget)
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
@@ -284,6 +285,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case firstReply(ReplyWatch.Key)
     case gone(ProjectID)
     case rest(ProjectID)
+    case replyTarget(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

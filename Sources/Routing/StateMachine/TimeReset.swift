@@ -44,6 +44,13 @@ extension RoutingState {
             session.assignedAt = capped(before.assignedAt)
             session.queuedAt = capped(before.queuedAt)
             session.restsFrom = capped(before.restsFrom)
+            session.laterWaitStart = capped(before.laterWaitStart)
+            session.editedAt = capped(before.editedAt)
+            if let answer = before.answer { session.answer?.at = min(answer.at, now.time) }
+            if case .running(let start) = before.targetTimer {
+                let reading = rooms[roomSlots[session.project]!].businessTime(at: now.time)
+                session.targetTimer = .running(start: min(start, reading))
+            }
             if let last = before.last { session.last?.at = min(last.at, now.time) }
             session.exclusions = before.exclusions.map {
                 Session.Exclusion(agent: $0.agent, until: min($0.until, latestExclusion))
@@ -58,6 +65,7 @@ extension RoutingState {
                 expiries.set(.exclusion(id), session.exclusions.first?.until)
             }
             sessions.put(session)
+            rooms[slot].unanswered.update(session)
             // Not `store`, whose search for duplicates would take quadratic time.
             draft.sessions.append(id)
         }
@@ -116,7 +124,9 @@ extension RoutingState {
                 as: interval.encoded())
         }
         // The business hours were resolved for the wrong dates. The leader resolves them again.
+        if rooms[slot].clock.at > now.time { storeBusinessTime(slot) }
         forgetHours(slot, wasHeld: true)
+        scheduleTarget(slot)
         for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
         schedulePatience(slot)
         noteDrain(slot)

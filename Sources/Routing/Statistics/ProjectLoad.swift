@@ -12,6 +12,8 @@ public struct ProjectLoad: Sendable {
     public let waitingSince: LogTime?
     /// Open sessions that have an agent.
     public let assignedSessions: Int
+    /// Customers who wait for an answer, in the queue or assigned.
+    public let unanswered: UnansweredLoad
     /// Members who may reply and are online.
     public let agentsOnline: Int
     /// False outside business hours.
@@ -50,6 +52,7 @@ extension RoutingState {
                 project: id, bot: room.project.settings.botUsername,
                 waitingSessions: room.queue.count, waitingSince: room.queue.head?.since,
                 assignedSessions: room.sessions.count - room.completed.count - room.queue.count,
+                unanswered: unanswered(in: id),
                 agentsOnline: online, isOpen: room.openTimes?.isOpen(at: time) ?? true,
                 outboxMessages: outbox?.count ?? 0, outboxSince: outbox?.oldest.at,
                 failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil)

@@ -173,7 +173,9 @@ extension RoutingState {
 
     private mutating func keep(_ times: OpenTimes?, in slot: Int) {
         guard rooms[slot].openTimes != times else { return }
+        storeBusinessTime(slot)
         rooms[slot].openTimes = times
+        scheduleTarget(slot)
         draft.openTimes.note(slot)
         scheduleOpening(slot)
         noteDrain(slot)

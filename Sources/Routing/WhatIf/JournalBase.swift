@@ -95,7 +95,7 @@ extension Session {
         // When it was says since when an answered session rests.
         session.last?.text = ""
         session.last?.isForwarded = false
-        session.topic = 0
+        (session.topic, session.lastKey) = (0, nil)
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session

@@ -153,6 +153,7 @@ struct RandomWorld {
         settings.hiddenGraceMilliseconds = dice.pick([nil, 0, 20_000, 60_000])
         if isNewest {
             settings.timers = randomTimers()
+            settings.replyTargetMilliseconds = [nil, 8000, 50_000][Int(world.index % 3)]
             if dice.once(in: 4) { settings.hours = Self.hours }
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }
         }

@@ -71,7 +71,7 @@ import Wire
     }
 
     @Test func `events have words both ways`() {
-        let words = ["session.assigned", "session.completed", "link.clicked"]
+        let words = ["session.assigned", "session.completed", "link.clicked", "session.overdue"]
         #expect(HookEvents.all.words == words && HookEvents(words: words) == .all)
         #expect(HookEvents(words: ["link.clicked"]) == .clicked)
         #expect(HookEvents(words: ["session.assigned", "ping"]) == nil)
