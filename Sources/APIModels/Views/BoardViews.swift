@@ -48,7 +48,7 @@ extension RoutingState {
                 agent: summary(id, presence: presence(of: id, in: project.id, at: time)),
                 reasons: candidate.reasonViews, openSessions: openCount(of: id, in: project.id),
                 load: load, limit: limit, place: places[id], unanswered: own.count,
- unansweredSince: own.since?.text)
+                unansweredSince: own.since?.text)
         }
         let listed =
             agent.map { openSessions(of: $0, in: project.id, limit: limit) }

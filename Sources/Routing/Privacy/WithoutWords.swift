@@ -32,7 +32,8 @@ extension HistoryItem.What {
         case .moderated(let agent, let verdict):
             .moderated(
                 by: agent, Verdict(verdict.action, version: verdict.version, rule: ""))
-        case .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted, .replyTarget, .tookOver,
+        case .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted, .replyTarget,
+            .tookOver,
             .handedOver, .barred, .flooded, .autoCompleted, .completed, .reopened, .blocked,
             .unreachable, .noted:
             self

@@ -89,7 +89,9 @@ extension RoutingState {
     }
 
     /// The customer has an answer.
-    private mutating func answer(_ session: inout Session, by agent: AgentID, _ text: Text, kind: Text) {
+    private mutating func answer(
+        _ session: inout Session, by agent: AgentID, _ text: Text, kind: Text
+    ) {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)

@@ -61,7 +61,8 @@ public struct SessionFacts: Sendable {
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
         case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }
-        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded, .blocked,
+        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded,
+            .blocked,
             .noted, .remarked, .tagged, .moderated:
             return
         }

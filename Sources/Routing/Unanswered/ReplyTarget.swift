@@ -113,7 +113,8 @@ extension RoutingState {
             return
         }
         session.targetTimer =
-            session.targetStart == nil ? .paused(elapsed: elapsed) : .running(start: reading - elapsed)
+            session.targetStart == nil
+            ? .paused(elapsed: elapsed) : .running(start: reading - elapsed)
     }
 
     /// The business time that a wait has used; nil if its timer has not started or has run out.

@@ -138,7 +138,8 @@ extension RoutingState {
     /// Gives the preview a customer's edited message, if it shows that message or a reply.
     func showEdit(_ message: InboundMessage, _ verdict: Verdict?, in session: inout Session) {
         let last = session.last
-        let isShown = last?.from == .customer && (session.lastKey ?? message.messageID) == message.messageID
+        let isShown =
+            last?.from == .customer && (session.lastKey ?? message.messageID) == message.messageID
         guard isShown || last?.from != .customer else { return }
         session.last = Session.Preview(
             of: message, verdict, at: isShown ? last!.at : now.time, level: level)
@@ -158,7 +159,8 @@ extension RoutingState {
     ) {
         if !session.isAnswered {
             let slot = roomSlots[session.project]!
-            endWait(&session, by: agent, writtenAt: min(message.at, session.answer?.at ?? message.at))
+            endWait(
+                &session, by: agent, writtenAt: min(message.at, session.answer?.at ?? message.at))
             markAnswered(&session, in: slot)
             session.restsFrom = now.time
             rest(session, in: slot)

@@ -58,13 +58,17 @@ struct UnansweredSessions: Equatable, Sendable {
             if old.owner != nil { assigned.remove(old.place) }
             byOwner[old.owner]!.remove(old.place)
             if byOwner[old.owner]!.isEmpty { byOwner[old.owner] = nil }
-            if let start = old.targetStart { running.remove(.init(start: start, session: session.id)) }
+            if let start = old.targetStart {
+                running.remove(.init(start: start, session: session.id))
+            }
         }
         entries[session.id] = new
         if let new {
             if new.owner != nil { assigned.insert(new.place) }
             byOwner[new.owner, default: OrderedSet()].insert(new.place)
-            if let start = new.targetStart { running.insert(.init(start: start, session: session.id)) }
+            if let start = new.targetStart {
+                running.insert(.init(start: start, session: session.id))
+            }
         }
         return true
     }

@@ -198,7 +198,8 @@ extension InboundUpdate {
             case .blocked: content
             // A correction makes an answered session unanswered.
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
-                .edit(InboundMessage(user: message.user, name: "", messageID: 0, kind: "", text: ""))
+                .edit(
+                    InboundMessage(user: message.user, name: "", messageID: 0, kind: "", text: ""))
             // They join a history, which no decision looks at, and count apart from messages.
             case .edit, .callback, .unsupported: .unsupported(kind: "")
             }

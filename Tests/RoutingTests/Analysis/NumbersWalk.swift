@@ -54,7 +54,8 @@ struct NumbersWalk: Sendable {
         case .barred(_, true): end(at, &numbers)
         case .blocked(true): if owning == nil { end(at, &numbers) }
         case .unreachable(let why): if why.isFinal, owning == nil { end(at, &numbers) }
-        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded, .blocked,
+        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded,
+            .blocked,
             .noted, .remarked, .tagged, .moderated:
             return
         }

@@ -38,7 +38,9 @@ import Wire
         session.exclusions = [Session.Exclusion(agent: AgentID(14), until: time(8_000))]
         session.last?.isForwarded = true
         session.topic = 17
-        (session.lastKey, session.toldClosedAt, session.targetTimer) = (18, 19, .paused(elapsed: 20))
+        (session.lastKey, session.toldClosedAt, session.targetTimer) = (
+            18, 19, .paused(elapsed: 20)
+        )
         (session.laterWaitStart, session.editedAt) = (time(9_000), time(10_000))
         session.answer = StandingAnswer(at: time(11_000), messages: 21, unread: 22)
         session.prefer = MemberRule(tags: ["billing"])

@@ -64,7 +64,8 @@ extension HistoryItem.What {
                 message.text.joined(message.file?.attachment.name ?? "")
             )
         // No words of people are in these; of a private note the history has none.
-        case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted, .replyTarget,
+        case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted,
+            .replyTarget,
             .autoCompleted, .tookOver, .handedOver, .barred, .flooded, .completed, .reopened,
             .blocked, .unreachable, .noted, .tagged, .moderated:
             nil

@@ -56,7 +56,8 @@ extension AssignmentRecord {
             (previous, actor) = (from, by)
         case .handedOver(let from, _): (cause, previous) = (.leaving, from)
         case .gaveBack(let from), .requeued(let from), .rerouted(let from, _): previous = from
-        case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget,
+        case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted,
+            .replyTarget,
             .barred, .flooded, .autoCompleted, .completed, .blocked, .unreachable, .noted,
             .remarked, .tagged, .moderated:
             break
