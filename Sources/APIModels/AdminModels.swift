@@ -124,7 +124,7 @@ extension API {
             name = try fields.decodeIfPresent(String.self, forKey: "name")
             botUsername = try fields.decodeIfPresent(String.self, forKey: "botUsername")
             token = try fields.decodeIfPresent(String.self, forKey: "token").map {
-                BotToken.extract(from: Text($0.unpadded))?.string ?? $0
+                BotToken.extract(from: Text($0.plain))?.string ?? $0
             }
             webhookSecret = try fields.decodeIfPresent(String.self, forKey: "webhookSecret")?
                 .unpadded

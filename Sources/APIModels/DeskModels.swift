@@ -91,6 +91,7 @@ extension API {
                     reply throws(Problem) in
                     let name = try checked(
                         reply.name, "cannedReplies.name", 1...DeskBook.Limits.name)
+                    try TelegramText.checkVisible(Text(reply.text), field: "cannedReplies.text")
                     return CannedReply(name: name, text: Text(reply.text))
                 }
                 let names = book.canned.map(\.name)
@@ -100,17 +101,17 @@ extension API {
                         field: "cannedReplies[\(place)].name")
                 }
             }
-            let texts = 0...DeskBook.Limits.text
-            if welcome != nil { book.welcome = try checked(welcome, "welcome", texts) }
-            if privacyNotice != nil {
-                book.privacyNotice = try checked(privacyNotice, "privacyNotice", texts)
+            func message(_ typed: String?, _ field: String) throws(Problem) -> Text? {
+                guard typed != nil else { return nil }
+                let text = try checked(typed, field, 0...DeskBook.Limits.text)
+                try TelegramText.checkVisible(text, field: field)
+                return text
             }
-            if nobodyAvailable != nil {
-                book.nobodyAvailable = try checked(nobodyAvailable, "nobodyAvailable", texts)
-            }
-            if outOfHours != nil {
-                book.outOfHours = try checked(outOfHours, "outOfHours", texts)
-            }
+            book.welcome = try message(welcome, "welcome") ?? book.welcome
+            book.privacyNotice = try message(privacyNotice, "privacyNotice") ?? book.privacyNotice
+            book.nobodyAvailable =
+                try message(nobodyAvailable, "nobodyAvailable") ?? book.nobodyAvailable
+            book.outOfHours = try message(outOfHours, "outOfHours") ?? book.outOfHours
         }
     }
 }

@@ -1,3 +1,4 @@
+import Base
 import Routing
 import Wire
 
@@ -95,7 +96,7 @@ extension API.Entity {
 
 extension API.Entity {
     /// The entity as it is sent.
-    package func checked() throws(Problem) -> TextEntity {
+    fileprivate func checked() throws(Problem) -> TextEntity {
         guard let kind = TextEntity.Kind(word: Text(type)) else {
             let kinds = TextEntity.Kind.allCases.filter { $0 != .url }.map(\.word.string)
             throw .invalidField(
@@ -106,14 +107,36 @@ extension API.Entity {
                 "The fields entities.offset and entities.length are out of bounds.", .range,
                 field: offset < 0 || offset > UInt32.max ? "entities.offset" : "entities.length")
         }
-        let value = kind == .textLink ? url : kind == .pre ? language : nil
+        let value = kind == .textLink ? url?.unpadded : kind == .pre ? language : nil
         guard value?.utf8.count ?? 0 <= TextEntity.maxValueBytes else {
             throw .invalid(
                 "The fields entities.url and entities.language must be at most "
                     + "\(TextEntity.maxValueBytes) bytes long.", .length,
                 field: kind == .pre ? "entities.language" : "entities.url")
         }
+        if kind == .textLink, let objection = TelegramText.objection(toLink: value ?? "") {
+            throw .invalid(
+                "Telegram does not accept the link \"\(value ?? "")\": it \(objection).", .format,
+                field: "entities.url", hint: "Correct the address, or send it as plain text.")
+        }
         return TextEntity(kind, offset, length, value: Text(value ?? ""))
+    }
+}
+
+extension API {
+    /// The entities of a text or caption, as Telegram accepts them.
+    package static func checkedEntities(
+        _ entities: [Entity], in text: Text
+    ) throws(Problem) -> [TextEntity] {
+        guard entities.count <= TextEntity.limit else {
+            throw .invalid(
+                "A message can have at most \(TextEntity.limit) entities.", .count,
+                field: "entities")
+        }
+        let checked = try checkEach(of: entities, "entities") { entity throws(Problem) in
+            try entity.checked()
+        }
+        return TelegramText.aligned(checked, in: text)
     }
 }
 
@@ -127,15 +150,7 @@ extension API.Reply {
             throw .invalidField(
                 "text", .length, "must be 1 to \(API.Reply.maxTextBytes) bytes long.")
         }
-        guard entities?.count ?? 0 <= TextEntity.limit else {
-            throw .invalid(
-                "A message can have at most \(TextEntity.limit) entities.", .count,
-                field: "entities")
-        }
-        let checked = try API.checkEach(of: entities ?? [], "entities") { entity throws(Problem) in
-            try entity.checked()
-        }
-        return (Text(text), checked)
+        return (Text(text), try API.checkedEntities(entities ?? [], in: Text(text)))
     }
 }
 

@@ -59,7 +59,7 @@ public struct AdminCommand {
     var limit: Int {
         get throws {
             guard let text = arguments.options["limit"] else { return .max }
-            guard let number = Int(text), number > 0 else {
+            guard let number = Int(typed: text), number > 0 else {
                 throw Arguments.Problem(description: "--limit must be a positive integer")
             }
             return number
@@ -87,6 +87,7 @@ public struct AdminCommand {
                 found.append(item)
             }
         }
+        if found.isEmpty, let id = typedID(word) { found = items.filter { $0["id"]?.string == id } }
         guard let thing = found.first else {
             throw AdminFailure(
                 "\(word) was not found in \(path), or you do not have permission to view it"
@@ -103,6 +104,11 @@ public struct AdminCommand {
     /// Whether a word is digits alone.
     static func isID(_ word: String) -> Bool {
         !word.isEmpty && word.utf8.allSatisfy { (0x30...0x39).contains($0) }
+    }
+
+    /// An ID in the digits of any script, possibly with "#" or punctuation around it.
+    static func typedID(_ word: String) -> String? {
+        isID(word) ? word : UInt64(typed: word).map { "\($0)" }
     }
 
     /// The id of a thing that was found.

@@ -33,7 +33,10 @@ enum AdminFields {
                 continue
             }
             do {
-                members.append(.init(Text(String(name)), try JSONValue.parse(text)))
+                // Only a number is normalised: strings in JSON stay as they are.
+                let plain = Text(text).string.plain
+                let json = Double(plain) == nil ? text : Array(plain.utf8)
+                members.append(.init(Text(String(name)), try JSONValue.parse(json)))
             } catch {
                 throw Arguments.Problem(
                     description: "\(word): the value after := is not valid JSON")

@@ -97,7 +97,7 @@ public struct AdminSettings: Sendable {
     private static func token(
         _ text: String, from source: String
     ) throws(Arguments.Problem) -> Identity {
-        var token = text.unpadded
+        var token = text.bare
         if token.lowercased().hasPrefix("bearer ") { token = token.dropFirst(7).unpadded }
         guard token.utf8.allSatisfy({ (0x21...0x7e).contains($0) }) else {
             throw Arguments.Problem(

@@ -28,7 +28,7 @@ package struct ServiceURL: Hashable, Sendable {
     /// A typed URL without surrounding whitespace, default port and trailing slash, and with scheme
     /// and host in lower case; nil if it is not a base URL.
     package static func normalized(_ typed: String) -> String? {
-        guard var url = ServiceURL(typed.unpadded) else { return nil }
+        guard var url = ServiceURL(typed.unquoted) else { return nil }
         if url.host.contains(":") {
             guard let address = SocketAddress(ip: url.host, port: url.port) else { return nil }
             url.host = address.ip

@@ -110,6 +110,7 @@ public struct BotFailure: Hashable, Sendable {
             if description.contains("chat not found") { return .chatNotFound }
             if description.contains("is too long") { return .messageTooLong }
             if description.contains("text is empty") { return .messageEmpty }
+            if description.contains("text must be non-empty") { return .messageEmpty }
             return .badRequest
         }
     }

@@ -93,7 +93,7 @@ extension Program {
     }
 
     private static func number(_ word: String) throws -> UInt64 {
-        guard let number = UInt64(word), number > 0 else {
+        guard let number = UInt64(typed: word), number > 0 else {
             throw Arguments.Problem(description: "\(word) is not a positive integer")
         }
         return number

@@ -39,7 +39,7 @@ extension Program {
             arguments.flags.union(options.keys).isSubset(of: names)
         }
         let directory = try SetupDirectory(options["directory"])
-        guard let days = Int(options["days"] ?? "\(ClusterAuthority.nodeDays)"),
+        guard let days = Int(typed: options["days"] ?? "\(ClusterAuthority.nodeDays)"),
             (1...ClusterAuthority.authorityDays).contains(days)
         else {
             throw Arguments.Problem(
@@ -69,7 +69,7 @@ extension Program {
     }
 
     private static func nodeID(_ word: String) throws -> Int {
-        guard let id = UInt16(word), id > 0 else {
+        guard let id = UInt16(typed: word), id > 0 else {
             throw Arguments.Problem(description: "\(word) is not a node ID from 1 to 65535")
         }
         return Int(id)

@@ -21,6 +21,10 @@ struct Options {
     var localDirectory: String?
     /// The directory's path in `getFile` results, as if the server ran in a container.
     var reportedDirectory: String?
+    /// Self-hosted without local mode: `getFile` writes the file here and returns a relative path.
+    var workingDirectory: String?
+    /// Only Telegram's own server does.
+    var servesFiles: Bool { localDirectory == nil && workingDirectory == nil }
     /// How long one of Telegram's seconds takes: retries, timeouts and lifetimes are multiplied.
     var timeScale = 1.0
     /// Messages to one chat.
@@ -43,6 +47,7 @@ struct Options {
           --webhook-ca FILE         PEM CA certificate to trust when calling webhooks
           --bot TOKEN:USERNAME      create this bot at startup; can be repeated
           --allow-http-webhooks     accept plain HTTP webhook URLs and any port
+          --dir DIR                 getFile stores files in DIR/TOKEN and returns relative paths
           --local DIR               local mode: getFile stores files in DIR and returns their paths
           --local-as DIR            report those paths under DIR, like a server in a container
           --time-scale FACTOR       multiply webhook retry delays, timeouts and lifetimes
@@ -89,6 +94,7 @@ struct Options {
         case "--tls-cert": certificateFile = value
         case "--tls-key": keyFile = value
         case "--webhook-ca": webhookAuthorityFile = value
+        case "--dir": workingDirectory = try Self.directory(name, value)
         case "--local": localDirectory = try Self.directory(name, value)
         case "--local-as": reportedDirectory = try Self.directory(name, value)
         case "--bot": bots.append(try Self.bot(value))

@@ -44,13 +44,13 @@ extension AdminCommand {
         return (answers.last ?? .null).replacing("sessions", by: .array(sessions))
     }
 
-    /// Where a customer of a project is; the number goes into a path as it is.
+    /// Where a customer of a project is.
     private func customerPath(_ words: [String]) throws -> String {
-        guard AdminCommand.isID(words[2]) else {
+        guard let user = AdminCommand.typedID(words[2]) else {
             throw Arguments.Problem(
                 description: "\(words[2]) is not a Telegram user ID; use digits only")
         }
-        return "/api/v1/projects/\(try projectID(words[1]))/customers/\(words[2])"
+        return "/api/v1/projects/\(try projectID(words[1]))/customers/\(user)"
     }
 }
 

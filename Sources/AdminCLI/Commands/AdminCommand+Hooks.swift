@@ -61,12 +61,12 @@ extension AdminCommand {
 
     /// Hooks have no name but their id.
     private func hookID(_ word: String) throws -> String {
-        guard AdminCommand.isID(word) else {
+        guard let id = AdminCommand.typedID(word) else {
             throw Arguments.Problem(
                 description: "\(word) is not an outgoing webhook ID; `roundhouse hook list "
                     + "PROJECT` shows the IDs")
         }
-        return word
+        return id
     }
 
     /// Tells a secret, which no node shows again.

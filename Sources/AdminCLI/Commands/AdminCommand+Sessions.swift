@@ -36,12 +36,12 @@ extension AdminCommand {
         }
     }
 
-    /// Where a session is; its id goes into a path as it is.
+    /// Where a session is.
     func sessionPath(_ id: String) throws(Arguments.Problem) -> String {
-        guard AdminCommand.isID(id) else {
+        guard let number = AdminCommand.typedID(id) else {
             throw Arguments.Problem(description: "\(id) is not a session ID; use digits only")
         }
-        return "/api/v1/sessions/\(id)"
+        return "/api/v1/sessions/\(number)"
     }
 
     /// The projects whose sessions the caller sees; they need not manage them.

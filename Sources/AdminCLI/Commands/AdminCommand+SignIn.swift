@@ -53,8 +53,11 @@ extension AdminCommand {
                     .init("EXPIRES", "expiresAt"), .init("ADDRESS", "address"),
                     .init("CLIENT", "userAgent"),
                 ])
-        case ("end", 2) where AdminCommand.isID(words[1]):
-            try client.send(.delete, "\(path)/\(words[1])", [:])
+        case ("end", 2):
+            guard let id = AdminCommand.typedID(words[1]) else {
+                throw AdminCommand.wrong("sign-in")
+            }
+            try client.send(.delete, "\(path)/\(id)", [:])
             output.done("sign-in \(words[1]) ended")
         case ("end-others", 1):
             try client.send(.delete, path, [:])

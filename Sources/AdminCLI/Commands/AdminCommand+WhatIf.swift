@@ -37,7 +37,8 @@ extension AdminCommand {
     }
 
     /// A moment: RFC 3339, or a span before now such as `90m`, `24h` and `7d`.
-    static func moment(_ text: String, before now: Int64) throws(Arguments.Problem) -> String {
+    static func moment(_ typed: String, before now: Int64) throws(Arguments.Problem) -> String {
+        let text = typed.bare
         if let milliseconds = RFC3339.milliseconds(text) {
             return RFC3339.text(milliseconds: milliseconds)
         }

@@ -10,7 +10,7 @@ struct OperationsClient {
     let patience: Duration
 
     init(address: String, patience: Duration) throws(ConfigurationError) {
-        guard let target = HostPort(address.unpadded) else {
+        guard let target = HostPort(address.plain) else {
             throw ConfigurationError(
                 file: address, path: "",
                 detail: "is not a valid address; use HOST:PORT, such as 127.0.0.1:9080")

@@ -55,7 +55,7 @@ struct SettingsReader {
     private func setting(_ key: String) -> String { String("\(path).\(key)".dropFirst(2)) }
 
     private static func parseNumber(_ text: String) -> JSONValue {
-        Int64(text.unpadded).map(JSONValue.int) ?? .text(Text(text))
+        Int64(text.plain).map(JSONValue.int) ?? .text(Text(text))
     }
 
     private static func parseFlag(_ text: String) -> JSONValue {

@@ -5,7 +5,7 @@ package enum BotName {
     /// The username in `@name`, `t.me/name?start=x`, `name.t.me` or `tg://resolve?domain=name`.
     /// Other text is only trimmed; the caller validates the result.
     package static func extract(from pasted: String) -> String {
-        var rest = Substring(pasted.unpadded)
+        var rest = Substring(pasted.bare)
         func skip(_ prefix: String) -> Bool {
             guard rest.prefix(prefix.count).lowercased() == prefix else { return false }
             rest = rest.dropFirst(prefix.count)

@@ -1,6 +1,6 @@
 extension Unicode.Scalar {
     /// Whitespace, and the invisible marks that editors and messengers add to copied text.
-    var isPadding: Bool {
+    package var isPadding: Bool {
         switch value {
         case 0x200b, 0x200e, 0x200f, 0x202a...0x202e, 0x2060, 0x2066...0x2069, 0xfeff: true
         default: properties.isWhitespace

@@ -96,10 +96,15 @@ package final class BotFiles {
             switch BotFiles.told(result) {
             case .failure(let failure): completion(.failure(failure))
             case .success(let file):
-                if let local, file.isOnDisk {
-                    local.open(file.path, holding: ticket, completion: completion)
-                } else {
-                    download(file, for: request, holding: ticket, completion)
+                guard let local else {
+                    return download(file, for: request, holding: ticket, completion)
+                }
+                local.open(file.path, token: token, holding: ticket) { [self] opened in
+                    guard case .failure(let failure) = opened, !file.isOnDisk else {
+                        return completion(opened)
+                    }
+                    // Telegram's own server, or a web server in front, serves relative paths.
+                    download(file, for: request, holding: ticket, after: failure, completion)
                 }
             }
         }
@@ -111,9 +116,10 @@ package final class BotFiles {
             .reader(for: request, holding: ticket, isCached: true)
     }
 
+    /// `localFailure` is why the file could not be read from `telegram.filesDirectory`.
     private func download(
         _ file: BotFile, for request: Request, holding ticket: Quota.Ticket,
-        _ completion: Completion
+        after localFailure: Failure? = nil, _ completion: Completion
     ) {
         // Another request may have started the download during the lookup.
         if let source = cached(request, holding: ticket) { return completion(.success(source)) }
@@ -140,13 +146,19 @@ package final class BotFiles {
             case .success(let response) where response.status == 200:
                 download?.finish(.success(response.body))
             case .success(let response):
-                let status = "the download failed with HTTP status \(response.status)"
-                download?.finish(.failure(needsDirectory ?? .refused(status)))
+                var failure = Failure.refused(
+                    "the download failed with HTTP status \(response.status)")
+                if response.status == 404 { failure = localFailure ?? BotFiles.notServed }
+                download?.finish(.failure(needsDirectory ?? failure))
             case .failure(let failure): download?.finish(.failure(BotFiles.refused(failure)))
             }
         }
         completion(.success(source))
     }
+
+    private static let notServed = Failure.refused(
+        "the download failed with HTTP status 404; if the Bot API server is self-hosted, set "
+            + "telegram.filesDirectory")
 
     private static func told(
         _ result: Result<HTTPResponse, BotClient.Failure>

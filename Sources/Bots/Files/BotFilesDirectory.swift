@@ -1,7 +1,7 @@
 import Glibc
 
-/// The working directory of a Bot API server in `--local` mode. Opens only regular files inside
-/// it. The calls block, so they belong on a worker thread.
+/// The working directory of a self-hosted Bot API server. Opens only regular files inside it.
+/// The calls block, so they belong on a worker thread.
 ///
 /// The server's paths contain the bot's token, so no error quotes a path.
 struct BotFilesDirectory: Sendable {
@@ -39,10 +39,20 @@ struct BotFilesDirectory: Sendable {
         }
     }
 
+    /// Opens the file at a path that `getFile` returned. Without `--local`, the path is relative to
+    /// the bot's directory. That is named after the token, with "~" for ":" on file systems that
+    /// allow no colon.
+    func openFile(_ reported: [UInt8], token: [UInt8]) throws(BotFiles.Failure) -> File {
+        guard reported.first != UInt8(ascii: "/") else { return try openFile(reported) }
+        var bot = String(decoding: token, as: UTF8.self)
+        if access("\(path)/\(bot)", F_OK) != 0 { bot = String(bot.map { $0 == ":" ? "~" : $0 }) }
+        return try openFile(Array("\(serverPath ?? path)/\(bot)/".utf8) + reported)
+    }
+
     /// Opens the file at an absolute path that `getFile` returned. Each component is opened
     /// relative to its parent and without following links, so a concurrent rename cannot redirect
     /// the lookup.
-    func openFile(_ reported: [UInt8]) throws(BotFiles.Failure) -> File {
+    private func openFile(_ reported: [UInt8]) throws(BotFiles.Failure) -> File {
         guard let names = relativeNames(of: reported), let leaf = names.last else {
             throw .refused(
                 "the Bot API returned a path outside telegram.filesDirectory; if the server sees "

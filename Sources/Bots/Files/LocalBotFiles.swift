@@ -2,7 +2,7 @@ import HTTPService
 import Transport
 import Wire
 
-/// Reads the files of a Bot API server in `--local` mode. It has its own threads, so a slow network
+/// Reads the files of a self-hosted Bot API server. It has its own threads, so a slow network
 /// file system delays nothing else. Loop's thread only.
 final class LocalBotFiles {
     private static let threads = 2
@@ -18,11 +18,13 @@ final class LocalBotFiles {
             name: "bot-files", threads: Self.threads, queueLimit: BotFiles.Limits.files)
     }
 
-    /// Opens the file at an absolute path that `getFile` returned.
-    func open(_ path: Text, holding ticket: Quota.Ticket, completion: @escaping BotFiles.Completion)
-    {
+    /// Opens the file at a path that `getFile` returned.
+    func open(
+        _ path: Text, token: Text, holding ticket: Quota.Ticket,
+        completion: @escaping BotFiles.Completion
+    ) {
         run { [directory] () throws(BotFiles.Failure) in
-            try directory.openFile(path.utf8)
+            try directory.openFile(path.utf8, token: token.utf8)
         } completion: { [self] result in
             completion(result.map { Reader($0, files: self, ticket: ticket) })
         }

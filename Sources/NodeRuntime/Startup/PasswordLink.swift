@@ -1,5 +1,7 @@
 import APIModels
+import Base
 import Crypto
+import HTTP
 import Routing
 import Wire
 
@@ -27,7 +29,9 @@ package struct PasswordLink {
     /// The login of a first administrator whom no configuration names.
     package static let defaultLogin: Text = "admin"
     private static let macBytes = 16
-    private static let maxTokenBytes = 64
+    private static let maxPastedBytes = 2048
+    /// The characters that hold a token's kind, account and expiry. Every token is longer.
+    private static let headerCharacters = 28
 
     private let kind: Kind
     /// Nil if the cluster has no account yet and the link creates the first.
@@ -41,12 +45,22 @@ package struct PasswordLink {
         ends = now.adding(milliseconds: kind.milliseconds)
     }
 
-    /// The link of a token; nil if the token is forged, expired, used or replaced.
+    /// The link of a token; nil if the token is forged, expired, used or replaced. The token
+    /// must be complete, but may be percent-encoded, broken across lines or followed by punctuation.
     package init?(token: String, in state: RoutingState, key: [UInt8], now: LogTime) {
-        guard token.utf8.count <= Self.maxTokenBytes,
-            let bytes = Base64URL.decode(Array(token.utf8))
-        else { return nil }
-        var reader = ByteReader(Array(bytes.dropLast(Self.macBytes)))
+        guard token.utf8.count <= Self.maxPastedBytes else { return nil }
+        let decoded = Text(URLEncoding.decode(URLEncoding.decode(token.utf8))).string
+        let pasted = decoded.bare.unicodeScalars.map { scalar -> UInt8 in
+            if scalar.properties.isDash { return UInt8(ascii: "-") }
+            if scalar.properties.isWhitespace { return UInt8(ascii: " ") }
+            return UInt8(clamping: scalar.value)
+        }
+        let places = pasted.indices.filter { pasted[$0] > 0x20 }
+        let characters = places.map { pasted[$0] }
+        guard let header = Base64URL.decode(Array(characters.prefix(Self.headerCharacters))) else {
+            return nil
+        }
+        var reader = ByteReader(header)
         // A malformed token is as invalid as a forged one, so the reason does not matter.
         guard let tag = try? reader.u8(), let kind = Kind(rawValue: tag),
             let id = try? reader.zigzag(), let milliseconds = try? reader.zigzag()
@@ -54,10 +68,16 @@ package struct PasswordLink {
         self.kind = kind
         account = state.agent(AgentID(id))
         ends = LogTime(milliseconds: milliseconds)
+        let expected = Array(self.token(key: key).utf8)
+        guard constantTimeEqual(expected, Array(characters.prefix(expected.count))) else {
+            return nil
+        }
+        let next = pasted[places[expected.count - 1]...].dropFirst().first ?? 0
+        guard !(0x30...0x39).contains(next), !(0x61...0x7a).contains(next | 0x20) else {
+            return nil
+        }
         // The upper bound ends links from before log time was set back.
-        guard constantTimeEqual(Array(self.token(key: key).utf8), Array(token.utf8)), ends > now,
-            ends < now.adding(milliseconds: 2 * kind.milliseconds)
-        else { return nil }
+        guard ends > now, ends < now.adding(milliseconds: 2 * kind.milliseconds) else { return nil }
         if let account, !account.isActive || account.hasChosenPassword { return nil }
         if kind == .welcome, !state.needsWelcome || state.firstAdministrator?.id != account?.id {
             return nil

@@ -24,7 +24,7 @@ extension APIServer {
         guard project.map({ mayManage(call.caller, $0) }) ?? call.caller.isAdmin else {
             throw .forbidden
         }
-        guard let token = BotToken.extract(from: Text(body.token.unpadded)) else {
+        guard let token = BotToken.extract(from: Text(body.token.plain)) else {
             throw Self.invalidToken("The text contains no bot token.", .format)
         }
         try call.hold(quotas.botChecks)

@@ -18,7 +18,7 @@ extension APIServer {
         api(.get, "/api/v1/projects/*/customers/*/summary", &routes) {
             server, call throws(Problem) in
             let project = try server.managedProject(call).id
-            let user = try call.id(1, as: TelegramID.self)
+            let user = try call.customer
             call.respond(
                 server.state.summary(
                     of: user, in: project, for: call.caller.agent, at: server.logTime))
@@ -45,7 +45,7 @@ extension APIServer {
 
     private func exportCustomer(_ call: APICall) throws(Problem) {
         let project = try managedProject(call).id
-        let user = try call.id(1, as: TelegramID.self)
+        let user = try call.customer
         guard state.latestSession(project: project, user: user) != nil else { throw .notFound }
         let scan = CustomerScan(user, of: project, from: try exportPlace(call), zone: try call.zone)
         try call.hold(quotas.reports)
@@ -64,7 +64,7 @@ extension APIServer {
 
     private func eraseCustomer(_ call: APICall) throws(Problem) {
         let project = try managedProject(call).id
-        let user = try call.id(1, as: TelegramID.self)
+        let user = try call.customer
         // Refused by the cluster, the customer's number would be in the log again, and for long.
         guard state.latestSession(project: project, user: user) != nil else {
             if state.isBarred(user, of: project) {
@@ -103,6 +103,16 @@ extension APIServer {
                 return call.respond(Problem.notFound)
             }
             respondLarge(call) { JSON.encode(data) }
+        }
+    }
+}
+
+extension APICall {
+    /// The Telegram ID in the path. People copy it from a customer's request.
+    fileprivate var customer: TelegramID {
+        get throws(Problem) {
+            guard let number = Int64(typed: parts[1].string), number > 0 else { throw .notFound }
+            return TelegramID(number)
         }
     }
 }

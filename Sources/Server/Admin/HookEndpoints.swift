@@ -121,7 +121,7 @@ extension APIServer {
     private func apply(
         _ body: API.HookBody, to settings: inout HookSettings
     ) throws(Problem) {
-        if let text = body.url?.unpadded {
+        if let text = body.url?.unquoted {
             settings.url = try API.checked(text, "url", 1...Hook.Limits.url)
             guard let url = HookURL(text) else {
                 throw .invalidField(

@@ -83,12 +83,12 @@ enum TypedCode {
     private static let recoveryBytes = 15
     private static let maxBytes = 256
 
-    /// In upper case, without spaces and hyphens, and with full-width characters made ASCII.
+    /// In upper case, without spaces and punctuation, and with digits of any script made ASCII.
     /// Empty if the text is too long to be a code.
     static func normalized(_ text: String) -> String {
         guard text.utf8.count <= maxBytes else { return "" }
-        return text.precomposedStringWithCompatibilityMapping.uppercased()
-            .filter { !$0.isWhitespace && $0 != "-" }
+        return text.precomposedStringWithCompatibilityMapping.plain.uppercased()
+            .filter { $0.isLetter || $0.isNumber }
     }
 
     /// The stored form of a normalized recovery code. Base32 has no 0 or 1, so those digits are

@@ -1,3 +1,4 @@
+import Base
 import Bots
 import NodeRuntime
 import Routing
@@ -94,8 +95,11 @@ extension APIServer {
     private func start(of message: Message) -> Start? {
         guard let payload = message.startPayload else { return nil }
         if payload.isEmpty { return .plain }
+        // A customer may paste the command, with whatever surrounded it.
+        let value =
+            StartLink.isValidPayload(payload) ? payload.utf8 : Array(payload.string.bare.utf8)
         for (key, until) in tokenKeys {
-            guard let token = StartToken(payload.utf8, key: key, projects: mayLeadTo),
+            guard let token = StartToken(value, key: key, projects: mayLeadTo),
                 token.at <= until
             else { continue }
             return .click(

@@ -30,7 +30,15 @@ struct PreparedLink {
     /// The rule that decides on a click with this query; nil: none does.
     func rule(for query: [UInt8]?) -> (rule: LinkTerms.Rule, redirect: PreparedResponse)? {
         guard !rules.isEmpty, let query else { return nil }
-        let items = URLEncoding.items(query)
+        var items = URLEncoding.items(query)
+        let repaired = ForwardedQuery.repaired(query)
+        if repaired != query { items += URLEncoding.items(repaired) }
+        // Punctuation after the link is ignored unless a rule names the value with it.
+        if let last = items.last, ForwardedQuery.mayBeAltered(query),
+            !rules.contains(where: { $0.rule.name == last.name && $0.rule.value == last.value })
+        {
+            items.append((last.name, Text(ForwardedQuery.withoutTrailer(last.value.string))))
+        }
         return rules.first { each in
             items.contains { $0.name == each.rule.name && $0.value == each.rule.value }
         }
@@ -66,16 +74,15 @@ extension APIServer {
         default: return false
         }
         if let expires = link.expires, expires <= clickTime { return false }
-        keepClick(exchange, on: link)
+        keepClick(exchange, on: link, query: exchange.request.query)
         return true
     }
 
     /// Answers a request for a path that no route has: a click, or else an error.
     func click(_ exchange: Exchange, path segments: [Text]) {
-        // Punctuation after a trailing slash arrives as a second segment. Some apps encode an
-        // encoded URL again, and no code contains a percent sign.
-        let code = URLEncoding.decode(Array(segments.map(\.utf8).joined(separator: "/".utf8)))
-        guard let link = state.link(sharedAs: Text(code)) else {
+        let shared = SharedPath(segments)
+        if let page = shared.passwordPage { return exchange.respond(APIServer.redirect(to: page)) }
+        guard let link = state.link(sharedAs: shared.code) else {
             guard segments.count == 1 else { return refuse(exchange, .notFound) }
             return exchange.respond(APIServer.linkPage(404, "This link does not exist."))
         }
@@ -100,8 +107,19 @@ extension APIServer {
             }, terms: link.terms)
         if preparedLinks.count >= APIServer.maxPreparedLinks { preparedLinks = [:] }
         let path = exchange.request.path
-        if path.count <= APIServer.maxPreparedPathBytes { preparedLinks[path] = prepared }
-        keepClick(exchange, on: prepared)
+        if path.count <= APIServer.maxPreparedPathBytes, shared.query == nil {
+            preparedLinks[path] = prepared
+        }
+        let query = exchange.request.query
+        let joined = shared.query.map { $0 + (query.map { [UInt8(ascii: "&")] + $0 } ?? []) }
+        keepClick(exchange, on: prepared, query: joined ?? query)
+    }
+
+    private static func redirect(to page: String) -> HTTPResponse {
+        var response = linkPage(302, "This link opens in the console.")
+        response.headers.append("Location", page)
+        response.headers.append("Referrer-Policy", "no-referrer")
+        return response
     }
 
     /// By which links expire: log time, as this node can tell it. That is the newest entry's and
@@ -118,7 +136,7 @@ extension APIServer {
             open: "Location", value: target.utf8)
     }
 
-    private func keepClick(_ exchange: Exchange, on link: PreparedLink) {
+    private func keepClick(_ exchange: Exchange, on link: PreparedLink, query: [UInt8]?) {
         let now = node.clusterTime
         let request = exchange.request
         func kept(_ name: String) -> Text {
@@ -127,7 +145,7 @@ extension APIServer {
             }
             return Text(bytes ?? [])
         }
-        let query = request.query
+        let repaired = ForwardedQuery.repaired(query ?? [])
         let isPrivate = request.header("Sec-GPC") == "1"
         let address = exchange.clientAddress
         var click = Click(
@@ -138,7 +156,7 @@ extension APIServer {
             userAgent: kept("User-Agent"), referrer: kept("Referer"),
             language: kept("Accept-Language"),
             query: Text(
-                link.completed(ClickQuery.stored(query ?? [], limit: ClickIntake.Limits.textBytes)))
+                link.completed(ClickQuery.stored(repaired, limit: ClickIntake.Limits.textBytes)))
         )
         // Without an address it would tell models of telephones apart and not people. The first
         // feature level has no place for it.
@@ -150,7 +168,7 @@ extension APIServer {
             metrics.count(.clicksWithoutDetail)
         }
         let led = link.rule(for: query)
-        let token = token(for: click, on: link, led?.rule, language(of: request, led?.rule))
+        let token = token(for: click, on: link, led?.rule, language(in: repaired, led?.rule))
         services.clicks.keep(
             click,
             .init(
@@ -191,11 +209,10 @@ extension APIServer {
 
     /// The language that a parameter rule says, or else what the parameter `lang` asks for; fixed
     /// at the click.
-    private func language(of request: HTTPRequest, _ rule: LinkTerms.Rule?) -> Text {
+    private func language(in query: [UInt8], _ rule: LinkTerms.Rule?) -> Text {
         if let rule, !rule.language.isEmpty { return rule.language }
-        guard request.query != nil, node.level >= .second, let value = request.queryItem("lang")
-        else { return "" }
-        return value
+        guard !query.isEmpty, node.level >= .second else { return "" }
+        return URLEncoding.items(query).first { $0.name == "lang" }?.value ?? ""
     }
 
     /// Answers the visitors whose clicks were kept, or could not be.

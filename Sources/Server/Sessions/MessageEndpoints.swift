@@ -85,6 +85,7 @@ extension APIServer {
         if message.file != nil, case .text(let caption, let entities) = revision {
             revision = .caption(caption, entities)
         }
+        if case .text(let text, _) = revision { try TelegramText.checkVisible(text, field: "text") }
         // A repetition under a key is answered by the cluster as the first one was.
         let isKeyed = call.exchange.request.header(APICall.keyHeader) != nil
         let isGone = isDeleted || message.state == .withdrawn

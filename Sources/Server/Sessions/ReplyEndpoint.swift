@@ -12,6 +12,7 @@ extension APIServer {
         let id = try contestedSession(call)
         let body = try call.body(API.Reply.self)
         let (text, entities) = try body.checked()
+        try TelegramText.checkVisible(text, field: "text")
         let message = OutgoingMessage(id, by: call.caller.agent, text: text, entities)
         let isConfirmed = body.confirm ?? false
         guard let target = body.replyTo else {

@@ -72,14 +72,7 @@ extension APIServer {
 
     /// The ID in a text such as "1234" or "#1234", in the digits of any script.
     private static func sessionID(typed text: String) -> SessionID? {
-        let digits = text.unicodeScalars.filter {
-            !$0.properties.isWhitespace && $0.properties.generalCategory != .format
-                && !"#＃.,".unicodeScalars.contains($0)
-        }.map { scalar in
-            scalar.properties.numericType == .decimal
-                ? "\(Int(scalar.properties.numericValue ?? 0))" : "?"
-        }
-        return Int64(digits.joined()).map { SessionID($0) }
+        Int64(typed: text).map { SessionID($0) }
     }
 
     /// The session with an ID, if the caller sees it and it passes the filter.

@@ -109,14 +109,7 @@ extension APIServer {
                     "entities", .format,
                     "must be a JSON array in the same format as a reply's entities.")
             }
-            guard all.count <= TextEntity.limit else {
-                throw .invalid(
-                    "A message can have at most \(TextEntity.limit) entities.", .count,
-                    field: "entities")
-            }
-            entities = try API.checkEach(of: all, "entities") { entity throws(Problem) in
-                try entity.checked()
-            }
+            entities = try API.checkedEntities(all, in: caption)
         }
     }
 

@@ -96,7 +96,7 @@ final class FrontConnection {
         let api = BotAPI(world: world)
         if path.starts(with: Array("/bot".utf8)) {
             api.handle(request, path: Array(path.dropFirst(4)), answer: answer)
-        } else if path.starts(with: Array("/file/bot".utf8)), world.options.localDirectory == nil {
+        } else if path.starts(with: Array("/file/bot".utf8)), world.options.servesFiles {
             answer(api.download(path: Array(path.dropFirst(9))))
         } else if path.starts(with: Array("/standin/".utf8)) {
             ControlAPI(world: world).handle(request, answer: answer)

@@ -96,6 +96,7 @@ struct MessageMethods {
     /// Sends what `content` gives once nothing is in the way.
     private func send(text: Text, _ content: () -> ChatMessage.Content) -> Reply {
         if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
+        if let problem = TextChecks.problem(arguments) { return problem }
         let conversation: Conversation
         switch target() {
         case .chat(let found): conversation = found
@@ -141,6 +142,7 @@ struct MessageMethods {
     /// Changes the text of a message, or the caption of a file.
     private func edit(_ text: Text, isCaption: Bool) -> Reply {
         if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
+        if let problem = TextChecks.problem(arguments) { return problem }
         let conversation: Conversation
         switch target() {
         case .chat(let found): conversation = found
@@ -157,7 +159,7 @@ struct MessageMethods {
         case (.other, _): return .bad("message can't be edited")
         }
         let markup = inlineKeyboard()
-        if old.text == text, old.replyMarkup == markup {
+        if old.text == text, old.entities == entities(), old.replyMarkup == markup {
             return .bad(
                 "message is not modified: specified new message content and reply markup are "
                     + "exactly the same as a current content and reply markup of the message")
@@ -245,6 +247,11 @@ struct MessageMethods {
             return .ok(.object((file.json.members ?? []) + [.init("file_path", .text(reported))]))
         }
         if file.size > Self.maxDownload { return .bad("file is too big") }
+        if let directory = world.options.workingDirectory,
+            !file.write(to: "\(bot.token)/\(file.path)", in: directory)
+        {
+            return .error(500, "Internal Server Error: cannot write to the --dir directory")
+        }
         bot.files.publish(file, until: world.clock.seconds + 3600)
         return .ok(
             .object((file.json.members ?? []) + [.init("file_path", .text(file.path))]))

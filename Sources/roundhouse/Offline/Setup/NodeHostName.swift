@@ -18,7 +18,7 @@ struct NodeHostName {
         func refusal(_ reason: String) -> Arguments.Problem {
             Arguments.Problem(description: "\"\(typed)\" is not a valid host: \(reason)")
         }
-        let text = typed.unpadded.lowercased()
+        let text = typed.plain.lowercased()
         let isBracketed = text.hasPrefix("[") && text.hasSuffix("]")
         address = SocketAddress(
             ip: isBracketed ? String(text.dropFirst().dropLast()) : text, port: 0)
