@@ -3,6 +3,7 @@
 import { face, h, icon } from '../lib/dom.js';
 import { since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
+import { inlineLines } from '../lib/lines.js';
 import { isAlerted, isMine, isUnanswered, project, state } from '../state/store.js';
 import { said } from '../lib/words.js';
 
@@ -51,12 +52,12 @@ function waitingTime(at) {
 }
 
 function preview({ each: { lastMessage: last }, draft }) {
-    if (draft) return [h('i.draft', t('list.draft')), ' ', draft];
+    if (draft) return [h('i.draft', { dir: 'auto' }, t('list.draft')), ' ', inlineLines(draft)];
     if (!last) return t('list.noMessage');
     return [
-        last.from === 'agent' && [icon('back'), h('span.unseen', t('list.agentReply'), ' ')],
-        last.forwarded && [h('i', t('list.forwarded')), ' '],
-        last.summary ? h('i', last.text) : said(last),
+        last.from === 'agent' && [icon('back'), h('bdi.unseen', t('list.agentReply'), ' ')],
+        last.forwarded && [h('i', { dir: 'auto' }, t('list.forwarded')), ' '],
+        last.summary ? h('i', inlineLines(last.text)) : inlineLines(said(last)),
     ];
 }
 

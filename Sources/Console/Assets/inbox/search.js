@@ -5,6 +5,7 @@ import { face, h, loadStyles, reconcile, set, setText } from '../lib/dom.js';
 import { labelled, since } from '../lib/format.js';
 import { folded, highlighted, wordsOf } from './highlight.js';
 import { t } from '../lib/i18n.js';
+import { inlineLines } from '../lib/lines.js';
 import { trouble } from '../lib/notice.js';
 import { enclosureName } from './conversation/places.js';
 import { standingOf } from './row.js';
@@ -145,11 +146,11 @@ function loadedMatches(words) {
 
 /** Headings and results, with each customer once and without sessions that the agent has lost. */
 function grouped({ found: all, words }) {
-    const groups = { customer: new Map(), text: new Map(), session: new Map() };
+    const groups = { session: new Map(), customer: new Map(), text: new Map() };
     for (const found of all) {
         const each = session(found.session.id) ?? found.session;
         if (state.gone.has(each.id) || (isErased(each) && !isErased(found.session))) continue;
-        const group = found.match ?? 'session';
+        const group = found.item || found.match === 'customer' ? found.match : 'session';
         const key = group === 'customer' ? `customer ${each.project} ${each.customer.id}`
             : `${group} ${each.id} ${found.item?.ordinal}`;
         const isOpen = each.id === state.route.id;
@@ -168,23 +169,31 @@ function result({ found: { match, item }, each, words, isOpen }) {
     const { id, name, username } = each.customer;
     const message = match === 'text' ? item : null;
     const identity = [username && `@${username}`, t('search.customerID', { id })];
-    const text = message ? summary(message)
-        : match ? identity.filter(Boolean).join(' · ') : each.lastMessage?.text ?? '';
+    const text = message ? summary(message, words) : {
+        customer: identity.filter(Boolean).join(' · '), id: t('search.sessionID', { id: each.id }),
+    }[match] ?? each.lastMessage?.text ?? '';
+    // An agent's edit is shown in the message that it changed.
+    const ordinal = message?.kind === 'revised' ? message.of : message?.ordinal;
+    const place = message ? `?item=${ordinal}` : '';
     const details = [
         standingOf(each), state.me.projects.length > 1 && labelled(project(each.project)),
         each.source?.name, ...each.tags ?? [],
     ].filter(Boolean).join(' · ');
     const marked = (value) => highlighted(value, message ? [] : words);
     return h('a.result',
-        { href: `#/${state.route.area}/${each.id}`, 'aria-current': isOpen && 'true' },
+        { href: `#/${state.route.area}/${each.id}${place}`, 'aria-current': isOpen && 'true' },
         face(name, id),
         h('span.lines',
             h('span.top', h('strong', { dir: 'auto' }, marked(name)),
                 since(message?.at ?? each.lastMessage?.at ?? each.openedAt)),
-            h('span.excerpt', { dir: 'auto' }, highlighted(text, words)),
+            h('span.excerpt', { dir: 'auto' }, inlineLines(highlighted(text, words))),
             h('span.about-result', marked(details))));
 }
 
-function summary(item) {
-    return item.text || [enclosureName(item), item.contact?.phoneNumber].filter(Boolean).join(' ');
+/** A message's text, after its file's name unless only the text has the words. */
+function summary(item, words) {
+    const text = item.text
+        || [enclosureName(item), item.contact?.phoneNumber].filter(Boolean).join(' ');
+    const isInText = text && words.every((word) => folded(text).includes(word));
+    return [!isInText && item.file?.name, text].filter(Boolean).join('\n');
 }

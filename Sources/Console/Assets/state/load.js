@@ -112,19 +112,21 @@ async function loadHistory(one, more = {}) {
         one.earlier = null;
     }
     if (!isWhole || !older.length) one.next = data.next;
+    one.hasHistory = true;
     for (const item of data.items) absorbItem(one.id, item, Number(data.index));
     changed();
 }
 
 /** Loads the page of history before the oldest item shown. */
-export async function loadOlder(id) {
+export async function loadOlder(id, limit = PAGE, onFailure = null) {
     const one = talk(id);
     if (!one.next || one.isLoading) return;
     one.isLoading = true;
     changed();
     try {
-        await loadHistory(one, { before: one.next });
+        await loadHistory(one, { before: one.next, limit });
     } catch (problem) {
+        onFailure?.();
         alertOf(problem, t('list.olderNotLoaded'));
     } finally {
         loaded(one);

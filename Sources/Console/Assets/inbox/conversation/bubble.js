@@ -13,7 +13,7 @@ import { quoteOf } from './quotes.js';
 
 const TEXTS = ['text', 'rich_message'];
 
-/** The message of a row, or all messages of its album: [{ item, isHidden }]. */
+/** The message of a row, or all messages of its album: [{ item, isHidden, revision }]. */
 const partsOf = (row) => row.parts ?? [row];
 
 /** A bubble around `content`, with the sender, quotation, time, delivery state and buttons. */
@@ -23,7 +23,9 @@ export function bubble(row, content) {
     const isMe = item.agent?.id === state.me.agent.id;
     const side = isOurs ? 'ours' : item.from === 'system' ? 'ours.system' : 'theirs';
     const who = senderOf(item, isMe);
-    const ordinals = partsOf(row).map((each) => each.item.ordinal).join(' ');
+    const items = partsOf(row).map((each) => each.item);
+    const ordinals = items.map((each) => each.ordinal).join(' ');
+    const progress = (items.find((each) => each.delivery !== 'sent') ?? item).delivery;
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': ordinals },
         // A tap focuses the message, which shows its buttons.
@@ -35,8 +37,8 @@ export function bubble(row, content) {
             h('span.when',
                 time(item),
                 item.changed && h('span', t('message.edited')),
-                item.delivery && delivery(item.delivery))),
-        !from && messageTools(item, id, revision, isHidden), !from && trouble(item));
+                progress && delivery(progress))),
+        !from && messageTools(item, id, revision, isHidden, items), !from && trouble(item));
 }
 
 function senderOf(item, isMe) {
@@ -58,7 +60,7 @@ export function messageContent(row) {
         enclosureOf(item),
         item.source && item.opening !== 'opened'
             && h('p.kind', t('message.source', { link: item.source })),
-        said.map((each) => words(each.item, each.isHidden, revision)),
+        said.map((each) => words(each.item, each.isHidden, each.revision)),
         !said.length && revision && words(item, isHidden, revision),
         !said.length && !revision && !kind && !item.file && h('p.kind', t('message.empty')),
     ];

@@ -2,21 +2,28 @@
 
 import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
-import { face, h, icon, reconcile } from '../../lib/dom.js';
+import { face, h, icon, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { labelled, since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
 import { nameOf } from './events.js';
+import { releaseFiles } from './files.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';
+import { Position } from './position.js';
+import { openScroller } from './scroller.js';
 import {
-    changed, isAlerted, isMine, isWritable, itemsOf, project, session, state, talk,
+    changed, isAlerted, isMine, isWritable, project, session, state, talk,
 } from '../../state/store.js';
 import { timelineRow, timelineRows } from './timeline.js';
+import { fitAboveKeyboard } from './viewport.js';
 
+/** Further from the end than this many pixels, a button leads there. */
 const NEAR_END = 80;
+/** Closer to the top than this many pixels, older messages are loaded. */
+const NEAR_TOP = 200;
 
-/** The conversation on the page: { invite }. */
+/** The conversation on the page: { invite, showItem }. */
 let current = null;
 
 // Enter on a link is a click too. The open session's own row changes no address.
@@ -24,12 +31,13 @@ addEventListener('click', ({ target }) => {
     if (target.closest?.('a.session')?.hash === location.hash) current?.invite();
 });
 addEventListener('compose', () => queueMicrotask(() => current?.invite()));
+addEventListener('showitem', ({ detail }) => current?.showItem(detail));
 
 /** Builds the conversation; gives { node, draw, routed, focusComposer }. */
 export function openConversation({ togglePanel }) {
     const head = h('header.head');
     const older = h('button.quiet.older', {
-        type: 'button', onclick: () => keepPlace(() => further(state.route.id)),
+        type: 'button', onclick: () => further(state.route.id),
     }, t('talk.earlier'));
     const log = h('ol.log');
     const note = h('div.note');
@@ -37,8 +45,9 @@ export function openConversation({ togglePanel }) {
         { tabindex: '0', 'aria-label': t('talk.messages'), role: 'region' }, older,
         h('div', { role: 'log', 'aria-label': t('talk.conversation'), 'aria-live': 'polite' }, log),
         note);
+    const toEndLabel = h('span');
     const toEnd = h('button.toend', { type: 'button', hidden: true, onclick: jump },
-        icon('lower'), t('talk.newest'));
+        icon('lower'), toEndLabel);
     const composer = openComposer({ onSent: jump });
     const blank = h('div.blank', icon('inbox'), h('p.title', t('talk.blank.title')),
         h('p', t('talk.blank.text')),
@@ -48,19 +57,30 @@ export function openConversation({ togglePanel }) {
     const node = h('section.talk', { 'aria-label': t('talk.session') }, blank, body);
     let shownID = null;
     let shownArea = null;
-    let isAtEnd = true;
-    current = { invite };
+    /** The customer's messages that arrived below the part in view. */
+    let missed = 0;
+    /** After a failure, scrolling loads older messages only once the agent has left the top. */
+    let hasOlderFailed = false;
+    const scroller = openScroller(scroll, log, scrolled);
+    let position = new Position(null, scroller, log);
+    current = { invite, showItem };
+    fitAboveKeyboard();
 
-    scroll.addEventListener('scroll', () => {
-        isAtEnd = scroll.scrollHeight - scroll.scrollTop - scroll.clientHeight < NEAR_END;
-        toEnd.hidden = isAtEnd;
-        if (scroll.scrollTop < 40 && shownID && talk(shownID).next) {
-            keepPlace(() => further(shownID));
+    function scrolled() {
+        if (!shownID || !state.me) return;
+        if (missed && scroller.isAtEnd()) changed();
+        drawToEnd();
+        const isNearTop = scroll.scrollTop < NEAR_TOP && !scroller.isAtEnd();
+        if (isNearTop && !position.isOpening && !hasOlderFailed) {
+            loadOlder(shownID, undefined, () => { hasOlderFailed = true; });
         }
-    }, { passive: true });
-    const sizes = new ResizeObserver(() => { if (isAtEnd) jump(); });
-    sizes.observe(scroll);
-    sizes.observe(log);
+        if (!isNearTop) hasOlderFailed = false;
+    }
+
+    function showItem(item) {
+        position.want(item);
+        changed();
+    }
 
     const hasFiles = (event) => [...event.dataTransfer?.types ?? []].includes('Files');
 
@@ -88,20 +108,13 @@ export function openConversation({ togglePanel }) {
     }
 
     function jump() {
-        scroll.scrollTop = scroll.scrollHeight;
-        isAtEnd = true;
-        toEnd.hidden = true;
+        position.toEnd();
+        scrolled();
     }
 
     /** Further back: in this session, then in the customer's sessions before it. */
     function further(id) {
         return talk(id).next ? loadOlder(id) : loadEarlier(id);
-    }
-
-    async function keepPlace(load) {
-        const before = scroll.scrollHeight - scroll.scrollTop;
-        await load();
-        queueMicrotask(() => { scroll.scrollTop = scroll.scrollHeight - before; });
     }
 
     function draw() {
@@ -111,25 +124,43 @@ export function openConversation({ togglePanel }) {
         if (!id) return;
         const each = session(id);
         const one = talk(id);
-        drawHead(each);
-        showEarlier(one, each);
-        older.hidden = !one.next && !hasEarlier(one, each);
-        older.disabled = one.isLoading || Boolean(one.isReadingBack);
-        const names = [each?.customer.name, each?.owner?.id];
-        const wasAtEnd = isAtEnd;
-        const rows = one.isGone && one.hidesMessages ? []
-            : [...earlierRows(one, names), ...timelineRows(one, names)];
-        reconcile(log, rows, timelineRow);
-        drawNote(one, each);
-        composer.draw(each, one);
-        if (wasAtEnd) jump();
-        if (each && !document.hidden) {
+        const isPrepared = position.prepare(one, each);
+        scroller.keep(() => {
+            drawHead(each);
+            drawLog(one, each, isPrepared);
+            composer.draw(each, one);
+        });
+        position.apply(one);
+        missed = position.missed(one);
+        drawToEnd();
+        if (each && !document.hidden && !position.isOpening && !missed) {
             const at = each.lastMessage?.at;
             if (at && state.seen.get(id) !== at && one.isLoaded) {
                 state.seen.set(id, at);
                 changed();
             }
         }
+    }
+
+    /** The rows wait while the history for a position is loaded, so that they move only once. */
+    function drawLog(one, each, isPrepared) {
+        showEarlier(one, each);
+        const isBlank = !isPrepared && position.isOpening;
+        older.hidden = isBlank || (!one.next && !hasEarlier(one, each));
+        older.disabled = one.isLoading || Boolean(one.isReadingBack);
+        const names = [each?.customer.name, each?.owner?.id];
+        if (isBlank || (one.isGone && one.hidesMessages)) reconcile(log, [], null);
+        else if (isPrepared) {
+            const rows = [...earlierRows(one, names), ...timelineRows(one, names, position.unread)];
+            reconcile(log, rows, timelineRow);
+        }
+        drawNote(one, each, isBlank || (!one.isLoaded && !one.items.size));
+    }
+
+    function drawToEnd() {
+        toEnd.hidden = !missed && scroller.distanceToEnd() < NEAR_END;
+        toEnd.classList.toggle('primary', missed > 0);
+        setText(toEndLabel, missed ? t('talk.missed', { count: missed }) : t('talk.newest'));
     }
 
     function drawHead(each) {
@@ -164,9 +195,9 @@ export function openConversation({ togglePanel }) {
         }, icon('panel'));
     }
 
-    function drawNote(one, each) {
-        const row = { key: 'note', one, each };
-        row.stamp = JSON.stringify([one.isGone, one.problem?.title, one.isLoaded, one.isLoading]);
+    function drawNote(one, each, isWaiting) {
+        const row = { key: 'note', one, each, isWaiting };
+        row.stamp = JSON.stringify([one.isGone, one.problem?.title, isWaiting, one.isLoading]);
         reconcile(note, [row], noteFor);
     }
 
@@ -179,13 +210,27 @@ export function openConversation({ togglePanel }) {
             shownArea = state.route.area;
             if (isOther) {
                 shownID = state.route.id;
-                isAtEnd = true;
+                position = new Position(shownID, scroller, log);
+                reconcile(log, [], null);
+                releaseFiles();
                 composer.opened(shownID);
             }
+            const ordinal = takeLinkedItem();
+            if (ordinal) position.want({ id: shownID, ordinal });
             draw();
             if (shownID && isMoved && !document.activeElement.matches('input')) invite();
         },
     };
+}
+
+/** The ordinal in an address such as `#/all/12?item=3`. It is removed, so it is used only once. */
+function takeLinkedItem() {
+    const { query } = state.route;
+    const ordinal = query?.get('item');
+    if (!ordinal) return null;
+    query.delete('item');
+    history.replaceState(null, '', location.hash.split('?')[0]);
+    return ordinal;
 }
 
 function title(each) {
@@ -226,7 +271,7 @@ function actionButton(each, action) {
     }, icon(action.icon), h('span', action.name));
 }
 
-function noteFor({ one, each }) {
+function noteFor({ one, each, isWaiting }) {
     if (one.isGone) {
         return h('div.trouble', icon('info'), h('p.title', t('talk.gone.title')),
             h('p', t('talk.gone.text')));
@@ -238,7 +283,7 @@ function noteFor({ one, each }) {
             }, t('common.retry')))
             : trouble(one.problem, () => loadTalk(one.id));
     }
-    if (!one.isLoaded && !itemsOf(one).length) {
+    if (isWaiting) {
         return h('p.quiet', { role: 'status' }, t('talk.loading'));
     }
     return h('span');

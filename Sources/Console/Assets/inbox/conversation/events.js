@@ -23,12 +23,13 @@ export function eventLine({ item, id, isHidden, from }, mark, sentence, below) {
         item.override && h('span.override', t('event.override')),
         item.delivery && item.delivery !== 'sent' && delivery(item.delivery))];
     const remark = item.remark && h('p.remark', { dir: 'auto' }, item.remark);
+    const place = { 'data-session': id, 'data-ordinals': item.ordinal };
     if (item.decision?.candidates && !item.unsupported) {
-        return h('li.event', h('details',
+        return h('li.event', place, h('details',
             h('summary', line, h('span.why', t('event.why'))),
             decisionCard(item.decision)), remark, below);
     }
-    return h('li.event', { 'data-session': id, 'data-ordinals': item.ordinal },
+    return h('li.event', place,
         h('p', line), remark, below,
         item.unsupported && [origins(item, isHidden), item.text && words(item, isHidden, null)],
         !from && trouble(item));

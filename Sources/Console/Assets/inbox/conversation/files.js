@@ -1,11 +1,13 @@
-// The file in a message: pictures as thumbnails that open large, sounds and films with a player,
-// everything else as a link that saves it. The node brings each from Telegram when it is asked for.
+// The file in a message: a thumbnail that opens the viewer, a player, or a card that saves it.
+// Each has a fixed size, so the conversation does not move when the file arrives.
 
-import { dialog } from '../../lib/dialog.js';
-import { h } from '../../lib/dom.js';
+import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { queued } from '../../lib/modules.js';
+import { alertOf } from '../../lib/notice.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
+import { player, release } from './player.js';
 
 /** What the Bot API gives to bots, in bytes. */
 const LIMIT = 20 * 1024 * 1024;
@@ -23,69 +25,92 @@ export function fileAddress(session, ordinal, size) {
     return `/api/v1/sessions/${id}/messages/${ordinal}/file${more}`;
 }
 
-/** The element for a message's file. */
-export function fileOf(item, session, isHidden) {
-    const { file, ordinal } = item;
-    const kind = item.messageKind === 'rich_message'
-        ? KINDS[file.mimeType?.split('/')[0]] ?? 'document' : item.messageKind;
-    const address = fileAddress(session, ordinal);
-    const name = file.name || kindName(kind);
-    // An agent's file can be fetched once it is at Telegram.
-    if (item.delivery && item.delivery !== 'sent') {
-        const size = file.size ? ` (${sizeText(file.size)})` : '';
-        return h('p.file', { dir: 'auto' }, name + size);
-    }
-    if (file.size > LIMIT && !state.me?.hasLocalFiles) {
-        return h('p.file', t('file.tooLargeToLoad', { name, size: sizeText(file.size) }));
-    }
-    if (PICTURES.includes(kind) && !isHidden) return picture(item, session, name);
-    if (SOUNDS.includes(kind)) {
-        return h('div.file', h('audio', {
-            controls: true, preload: 'none', src: address, 'aria-label': name,
-        }), saveLink(address, name, file));
-    }
-    if (FILMS.includes(kind) && !isHidden) {
-        return h('div.file', h('video', {
-            controls: true, preload: 'none', src: address, 'aria-label': name,
-            poster: file.hasThumbnail ? fileAddress(session, ordinal, 'thumbnail') : null,
-        }), saveLink(address, name, file));
-    }
-    return h('p.file', saveLink(address, name, file));
+/** The open conversation's file elements. A row that is drawn again keeps its player playing. */
+const elements = new Map();
+/** What the viewer shows for each thumbnail button. */
+const photos = new WeakMap();
+
+/** Stops the players of the conversation that is being left. */
+export function releaseFiles() {
+    for (const node of elements.values()) node.querySelectorAll('audio, video').forEach(release);
+    elements.clear();
 }
 
-function picture(item, session, name) {
-    const { ordinal, file } = item;
-    const large = fileAddress(session, ordinal);
-    const small = file.hasThumbnail ? fileAddress(session, ordinal, 'thumbnail') : large;
-    const holder = h('div.file');
-    const image = h('img', {
-        src: small, alt: name, loading: 'lazy',
-        onerror: () => holder.replaceChildren(
-            h('p', t('file.imageFailed'), ' ', saveLink(large, name, file))),
-    });
-    holder.append(h('button.thumbnail', {
-        type: 'button', 'aria-label': t('file.enlarge', { name }),
-        onclick: () => openLarge(large, name, file),
-    }, image));
+/** The element for a message's file. */
+export function fileOf(item, session, isHidden) {
+    const kind = item.messageKind === 'rich_message'
+        ? KINDS[item.file.mimeType?.split('/')[0]] ?? 'document' : item.messageKind;
+    const file = {
+        ...item.file, kind, name: item.file.name || kindName(kind), caption: item.text,
+        address: fileAddress(session, item.ordinal),
+        thumbnail: item.file.hasThumbnail ? fileAddress(session, item.ordinal, 'thumbnail') : null,
+    };
+    const isVisual = (PICTURES.includes(kind) || FILMS.includes(kind)) && !isHidden;
+    // An agent's file can be fetched once it is at Telegram.
+    if (item.delivery && item.delivery !== 'sent') {
+        const isUnderWay = item.delivery === 'queued' || item.delivery === 'sending';
+        return h(isVisual && isUnderWay ? 'div.file.frame' : 'div.file', card(file));
+    }
+    if (file.size > LIMIT && !state.me?.hasLocalFiles) {
+        return h('div.file', card(file), h('p.hint', t('file.tooLargeToLoad')));
+    }
+    if (!isVisual && !SOUNDS.includes(kind)) return h('div.file', card(file, saving(file)));
+    const key = JSON.stringify(file);
+    if (!elements.has(key)) {
+        elements.set(key, PICTURES.includes(kind) ? picture(file)
+            : player(file, h('a.bare', saving(file), icon('download'))));
+    }
+    return elements.get(key);
+}
+
+/** A file's name, type and size. With the attributes of `saving` it is a link. */
+function card({ name, kind, mimeType, size }, link) {
+    const subtype = /^\w+\/(?:x-)?([a-z\d]{1,8})$/i.exec(mimeType ?? '');
+    const type = (/\.([a-z\d]{1,8})$/i.exec(name) ?? subtype)?.[1].toUpperCase() ?? kindName(kind);
+    return h(link ? 'a.document' : 'div.document', link,
+        h('span.tile', icon(link ? 'download' : 'note')),
+        h('span.named', h('bdi.name', name),
+            h('span.facts', [type, size && sizeText(size)].filter(Boolean).join(' · '))));
+}
+
+function picture(file) {
+    const holder = h(file.kind === 'sticker' ? 'div.file.frame.sticker' : 'div.file.frame');
+    const button = h('button.thumbnail', {
+        type: 'button', 'aria-label': t('file.enlarge', { name: file.name }),
+        onclick: () => enlarge(button),
+    }, h('img', {
+        loading: 'lazy', src: file.thumbnail ?? file.address, alt: file.name,
+        onerror: () => holder.replaceChildren(h('p', t('file.imageFailed'), ' ', saveLink(file))),
+    }));
+    photos.set(button, { ...file, saveLink: () => saveLink(file) });
+    holder.append(button);
     return holder;
 }
 
-function openLarge(address, name, file) {
-    const said = h('p', { role: 'status' }, t('common.loading'));
-    const image = h('img', {
-        src: address, alt: name, onload: () => said.remove(),
-        onerror: () => {
-            image.remove();
-            said.textContent = t('file.imageFailed');
-        },
-    });
-    const node = dialog(name, said, image, h('footer', saveLink(address, name, file)));
-    node.classList.add('picture');
+async function enlarge(button) {
+    const isPhoto = (each) => photos.get(each).kind === 'photo';
+    try {
+        const { openViewer } = await queued(() => import('./viewer.js'));
+        if (!button.isConnected || document.querySelector('dialog[open]')) return;
+        const all = isPhoto(button)
+            ? [...button.closest('.log').querySelectorAll('.thumbnail')].filter(isPhoto) : [button];
+        openViewer(all.map((each) => photos.get(each)), all.indexOf(button));
+    } catch (problem) {
+        alertOf(problem, t('talk.dialogFailed'));
+    }
 }
 
-function saveLink(address, name, file) {
-    return h('a', { href: address, download: name, dir: 'auto' }, file.size
-        ? t('file.saveSized', { name, size: sizeText(file.size) }) : t('file.save', { name }));
+const saveText = ({ name, size }) => (
+    size ? t('file.saveSized', { name, size: sizeText(size) }) : t('file.save', { name }));
+
+/** The attributes of a link that saves a file. */
+function saving(file) {
+    const label = saveText(file);
+    return { href: file.address, download: file.name, 'aria-label': label, title: label };
+}
+
+function saveLink(file) {
+    return h('a', { href: file.address, download: file.name }, saveText(file));
 }
 
 /** "1.4 MB". */

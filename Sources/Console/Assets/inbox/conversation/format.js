@@ -5,12 +5,20 @@ import { t } from '../../lib/i18n.js';
 
 const BLOCKS = ['pre', 'blockquote'];
 const ADDRESS = /^https?:\/\//i;
+const RIGHT_TO_LEFT =
+    /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 const plain = (part) => (typeof part === 'string' ? part : part.parts.map(plain).join(''));
 
 /** The nodes that show a text as its entities say. */
 export function formatted(text, entities = []) {
     return all(tree(text, entities));
+}
+
+/** A paragraph with a formatted text. Each of its lines has its own direction. */
+export function paragraph(spec, { text, entities }, ...before) {
+    return h(RIGHT_TO_LEFT.test(text) ? `${spec}.bidirectional` : spec, { dir: 'auto' }, before,
+        formatted(text, entities));
 }
 
 /** The break after a block ends its line, which is at its end anyhow. */

@@ -5,7 +5,7 @@ import { remove } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
-import { formatted } from './format.js';
+import { paragraph } from './format.js';
 import { alertOf } from '../../lib/notice.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state } from '../../state/store.js';
@@ -33,27 +33,25 @@ export function wordsNow(item, revision) {
             item.text && before(item, t('message.original'))];
     }
     const shown = revision?.shown ?? item;
-    const words = h(shown.summary ? 'p.text.summary' : 'p.text', { dir: 'auto' },
-        shown.summary && h('span.unseen', t('message.summary'), ' '),
-        formatted(shown.text, shown.entities));
     if (!shown.text) return [];
+    const words = paragraph(shown.summary ? 'p.text.summary' : 'p.text', shown,
+        shown.summary && h('span.unseen', t('message.summary'), ' '));
     return revision?.shown && item.text
         ? [words, before(item, t('message.beforeEdit'))] : [words];
 }
 
 function before(item, title) {
-    return h('details.before', h('summary', title),
-        h('p', { dir: 'auto' }, formatted(item.text, item.entities)));
+    return h('details.before', h('summary', title), paragraph('p', item));
 }
 
-/** What its author can do with a message now; null: nothing. */
-export function messageTools(item, session, revision, isHidden = false) {
+/** What its author can do with a message now; null: nothing. `album` are its items. */
+export function messageTools(item, session, revision, isHidden = false, album = [item]) {
     const answers = revision?.isDeleted ? null : replyButton(item, session, isHidden);
-    const own = ownTools(item, session, revision);
+    const own = ownTools(item, session, revision, album);
     return answers || own ? h('p.tools', answers, answers && own && ' ', own) : null;
 }
 
-function ownTools(item, session, revision) {
+function ownTools(item, session, revision, album) {
     const isMine = item.from === 'agent' && item.agent?.id === state.me.agent.id;
     if (!isMine || !item.outbox || revision?.isDeleted || revision?.isUnderWay) return null;
     const isSent = item.delivery === 'sent';
@@ -67,7 +65,7 @@ function ownTools(item, session, revision) {
         }, t('common.edit')), ' ',
         h('button.quiet', {
             type: 'button', disabled: !isWritable(),
-            onclick: () => deleteMessage(item, session, isSent),
+            onclick: () => deleteMessage(album, session, isSent),
         }, isSent ? t('common.delete') : t('message.withdraw')),
     ];
 }
@@ -83,13 +81,13 @@ export async function changeDialog(item, now, session) {
     }
 }
 
-async function deleteMessage(item, session, isSent) {
+async function deleteMessage(album, session, isSent) {
     const isSure = await (isSent
         ? ask(t('message.delete.title'), t('message.delete.text'), t('common.delete'))
         : ask(t('message.withdraw.title'), t('message.withdraw.text'), t('message.withdraw')));
     if (!isSure) return;
     try {
-        await remove(address(item, session));
+        for (const item of album) await remove(address(item, session));
     } catch (problem) {
         alertOf(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
     }

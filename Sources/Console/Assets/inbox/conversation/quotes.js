@@ -1,25 +1,26 @@
 // What messages say of each other: which one is answered or changed, and the way there. Customers'
 // messages name others by Telegram's numbers; the node tells ordinals where it looked for them.
 
-import { h, icon, setText } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
-import { loadOlder } from '../../state/load.js';
+import { h, icon, reconcile } from '../../lib/dom.js';
+import { parts as textParts, t } from '../../lib/i18n.js';
+import { inlineLines } from '../../lib/lines.js';
 import { enclosureName } from './places.js';
-import { changed, isWritable, session, state, talk } from '../../state/store.js';
+import { changed, isWritable, session, talk } from '../../state/store.js';
 import { shortened } from '../../lib/text.js';
 import { kindName } from '../../lib/words.js';
 
 /** The most of a message that a quotation shows, in characters. */
 const LENGTH = 90;
-/** How many pages are brought to find what is quoted. */
-const PAGES = 40;
+/** A file of an agent's album in one of these states gets a bubble of its own. */
+const UNDELIVERED = ['failed', 'uncertain', 'withdrawn'];
 
 /** Of albums: the parts by the ordinal of the first; the others have null. */
-export function albumsOf(items) {
+export function albumsOf(items, revisions) {
     const first = new Map();
     const found = new Map();
     for (const item of items) {
         if (item.kind !== 'message' || !item.album || item.unsupported) continue;
+        if (UNDELIVERED.includes(item.delivery) || revisions.get(item.ordinal)?.isDeleted) continue;
         const parts = first.get(item.album);
         if (!parts || item.opening || item.decision) {
             first.set(item.album, [item]);
@@ -49,37 +50,21 @@ export function quoter(items, hidden) {
 
 function excerpt(item, isHidden) {
     if (isHidden) return t('message.hiddenQuote');
-    if (item.text) return shortened(item.text.replace(/\s+/g, ' '), LENGTH);
+    if (item.text) return shortened(item.text.trim().replace(/[^\S\n]+/g, ' '), LENGTH);
     return enclosureName(item) || item.file?.name || kindName(item.messageKind ?? 'message');
 }
 
 /** A short quotation that leads to what is quoted. */
 export function quoteOf(quoted, id, title = t('message.inReplyTo')) {
     if (!quoted) return null;
-    const words = [h('span.unseen', `${title}: `), quoted.words];
+    const words = [h('bdi.unseen', `${title}: `), inlineLines(quoted.words)];
     if (!quoted.ordinal) return h('p.quote', { dir: 'auto', title }, words);
     return h('button.quote', {
         type: 'button', dir: 'auto', title: t('message.showOriginal'),
-        onclick: () => show(id, quoted.ordinal),
+        onclick: () => dispatchEvent(new CustomEvent('showitem', {
+            detail: { id, ordinal: quoted.ordinal, takesFocus: true },
+        })),
     }, words);
-}
-
-/** Leads to a message, which is brought if it is too old to be here. */
-async function show(id, ordinal) {
-    // Earlier sessions are brought by the conversation that shows them.
-    const one = id === state.route.id ? talk(id) : null;
-    for (let page = 0; page < PAGES && one && !one.items.has(ordinal) && one.next; page += 1) {
-        await loadOlder(id);
-    }
-    await new Promise((done) => { setTimeout(done); }); // The rows are drawn in a microtask.
-    const node = document.querySelector(
-        `.log [data-session="${Number(id)}"][data-ordinals~="${Number(ordinal)}"]`);
-    if (!node) return;
-    node.scrollIntoView({ block: 'center' });
-    node.setAttribute('tabindex', '-1');
-    node.focus({ preventScroll: true });
-    node.classList.add('shown');
-    setTimeout(() => node.classList.remove('shown'), 2_000);
 }
 
 /** Whether an agent can answer this very message. */
@@ -102,7 +87,7 @@ export function replyButton(item, id, isHidden) {
 
 /** What the next answer answers, above the field: { node, draw }. */
 export function replyBar() {
-    const words = h('span', { dir: 'auto' });
+    const words = h('span');
     let shown = null;
     const node = h('div.answers', { hidden: true },
         words, h('button.bare', {
@@ -116,7 +101,9 @@ export function replyBar() {
         draw(one) {
             shown = one;
             node.hidden = !one?.replyTo;
-            setText(words, one?.replyTo ? t('composer.quote', { text: one.replyTo.words }) : '');
+            const rows = one?.replyTo ? [{ key: 'quote', stamp: one.replyTo.words }] : [];
+            reconcile(words, rows, ({ stamp }) => h('span',
+                textParts('composer.quote', { text: h('bdi', inlineLines(stamp)) })));
         },
     };
 }

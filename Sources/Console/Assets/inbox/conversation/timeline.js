@@ -1,10 +1,10 @@
 // The rows of a conversation: its history in order, day dividers, and replies that are being sent.
 
-import { h } from '../../lib/dom.js';
+import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
 import { joined } from './entities.js';
-import { formatted } from './format.js';
+import { paragraph } from './format.js';
 import { renderItem } from './kinds.js';
 import { revisionsOf } from './messages.js';
 import { explain } from '../../lib/notice.js';
@@ -17,8 +17,11 @@ const GROUP = 4 * 60_000;
 
 const timeOf = (item) => new Date(item.writtenAt ?? item.at);
 
-/** The rows of a conversation, keyed by ordinal; `names` are what else the rows show. */
-export function timelineRows(one, names) {
+/**
+ * The rows of a conversation, keyed by ordinal; `names` are what else the rows show. A divider
+ * stands above the item with the ordinal `unread`.
+ */
+export function timelineRows(one, names, unread = null) {
     const rows = [];
     let lastDay = null;
     let before = null;
@@ -26,7 +29,7 @@ export function timelineRows(one, names) {
         .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
         .map((item) => String(Number(item.ordinal) - 1)));
     const revisions = revisionsOf(itemsOf(one));
-    const albums = albumsOf(itemsOf(one));
+    const albums = albumsOf(itemsOf(one), revisions);
     const quoted = quoter(itemsOf(one), hidden);
     for (const item of itemsOf(one)) {
         const parts = albums.get(item.ordinal);
@@ -37,6 +40,10 @@ export function timelineRows(one, names) {
             before = null;
         }
         lastDay = today;
+        if ((parts ?? [item]).some((each) => each.ordinal === unread)) {
+            rows.push({ key: 'unread', stamp: '', isFirstUnread: true });
+            before = null;
+        }
         const isMessage = item.kind === 'message';
         const isAnswered = isMessage && isAnswerable(item, one.id);
         const quote = quoted(item);
@@ -53,11 +60,14 @@ export function timelineRows(one, names) {
         rows.push({
             key: `item ${item.ordinal}`, item, isNext, id: one.id, revision,
             isHidden: hidden.has(item.ordinal), quote,
-            parts: parts?.map((each) => ({ item: each, isHidden: hidden.has(each.ordinal) })),
+            parts: parts?.map((each) => ({
+                item: each, isHidden: hidden.has(each.ordinal),
+                revision: revisions.get(each.ordinal),
+            })),
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
                 hidden.has(item.ordinal), revision, parts,
-                parts?.map((each) => hidden.has(each.ordinal)),
+                parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
             ]),
         });
         before = isMessage && !item.unsupported ? item : null;
@@ -81,7 +91,8 @@ export function timelineRows(one, names) {
 export function timelineRow(row) {
     if (row.today) return h('li.day', h('span', row.today));
     if (row.divider) return h('li.day.divider', h('span', row.divider));
-    return row.pending ? pendingBubble(row) : renderItem(row);
+    if (row.isFirstUnread) return h('li.first-unread', t('talk.firstUnread'));
+    return set(row.pending ? pendingBubble(row) : renderItem(row), { 'data-row': row.key });
 }
 
 function pendingBubble({ pending, id }) {
@@ -103,7 +114,7 @@ function pendingBubble({ pending, id }) {
     };
     return h(`li.message.ours.pending.${pending.state}`,
         h('div.bubble',
-            h('p.text', { dir: 'auto' }, formatted(pending.text, pending.entities)),
+            paragraph('p.text', pending),
             h('span.when', h('time', { datetime: pending.at }, clock(pending.at)))),
         h('p.aftermath', { role: isOver ? 'alert' : null }, words, ' ',
             isOver && h('button.quiet', {

@@ -4,6 +4,7 @@ import { get } from '../../lib/api.js';
 import { face, h } from '../../lib/dom.js';
 import { full, labelled } from '../../lib/format.js';
 import { locale, t } from '../../lib/i18n.js';
+import { inlineLines } from '../../lib/lines.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
@@ -99,7 +100,8 @@ function earlier(context) {
             h('time', { datetime: openedAt, title: full(openedAt) },
                 DATE.format(new Date(openedAt))),
             h('span.hint', agent && labelled(agent)),
-            lastMessage && h('span.panel-preview', { dir: 'auto' }, said(lastMessage))));
+            lastMessage
+                && h('span.panel-preview', { dir: 'auto' }, inlineLines(said(lastMessage)))));
     const isPartial = context.hasMore || context.earlier.some((each) => !each.canOpen);
     return h('section.card', h('h2', t('panel.earlier')),
         h('ul.panel-earlier', context.earlier.map(row)),

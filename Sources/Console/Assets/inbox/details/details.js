@@ -2,6 +2,7 @@
 
 import { h, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { causeText, modeName } from '../../lib/words.js';
 import { isErased, state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
 import { customerCards } from './customer.js';
@@ -27,7 +28,7 @@ export function openDetails(body, redraw) {
             shown.waiting.row(each), profile,
             !one.isGone && !isErased(each) && aboutRow(each), earlier,
             one.decision && {
-                key: 'decision', part: () => decisionPart(each, one.decision),
+                key: 'decision', part: () => decisionPart(each, one.decision, shown),
                 stamp: JSON.stringify([one.decision.index, each.owner, each.state]),
             },
             privacy,
@@ -35,15 +36,16 @@ export function openDetails(body, redraw) {
     };
 }
 
-function decisionPart(each, decision) {
+/** One line that opens the decision. `shown` remembers whether it is open. */
+function decisionPart(each, decision, shown) {
     const { chosen } = decision;
     const isCurrent = chosen && each.state !== 'unassigned'
         && (each.owner ?? chosen).id === chosen.id;
-    if (!isCurrent) {
-        return h('section.card', h('details', h('summary', h('h2', t('why.lastDecision'))),
-            decisionCard(decision)));
-    }
-    const title = chosen.id === state.me.agent.id
+    const title = !isCurrent ? t('why.lastDecision') : chosen.id === state.me.agent.id
         ? t('why.titleYou') : t('why.title', { name: chosen.name });
-    return h('section.card', h('h2', title), decisionCard(decision));
+    const reason = decision.method === 'mode' ? modeName(decision.mode) : causeText(decision);
+    return h('section.card.why-card', h('details', {
+        open: shown.isDecisionOpen,
+        ontoggle: ({ target }) => { shown.isDecisionOpen = target.open; },
+    }, h('summary', h('h2', title), isCurrent && [' ', reason]), decisionCard(decision)));
 }

@@ -1,0 +1,16 @@
+// Fits the page above an on-screen keyboard. Safari on iOS ignores `interactive-widget`, and would
+// push the header and the messages off the screen instead.
+
+function fit() {
+    const { height, scale } = visualViewport;
+    const root = document.documentElement;
+    const isCovered = Math.abs(scale - 1) < 0.01 && height < root.clientHeight - 1;
+    root.style.setProperty('--visible-height', isCovered ? `${height}px` : '');
+    if (isCovered) scrollTo(0, 0);
+}
+
+/** Follows the visible part of the page from now on. Further calls change nothing. */
+export function fitAboveKeyboard() {
+    visualViewport.addEventListener('resize', fit);
+    visualViewport.addEventListener('scroll', fit);
+}
