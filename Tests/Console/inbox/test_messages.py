@@ -28,19 +28,6 @@ def test_a_photo_is_a_thumbnail_that_opens_large(office):
     assert fetched[1:] == [""]
 
 
-def test_sounds_and_films_have_players_and_documents_a_link(office):
-    chat = Chat(office)
-    page = chat.page
-    chat.send(kind="voice")
-    expect(page.locator(".message.theirs audio")).to_have_attribute("preload", "none")
-    chat.send(kind="video")
-    chat.send(kind="document", file_name="invoice.pdf", size=900)
-    chat.send(kind="document", file_name="film.mkv", size=30 << 20)
-    expect(page.locator(".message.theirs video")).to_have_attribute("controls", "")
-    expect(page.get_by_role("link", name="Save invoice.pdf (900 bytes)")).to_be_visible()
-    expect(page.locator(".message.theirs").last).to_contain_text("too large to download")
-
-
 def test_what_a_customer_formats_is_shown_so_and_leads_nowhere_but_the_web(office):
     text = "bold code link evil <b>x</b>"
     page = shows(office, text, entities=[

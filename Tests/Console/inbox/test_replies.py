@@ -159,6 +159,8 @@ def test_long_histories_load_in_pages_without_jumping(office):
     user = office.customer_writes("Marta Kowalska", "message 1")
     for number in range(2, 121):
         office.customer_writes("Marta Kowalska", f"message {number}", user)
+    office.api_of("Ana").post(
+        f"/api/v1/sessions/{office.session_of(user)['id']}/reply", {"text": "Answered"})
     page = office.desk_of("Ana")
     open_session(page, "Marta Kowalska")
     log = page.locator(".log")

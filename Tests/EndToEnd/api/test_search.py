@@ -114,3 +114,21 @@ def test_a_node_that_lost_its_index_makes_it_anew(new_cluster):
     node.wait_ready()
     wait_until("found again", lambda: [text for _, text in found(
         desk.admin, text="xylophone")] == ["xylophone"], 20)
+
+
+def test_a_session_id_is_the_first_result_for_those_who_see_the_session(new_desk):
+    desk = new_desk("Ana", "Wei")
+    user = new_user()
+    desk.write(user, "hello")
+    session = desk.session_of(user)
+    number, ana = session["id"], desk.browser("Ana")
+    ana.post(f"/api/v1/sessions/{number}/claim", {"version": session["version"]})
+    desk.write(user, f"order {number}")
+    wait_read(desk)
+    persian = number.translate(str.maketrans("0123456789", "۰۱۲۳۴۵۶۷۸۹"))
+    for text in (number, f"#{number}", persian):
+        first = ana.get("/api/v1/search", text=text)["items"][0]
+        assert (first["match"], first["session"]["id"]) == ("id", number)
+        assert found(desk.browser("Wei"), text=text) == []
+    assert found(ana, text=number, limit=1) == [(number, None), (number, f"order {number}")]
+    assert found(ana, text=number, status="completed") == []

@@ -438,3 +438,16 @@ def test_a_leader_that_dies_during_the_call_leaves_the_file_uncertain_until_it_e
     wait_delivery(desk, session, outbox, "sent", 40, holder)
     following = sends(desk, session, PNG, kind="photo", node=holder)
     wait_delivery(desk, session, following, "sent", 60, holder)
+
+
+def test_search_finds_a_file_by_its_name_also_after_its_caption_changed(desk):
+    def found(text):
+        items = desk.browser("Ana").get("/api/v1/search", text=text, project=desk.id)["items"]
+        return [each["item"]["text"] for each in items]
+
+    _, session = begin(desk)
+    outbox = sends(desk, session, b"data", name="Übersicht_2026-Q1.xlsx", caption="Old")
+    wait_until("it is sent", lambda: item(desk, session, outbox)["delivery"] == "sent")
+    wait_until("it is found", lambda: found("ubersicht q1") == ["Old"])
+    desk.browser("Ana").put(path(session, item(desk, session, outbox)["ordinal"]), {"text": "New"})
+    wait_until("the edit is found", lambda: found("Übersicht_2026-Q1.xlsx") == ["New"])
