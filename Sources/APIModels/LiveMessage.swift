@@ -18,6 +18,8 @@ package enum LiveMessage {
         var name: String
         var presence: String
         var away: Bool
+        /// Only for the agent's own consoles.
+        var mentions: [String]?
     }
     private enum SessionOrID: Encodable {
         case whole(API.Session)
@@ -60,11 +62,14 @@ package enum LiveMessage {
     package static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "project", index: "\(index)", project: view))
     }
-    package static func agent(_ agent: API.AgentSummary, isAway: Bool) -> [UInt8] {
+    package static func agent(_ agent: API.AgentSummary, isAway: Bool, mentions: [String]? = nil)
+        -> [UInt8]
+    {
         JSON.encode(
             Message(
                 type: "agent",
                 agent: LiveAgent(
-                    id: agent.id, name: agent.name, presence: agent.presence, away: isAway)))
+                    id: agent.id, name: agent.name, presence: agent.presence, away: isAway,
+                    mentions: mentions)))
     }
 }

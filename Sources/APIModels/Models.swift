@@ -39,6 +39,7 @@ package enum API {
         var away: Bool
         var presence: String
         var openSessions: Int
+        var snoozedSessions: Int
         var openLimit: Int
         var newPerMinute: Int
         /// Absent while the cluster's feature level does not count it.
@@ -63,6 +64,8 @@ package enum API {
             var isAdmin: Bool
             var away: Bool
             var presence: String
+            /// The IDs of the unread mentions; absent if there are none.
+            var mentions: [String]?
         }
         package struct OwnProject: Encodable {
             var id: String
@@ -137,6 +140,10 @@ package enum API {
         /// The language to be spoken with the customer.
         var spokenLanguage: String
         var tags: [String]
+        /// Absent unless the session is snoozed.
+        var snoozedUntil: String?
+        /// Absent unless the session woke and has had no reply since.
+        var wokeAt: String?
         /// The customer's session before this one, whose history is shown together with it.
         @Null var previous: String?
         /// When the oldest unanswered message arrived.
@@ -263,6 +270,9 @@ package enum API {
         /// True where a person gave or took the session although load or presence spoke against it.
         var override: Bool?
         var remark: String?
+        /// The colleagues that a team note mentions.
+        var mentions: [Named]?
+        var snooze: SnoozeDetails?
         /// Tags that were set, and that were removed.
         var added: [String]?
         var removed: [String]?

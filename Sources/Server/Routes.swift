@@ -39,6 +39,8 @@ extension APIServer {
         addUploadRoutes(&routes)
         addMessageRoutes(&routes)
         addDeskRoutes(&routes)
+        addMentionRoutes(&routes)
+        addSnoozeRoutes(&routes)
         addModerationRoutes(&routes)
         addSearchRoutes(&routes)
         addAdminRoutes(&routes)

@@ -9,6 +9,8 @@ extension API {
             var reasons: [Reason]
             /// In this project.
             var openSessions: Int
+            /// In this project; not included in `openSessions` or `load`.
+            var snoozedSessions: Int
             /// The sessions that count towards `limit`.
             var load: Int
             @Null var limit: Int?
@@ -47,6 +49,7 @@ extension RoutingState {
             return API.Board.Member(
                 agent: summary(id, presence: presence(of: id, in: project.id, at: time)),
                 reasons: candidate.reasonViews, openSessions: openCount(of: id, in: project.id),
+                snoozedSessions: snoozedCount(of: id, in: project.id),
                 load: load, limit: limit, place: places[id], unanswered: own.count,
                 unansweredSince: own.since?.text)
         }

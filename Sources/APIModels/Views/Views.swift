@@ -34,7 +34,9 @@ extension RoutingState {
                 ? twoFactor(of: agent.id) != nil : nil,
             isTokenManaged: agent.isTokenManaged ? true : nil, away: agent.isAway,
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
-            openSessions: openCount(of: agent.id, seenBy: viewer), openLimit: Int(agent.openLimit),
+            openSessions: openCount(of: agent.id, seenBy: viewer),
+            snoozedSessions: snoozedCount(of: agent.id, seenBy: viewer),
+            openLimit: Int(agent.openLimit),
             newPerMinute: Int(agent.newPerMinute),
             onlineSeconds: level < .second ? nil : agent.onlineMilliseconds(at: time) / 1000,
             etag: etag(of: Setting(.agent, of: agent.id)))
@@ -49,7 +51,7 @@ extension RoutingState {
             agent: API.Me.Own(
                 id: "\(id)", login: agent.login.string, name: agent.name.string,
                 isAdmin: agent.isAdmin, away: agent.isAway,
-                presence: presence(of: id, at: time).word),
+                presence: presence(of: id, at: time).word, mentions: mentionIDs(of: id)),
             projects: [], nodes: nodes, node: node,
             index: index)
     }
@@ -90,6 +92,7 @@ extension RoutingState {
             isAlerted: session.isAlerted, pool: session.pool.map(named),
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
+            snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
             previous: sessionBefore(session).map { "\($0.id)" },
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
@@ -198,8 +201,13 @@ extension RoutingState {
         case .reopened(let agent): (view.kind, view.agent) = ("reopened", named(agent))
         // The text is added for its author, where it is read.
         case .noted(let agent): (view.kind, view.agent) = ("noted", named(agent))
-        case .remarked(let agent, let text):
+        case .remarked(let agent, let text, let mentions):
             (view.kind, view.agent, view.text) = ("remarked", named(agent), text.string)
+            view.mentions = mentions.isEmpty ? nil : mentions.map(named)
+        case .snoozed(let agent, let until):
+            (view.kind, view.agent) = ("snoozed", named(agent))
+            view.snooze = API.SnoozeDetails(until: until.text)
+        case .woke(let waker): show(waker, in: &view)
         case .tagged(let agent, let added, let removed):
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))

@@ -48,6 +48,9 @@ struct ProjectMetrics {
             "roundhouse_project_oldest_unanswered_seconds", series: age(\.unanswered.since),
             help: "Age of the oldest unanswered message; 0 if there is none.")
         out.gauge(
+            "roundhouse_project_sessions_snoozed", series: sum(\.snoozedSessions),
+            help: "Assigned sessions that are snoozed, and so take up no capacity.")
+        out.gauge(
             "roundhouse_project_agents_online", series: sum(\.agentsOnline),
             help: "Members who may reply and are online, including those at capacity.")
         out.gauge(

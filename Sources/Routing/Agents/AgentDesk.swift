@@ -14,11 +14,15 @@ struct AgentDesk: Equatable, Sendable {
     struct OpenCount: Equatable, Sendable {
         var project: ProjectID
         var count: Int
+        /// How many of them are snoozed.
+        var snoozed = 0
     }
     /// The account.
     var account: Agent
     /// Open sessions.
     private(set) var open = OrderedSet<OpenSession>()
+    /// The open sessions that are snoozed.
+    private(set) var snoozed = OrderedSet<OpenSession>()
     /// Open sessions by project, ascending; none with 0.
     private(set) var openCounts: [OpenCount] = []
     /// Completed sessions that the agent owned last; no set is empty.
@@ -40,6 +44,31 @@ struct AgentDesk: Equatable, Sendable {
     func openCount(in project: ProjectID) -> Int {
         for entry in openCounts where entry.project == project { return entry.count }
         return 0
+    }
+
+    /// How many sessions are snoozed in a project.
+    func snoozedCount(in project: ProjectID) -> Int {
+        openCounts.first { $0.project == project }?.snoozed ?? 0
+    }
+
+    /// How many sessions take up capacity: the open ones that are not snoozed.
+    var activeCount: Int { open.count - snoozed.count }
+
+    /// How many sessions take up capacity in a project.
+    func activeCount(in project: ProjectID) -> Int {
+        for entry in openCounts where entry.project == project {
+            return entry.count - entry.snoozed
+        }
+        return 0
+    }
+
+    /// One of the agent's open sessions is snoozed or wakes.
+    mutating func setSnoozed(_ isSnoozed: Bool, _ session: SessionID, of project: ProjectID) {
+        let key = OpenSession(project: project, session: session)
+        let hasChanged = isSnoozed ? snoozed.insert(key) : snoozed.remove(key)
+        precondition(hasChanged, "a session is snoozed or woken twice")
+        let index = openCounts.firstIndex { $0.project == project }!
+        openCounts[index].snoozed += isSnoozed ? 1 : -1
     }
 
     /// The open sessions in a project.

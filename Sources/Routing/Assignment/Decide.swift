@@ -106,7 +106,7 @@ extension RoutingState {
     ) {
         let desk = place.desk
         let limit = desks[desk].account.openLimit
-        let open = desks[desk].open.count
+        let open = desks[desk].activeCount
         if limit > 0, open >= limit {
             candidate.reasons.insert(.atCapacity)
             candidate.open = UInt32(clamping: open)
@@ -114,7 +114,7 @@ extension RoutingState {
         }
         let tighter = rooms[slot].project.settings.openLimit
         if tighter > 0, !candidate.reasons.contains(.atCapacity) {
-            let openHere = desks[desk].openCount(in: rooms[slot].project.id)
+            let openHere = desks[desk].activeCount(in: rooms[slot].project.id)
             if openHere >= tighter {
                 candidate.reasons.insert(.atCapacity)
                 candidate.open = UInt32(clamping: openHere)
@@ -189,7 +189,7 @@ extension RoutingState {
             if let preference, preference.tier(of: place) != tier { continue }
             ballot.entries.append(
                 Strategy.Ballot.Entry(
-                    position: position, open: desks[place.desk].open.count,
+                    position: position, open: desks[place.desk].activeCount,
                     lastIndex: desks[place.desk].load.lastIndex))
         }
         guard let position = strategy.choose(ballot) else { return false }

@@ -89,6 +89,7 @@ extension RoutingState {
         unwatch(&session)
         forgetUntold(&session)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
+        if session.isSnoozed { cancelSnooze(&session) }
         desks[desk].remove(session.id, of: session.project)
         session.owner = nil
         noteDrain(ofDesk: desk)
@@ -122,6 +123,7 @@ extension RoutingState {
         session.state = .completed
         session.version += 1
         session.completedAt = now.time
+        session.wokeAt = nil
         session.leaveQueue()
         clearExclusions(&session)
         listCompleted(session.id, lastOwner: session.lastOwner, in: slot)

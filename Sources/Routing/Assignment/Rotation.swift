@@ -56,7 +56,7 @@ extension RoutingState {
             case .leastLoaded:
                 rule = .leastLoaded
                 let loads = rooms[slot].roster.enumerated().map { position, place in
-                    (desks[place.desk].open.count, desks[place.desk].load.lastIndex, position)
+                    (desks[place.desk].activeCount, desks[place.desk].load.lastIndex, position)
                 }
                 positions.sort { loads[$0] < loads[$1] }
             }

@@ -136,8 +136,8 @@ extension RoutingState {
         let reasons = candidate.reasons
         var ideas: [Release] = []
         if reasons.contains(.atCapacity) {
-            ideas.append(.openLimit(agent, UInt32(clamping: desks[desk].open.count + 1)))
-            let here = desks[desk].openCount(in: rooms[slot].project.id)
+            ideas.append(.openLimit(agent, UInt32(clamping: desks[desk].activeCount + 1)))
+            let here = desks[desk].activeCount(in: rooms[slot].project.id)
             ideas.append(.projectOpenLimit(UInt32(clamping: here + 1)))
         }
         if reasons.contains(.rateLimited) {

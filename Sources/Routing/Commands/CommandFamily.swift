@@ -33,10 +33,12 @@ public struct FamilyCommand: Hashable, Sendable {
         KeyCommand.self,
         LegacyReply.self,
         LifecycleCommand.self,
+        MentionCommand.self,
         PreferenceCommand.self,
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,
+        SnoozeCommand.self,
     ]
 
     let base: any CommandFamily

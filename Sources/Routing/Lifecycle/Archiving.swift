@@ -101,6 +101,7 @@ extension RoutingState {
         desks[desk].account = account
         draft.desks.note(desk)
         deleteTwoFactor(of: account.id)
+        removeMentions(of: account.id) { _ in true }
         for token in apiTokens where token.agent == account.id {
             tokens[Text(token.tokenHash)] = nil
             draft.applied.write(.apiToken, token.id.rawValue, as: nil)

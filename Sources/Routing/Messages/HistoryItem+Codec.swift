@@ -52,6 +52,9 @@ private enum HistoryTag: UInt8 {
     case remarked = 61
     case tagged = 62
     case moderated = 63
+    case snoozed = 113
+    case woke = 114
+    case remarkedWithMentions = 115
     case outboundWithFile = 70
     case inboundWithMore = 71
     case editedWithMore = 72
@@ -128,7 +131,11 @@ extension HistoryItem.What: Coded {
         case .blocked(let isBlocked): writer.put(.blocked, isBlocked)
         case .unreachable(let why): writer.put(.unreachable, why)
         case .noted(let agent): writer.put(.noted, agent)
-        case .remarked(let agent, let text): writer.put(.remarked, agent, text)
+        case .remarked(let agent, let text, let mentions) where !mentions.isEmpty:
+            writer.put(.remarkedWithMentions, agent, text, mentions)
+        case .remarked(let agent, let text, _): writer.put(.remarked, agent, text)
+        case .snoozed(let agent, let until): writer.put(.snoozed, agent, until)
+        case .woke(let waker): writer.put(.woke, waker)
         case .tagged(let agent, let added, let removed):
             writer.put(.tagged, agent, added, removed)
         case .moderated(let agent, let verdict): writer.put(.moderated, agent, verdict)
@@ -214,6 +221,10 @@ extension HistoryItem.What: Coded {
         case .unreachable: self = .unreachable(try r.take())
         case .noted: self = .noted(by: try r.take())
         case .remarked: self = .remarked(by: try r.take(), text: try r.take())
+        case .remarkedWithMentions:
+            self = .remarked(by: try r.take(), text: try r.take(), mentions: try r.take())
+        case .snoozed: self = .snoozed(by: try r.take(), until: try r.take())
+        case .woke: self = .woke(try r.take())
         case .tagged:
             self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
         case .moderated: self = .moderated(by: try r.take(), try r.take())

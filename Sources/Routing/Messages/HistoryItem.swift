@@ -54,7 +54,11 @@ public struct HistoryItem: Hashable, Sendable {
         /// An agent wrote a private note; its text is in a row of its own, for its author alone.
         case noted(by: AgentID)
         /// An agent wrote a remark for all who see the session.
-        case remarked(by: AgentID, text: Text)
+        case remarked(by: AgentID, text: Text, mentions: [AgentID] = [])
+        /// An agent snoozed the session, or changed the time of its snooze.
+        case snoozed(by: AgentID, until: LogTime)
+        /// The snooze ended. A transfer or completion ends a snooze without this item.
+        case woke(Snooze.Waker)
         /// An agent set or removed tags.
         case tagged(by: AgentID, added: [Text], removed: [Text])
         /// Rules speak of a text: of the item before, unless it was blocked and not taken; of an

@@ -145,6 +145,10 @@ extension RoutingState {
         }
         guard let owner = session.owner, let desk = deskSlots[owner] else { throw Self.orphan }
         desks[desk].add(session.id, of: session.project)
+        if let snooze = session.snooze {
+            desks[desk].setSnoozed(true, session.id, of: session.project)
+            expiries.set(.snooze(session.id), snooze.until)
+        }
         guard let reading = session.replyDue else { return }
         let watch = desks[desk].watches.firstIndex { $0.project == session.project }
         guard let watch else { throw Self.orphan }

@@ -108,4 +108,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case keyRotation = 128
     /// The time in which a project was open: (project).
     case businessClock = 136
+    /// Unread mentions: (agent, log index of the team note).
+    case mention = 139
 }

@@ -200,6 +200,12 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.retention.tombstones[SessionID(row.major)] = try Int64(alone: row.value)
             }
+        case .mention:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                let mention = try Mention(index: row.minor, value: row.value)
+                state.records.mentions.append(mention, for: AgentID(row.major))
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

@@ -181,6 +181,7 @@ extension RoutingState {
         erasures.sessions.remove(session.id, of: session.chat)
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
+        removeMentions(in: session.id)
         if records.tags[session.id] != nil {
             records.tags[session.id] = nil
             draft.applied.write(.tags, session.id.rawValue, as: nil)

@@ -113,6 +113,7 @@ extension RoutingState {
         }
         retention.predecessors.removeValue(forKey: id)
         for touch in session.startingTouches { forgetStart(touch.key, of: id) }
+        removeMentions(in: id)
         if records.tags.removeValue(forKey: id) != nil {
             draft.applied.write(.tags, id.rawValue, as: nil)
         }

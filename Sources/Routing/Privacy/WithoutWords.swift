@@ -26,7 +26,8 @@ extension HistoryItem.What {
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")
-        case .remarked(let agent, _): .remarked(by: agent, text: "")
+        case .remarked(let agent, _, _): .remarked(by: agent, text: "")
+        case .snoozed, .woke: self
         case .tagged(let agent, _, _): .tagged(by: agent, added: [], removed: [])
         // A rule's text was in what was said.
         case .moderated(let agent, let verdict):

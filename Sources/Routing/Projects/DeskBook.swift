@@ -124,6 +124,7 @@ struct DeskRecords: Equatable, Sendable {
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
     var keyRotation: KeyRotation?
+    var mentions = UnreadMentions()
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

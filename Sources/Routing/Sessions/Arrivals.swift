@@ -75,6 +75,7 @@ extension RoutingState {
                 follow(touch, arrival.message, &session, in: slot)
             }
             take(arrival, opening: .none, nil, into: &session)
+            wakeForCustomer(&session)
             if session.state == .assigned { wrote(&session, in: slot) }
             tellIfClosed(&session)
         case .completed:
@@ -291,6 +292,7 @@ extension RoutingState {
         if !rooms[slot].barred.contains(chat.user) {
             noteEdit(of: &session, in: slot)
             if isKept { showEdit(message, verdict, in: &session) }
+            wakeForCustomer(&session)
         }
         store(session)
         return .done(id: id.rawValue)

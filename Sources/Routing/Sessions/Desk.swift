@@ -107,6 +107,7 @@ extension RoutingState {
         forgetUntold(&session)
         wake(session, in: slot)
         session.restsFrom = nil
+        session.wokeAt = nil
         session.forgetNeglect(byHand: session.isByHand)
         session.isAnswered = true
         session.unread = 0

@@ -58,11 +58,17 @@ extension RoutingState {
     }
 
     /// Writes a remark for all who see the session.
-    mutating func addRemark(_ id: SessionID, by agent: AgentID, _ text: Text) -> Outcome {
+    mutating func addRemark(
+        _ id: SessionID, by agent: AgentID, _ text: Text, mentioning colleagues: [AgentID] = []
+    ) -> Outcome {
         guard canSee(agent, id), var session = sessions[id] else { return .refused(.notFound) }
         guard !isForgotten(session) else { return .refused(.wrongState) }
         guard isWritable(text) else { return .refused(.invalid("text")) }
-        record(.remarked(by: agent, text: text), in: &session)
+        guard canMention(colleagues, in: session) else { return .refused(.invalid("mentions")) }
+        for colleague in colleagues where colleague != agent {
+            addMention(of: colleague, in: session)
+        }
+        record(.remarked(by: agent, text: text, mentions: colleagues), in: &session)
         store(session)
         return .done(id: now.index)
     }

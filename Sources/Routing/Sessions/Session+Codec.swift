@@ -78,6 +78,7 @@ extension Session {
     private static let extras = ExtraFields<Session>([
         .init(1, \.lastKey), .init(2, \.answer), .init(3, \.laterWaitStart),
         .init(4, \.targetTimer), .init(5, \.editedAt), .init(6, \.toldClosedAt),
+        .init(9, \.snooze), .init(10, \.wokeAt),
     ])
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {

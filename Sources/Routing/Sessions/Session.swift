@@ -128,6 +128,10 @@ public struct Session: Hashable, Sendable {
     var lastUpdate: Int64 = 0
     /// Since when it rests anew, where its time had come and something kept it open.
     var restsFrom: LogTime?
+    /// The current snooze (level 4).
+    public internal(set) var snooze: Snooze?
+    /// When it woke, unless its owner woke it. A reply, a snooze or completion clears this.
+    public internal(set) var wokeAt: LogTime?
     /// The topic of the private chat in which the customer wrote last; 0 outside topics.
     public internal(set) var topic: Int64 = 0
     /// Identifies the message in `last`: Telegram's number for a customer's, the history ordinal

@@ -32,8 +32,10 @@ public struct VisibleSessions: Sendable {
 
 /// The length of each session list of one agent in one project.
 public struct SessionCounts: Sendable {
-    /// Open sessions that are assigned to the agent.
+    /// Open sessions that are assigned to the agent and not snoozed.
     public var mine = 0
+    /// The agent's snoozed sessions.
+    public var snoozed = 0
     /// Unassigned sessions.
     public var waiting = 0
     /// Completed sessions that the agent may see.
@@ -75,11 +77,12 @@ extension RoutingState {
         guard let desk = deskSlots[agent], let slot = roomSlots[project],
             !permissions.isDisjoint(with: [.reply, .view, .manage])
         else { return counts }
-        counts.mine = desks[desk].openCount(in: project)
+        counts.mine = desks[desk].activeCount(in: project)
+        counts.snoozed = desks[desk].snoozedCount(in: project)
         counts.waiting = rooms[slot].queue.count
         if permissions.isDisjoint(with: [.view, .manage]) {
             counts.completed = desks[desk].completed[project]?.count ?? 0
-            counts.all = counts.mine + counts.waiting + counts.completed
+            counts.all = counts.mine + counts.snoozed + counts.waiting + counts.completed
         } else {
             counts.completed = rooms[slot].completed.count
             counts.all = rooms[slot].sessions.count
@@ -104,11 +107,12 @@ extension RoutingState {
         !permissions(of: agent, in: project).isDisjoint(with: [.view, .manage])
     }
 
-    /// How many of an agent's open sessions a viewer may see.
+    /// How many of an agent's open sessions a viewer may see, without the snoozed ones.
     public func openCount(of agent: AgentID, seenBy viewer: AgentID) -> Int {
         guard let desk = deskSlots[agent] else { return 0 }
         return desks[desk].openCounts.reduce(0) { sum, open in
-            agent == viewer || seesAllSessions(viewer, of: open.project) ? sum + open.count : sum
+            agent == viewer || seesAllSessions(viewer, of: open.project)
+                ? sum + open.count - open.snoozed : sum
         }
     }
 

@@ -16,6 +16,8 @@ struct Draft: Sendable {
     /// Sessions that were left without a first reply for too long, with who left them; looked at
     /// within the entry.
     var overdue: [(session: SessionID, owner: AgentID)] = []
+    /// Sessions whose snooze ran out in this entry, with their versions at that moment.
+    var woken: [(session: SessionID, version: UInt64)] = []
     /// Rooms with a `GoneWatch` whose candidates may have changed.
     var candidates: [Int] = []
     var links: [Int] = []

@@ -13,6 +13,8 @@ extension RoutingState {
         while budget > 0, let expiry = expiries.popDue(at: now.time) {
             if case .firstReply(let key) = expiry {
                 budget -= decisionCost(in: roomSlots[key.project]!)
+            } else if case .snooze(let id) = expiry {
+                budget -= decisionCost(in: roomSlots[sessions.project(of: id)!]!)
             } else {
                 budget -= 1
             }
@@ -53,6 +55,7 @@ extension RoutingState {
         case .gone(let project): endGone(project)
         case .rest(let project): endRest(project)
         case .replyTarget(let project): endTarget(project)
+        case .snooze(let session): endSnooze(of: session)
         }
     }
 }

@@ -6,6 +6,7 @@ extension RoutingState {
         checkHooks()
         checkLifecycles()
         checkRetention()
+        checkMentions()
         var waiting = 0
         var owned = 0
         var completed = 0
@@ -13,6 +14,7 @@ extension RoutingState {
             let session = sessions[id]!
             let slot = roomSlots[session.project]!
             check(session, in: slot)
+            checkSnooze(of: session)
             precondition(rooms[slot].sessions.contains(id))
             precondition(rooms[slot].completed.contains(id) == (session.state == .completed))
             if let owner = session.lastOwner {
@@ -150,6 +152,7 @@ extension RoutingState {
             precondition(sessions[open.session]!.owner == desk.account.id)
         }
         precondition(desk.openCounts.reduce(0) { $0 + $1.count } == desk.open.count)
+        precondition(desk.openCounts.reduce(0) { $0 + $1.snoozed } == desk.snoozed.count)
         precondition(desk.signIns.isEmpty || desk.account.isActive)
         precondition(desk.rooms == desk.rooms.sorted())
         precondition(desk.connections == desk.connections.sorted())

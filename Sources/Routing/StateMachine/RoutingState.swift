@@ -97,6 +97,7 @@ public struct RoutingState: Sendable {
         var budget = Limits.drainPerEntry
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
+        if !draft.woken.isEmpty { rerouteWoken() }
         let outcome = performAudited(command)
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
@@ -286,6 +287,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case gone(ProjectID)
     case rest(ProjectID)
     case replyTarget(ProjectID)
+    case snooze(SessionID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

@@ -51,6 +51,8 @@ extension RoutingState {
                 let reading = rooms[roomSlots[session.project]!].businessTime(at: now.time)
                 session.targetTimer = .running(start: min(start, reading))
             }
+            session.snooze = before.snooze?.restarted(at: now.time)
+            session.wokeAt = capped(before.wokeAt)
             if let last = before.last { session.last?.at = min(last.at, now.time) }
             session.exclusions = before.exclusions.map {
                 Session.Exclusion(agent: $0.agent, until: min($0.until, latestExclusion))
@@ -59,6 +61,7 @@ extension RoutingState {
             let slot = roomSlots[session.project]!
             wake(before, in: slot)
             rest(session, in: slot)
+            if let snooze = session.snooze { expiries.set(.snooze(id), snooze.until) }
             if session.state == .unassigned {
                 rooms[slot].queue.remove(before)
                 rooms[slot].queue.insert(session)

@@ -57,13 +57,13 @@ extension RoutingState {
     public func openSessions(of agent: AgentID) -> [SessionID] {
         deskSlots[agent].map { desks[$0].open.ascending().map(\.session) } ?? []
     }
-    /// How many sessions an agent has open, over all projects.
+    /// How many sessions an agent has open and not snoozed, over all projects.
     public func openCount(of agent: AgentID) -> Int {
-        deskSlots[agent].map { desks[$0].open.count } ?? 0
+        deskSlots[agent].map { desks[$0].activeCount } ?? 0
     }
-    /// How many sessions of a project an agent has open.
+    /// How many sessions of a project an agent has open and not snoozed.
     public func openCount(of agent: AgentID, in project: ProjectID) -> Int {
-        deskSlots[agent].map { desks[$0].openCount(in: project) } ?? 0
+        deskSlots[agent].map { desks[$0].activeCount(in: project) } ?? 0
     }
     /// Waiting sessions of a project in queue order, from the start or from after a place.
     public func waiting(

@@ -14,6 +14,8 @@ public struct ProjectLoad: Sendable {
     public let assignedSessions: Int
     /// Customers who wait for an answer, in the queue or assigned.
     public let unanswered: UnansweredLoad
+    /// The assigned sessions that are snoozed.
+    public let snoozedSessions: Int
     /// Members who may reply and are online.
     public let agentsOnline: Int
     /// False outside business hours.
@@ -40,6 +42,10 @@ extension RoutingState {
                 if absence.reasons.isEmpty { online[slot] += 1 }
             }
         }
+        var snoozed: [ProjectID: Int] = [:]
+        for desk in desks where !desk.snoozed.isEmpty {
+            for open in desk.openCounts { snoozed[open.project, default: 0] += open.snoozed }
+        }
         return zip(rooms, online).filter { room, _ in
             room.project.lifecycle == .active || outgoing.backlog(of: room.project.id) != nil
         }.map { room, online in
@@ -53,6 +59,7 @@ extension RoutingState {
                 waitingSessions: room.queue.count, waitingSince: room.queue.head?.since,
                 assignedSessions: room.sessions.count - room.completed.count - room.queue.count,
                 unanswered: unanswered(in: id),
+                snoozedSessions: snoozed[id] ?? 0,
                 agentsOnline: online, isOpen: room.openTimes?.isOpen(at: time) ?? true,
                 outboxMessages: outbox?.count ?? 0, outboxSince: outbox?.oldest.at,
                 failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil)

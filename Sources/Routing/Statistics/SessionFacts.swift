@@ -58,6 +58,7 @@ public struct SessionFacts: Sendable {
         case .outbound(let outbound): answer(outbound.agent, at)
         case .completed: complete(at, resolvedAt: at)
         case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
+        case .snoozed, .woke: return
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
         case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }

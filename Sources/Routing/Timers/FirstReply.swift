@@ -87,7 +87,7 @@ extension RoutingState {
 
     /// The customer is there again: the time for a first reply begins anew.
     mutating func resumeReply(_ session: inout Session, in slot: Int) {
-        guard session.isReplyPaused, let owner = session.owner else { return }
+        guard session.isReplyPaused, !session.isSnoozed, let owner = session.owner else { return }
         session.isReplyPaused = false
         watch(&session, desk: deskSlots[owner]!, in: slot)
     }

@@ -1,11 +1,11 @@
 import Wire
 
 // A customer waits from their oldest unanswered message until an agent answers. Automatic messages,
-// transfers and further messages neither end nor restart the wait.
+// transfers and further messages neither end nor restart the wait. A snooze suspends it.
 extension Session {
     /// When the oldest unanswered message arrived; nil if the customer is not waiting.
     public var unansweredSince: LogTime? {
-        isAnswered || state == .completed ? nil : waitStart
+        isAnswered || isSnoozed || state == .completed ? nil : waitStart
     }
 
     /// Whether the customer edited a message after the session was completed.

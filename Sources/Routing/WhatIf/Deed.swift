@@ -100,6 +100,7 @@ extension Command {
 
     /// The same with another session at its present version, done by another agent.
     func done(with session: Session, by agent: AgentID) -> Command {
+        if let snooze = asSnooze { return .snoozing(snooze.done(with: session, by: agent)) }
         let (id, version) = (session.id, session.version)
         return switch self {
         case .reply: .reply(id, by: agent, text: "x")

@@ -121,6 +121,7 @@ extension Command {
     fileprivate var moves: Bool {
         switch unconditional {
         case .reply, .complete, .giveBack, .transfer: true
+        case .family: asSnooze != nil
         default: false  // Claims and the like are of their own time.
         }
     }

@@ -141,6 +141,8 @@ struct Rehearsal: Sendable {
             // The customer has written again: it goes on.
             let isOver = (paces[deed.chat]?.messages ?? 0) == deed.messages
             return isOver ? deed.command.done(with: session, by: session.owner!) : nil
+        case (.assigned, .family) where deed.command.asSnooze != nil:
+            return deed.command.done(with: session, by: session.owner!)
         case (.assigned, _):
             // Somebody's own reason to hand it on is not another's.
             return session.owner == deed.by ? deed.command.done(with: session, by: deed.by) : nil

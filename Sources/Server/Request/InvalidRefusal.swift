@@ -43,6 +43,8 @@ enum InvalidRefusal {
         "prefer": .invalid(
             "A link cannot have both a pool and preferred agents.", .conflict, field: "prefer"),
         "only": .invalidField("only", .count, "must list at least one agent or tag."),
+        "the end of the snooze": .invalidField(
+            "until", .range, "must be in the future, and at most \(Snooze.maxDays) days from now."),
         "the end of the token": .invalidField("expiresAt", .range, "must be a time in the future."),
         "more entities than a message may have": .invalid(
             "A message can have at most \(TextEntity.limit) entities.", .count, field: "entities"),

@@ -16,13 +16,6 @@ extension APIServer {
         api(.get, "/api/v1/notes", &routes) { server, call throws(Problem) in
             try server.listNotes(call)
         }
-        api(.post, "/api/v1/sessions/*/remarks", &routes) { server, call throws(Problem) in
-            let session = try server.visibleSession(call)
-            let text = try call.noteText
-            call.submit(.addRemark(session, by: call.caller.agent, text: text)) { index in
-                call.respond(API.Written(index: "\(index)"), status: 201)
-            }
-        }
         api(.post, "/api/v1/sessions/*/tags", &routes) { server, call throws(Problem) in
             let session = try server.visibleSession(call)
             let body = try call.body(API.TagsBody.self)
@@ -121,7 +114,7 @@ extension RoutingState {
 }
 
 extension APICall {
-    /// The text of a note or a remark.
+    /// The text of a note.
     fileprivate var noteText: Text {
         get throws(Problem) {
             try API.checked(try body(API.Reply.self).text, "text", 1...PrivateNote.maxBytes)

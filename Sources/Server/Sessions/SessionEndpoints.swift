@@ -220,6 +220,9 @@ extension APIServer {
             projects = [ProjectID(number)]
         }
         let list = call.parameter("list") ?? "mine"
+        if list == "snoozed" {
+            return listSnoozed(in: projects, limit: limit, after: try call.placeCursor, call)
+        }
         if list == "mine" || list == "waiting" {
             projects = projects.filter {
                 state.seesAllSessions(agent, of: $0)
@@ -230,7 +233,8 @@ extension APIServer {
         }
         guard ["completed", "all", "alerted"].contains(list) else {
             throw .invalidParameter(
-                "list", .choice, "must be mine, waiting, completed, all or alerted, not \(list).")
+                "list", .choice,
+                "must be mine, snoozed, waiting, completed, all or alerted, not \(list).")
         }
         let start = try call.idCursor.map { SessionID($0) }
         let page = newest(list, projects, limit, before: start, of: agent)
@@ -241,13 +245,14 @@ extension APIServer {
     private func countSessions(_ call: APICall) {
         struct Counts: Encodable {
             var project: String
-            var mine, waiting, completed, all, alerted: Int
+            var mine, snoozed, waiting, completed, all, alerted: Int
         }
         let agent = call.caller.agent
         call.respond(items: state.projects(seenBy: agent), next: nil) { [self] project -> Counts in
             let counts = state.sessionCounts(seenBy: agent, in: project)
             return Counts(
-                project: "\(project)", mine: counts.mine, waiting: counts.waiting,
+                project: "\(project)", mine: counts.mine, snoozed: counts.snoozed,
+                waiting: counts.waiting,
                 completed: counts.completed, all: counts.all, alerted: counts.alerted)
         }
     }
@@ -275,7 +280,7 @@ extension APIServer {
         var unread = ArraySlice(
             isWaiting
                 ? projects.flatMap { state.waiting(in: $0, after: after, limit: limit) }
-                : state.openSessions(of: agent))
+                : state.activeSessions(of: agent))
         var best: [QueuePlace] = []
         func keepOnePage() {
             best = Array((isWaiting ? best.sorted() : best.sorted(by: >)).prefix(limit))
@@ -303,7 +308,7 @@ extension APIServer {
         }
     }
 
-    private func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
+    func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
         call.respond(items: ids.compactMap(state.session), next: next) { [self] in
             state.view($0, for: call.caller.agent, at: logTime)
         }

@@ -50,6 +50,7 @@ struct NumbersWalk: Sendable {
             give(item.decision, at, &numbers)
         case .outbound(let outbound): answer(outbound.agent, at, &numbers)
         case .completed: resolve(at, &numbers)
+        case .snoozed, .woke: break
         case .autoCompleted: resolve(opening?.lastAnswer ?? at, endingAt: at, &numbers)
         case .barred(_, true): end(at, &numbers)
         case .blocked(true): if owning == nil { end(at, &numbers) }

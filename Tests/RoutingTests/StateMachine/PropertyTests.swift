@@ -67,6 +67,7 @@ private struct Laws {
     var broken: [String] = []
     private var owners: [SessionID: AgentID] = [:]
     private var turns: [Cursor: [Turn]] = [:]
+    private var snoozed: Set<SessionID> = []
     private var seen = 0
     /// Choices within a tier that were looked at.
     private(set) var tierTurns = 0
@@ -84,6 +85,12 @@ private struct Laws {
             taken[chosen]?.remove(session)
         }
         seen = world.decisions.count
+        let wereSnoozed = snoozed
+        snoozed = Set(world.state.agents.flatMap { world.state.snoozedSessions(of: $0.id) })
+        // A session returns from its snooze whatever the limits are.
+        for session in wereSnoozed.subtracting(snoozed) {
+            if let owner = owners[session] { taken[owner, default: []].insert(session) }
+        }
         guard !command.changesRules else { return }
         // Who takes or is handed sessions besides may have more than the router gives.
         for (agent, sessions) in given where taken[agent]?.isEmpty ?? false {
@@ -145,7 +152,7 @@ private struct Laws {
         of agent: AgentID, given sessions: Set<SessionID>, _ world: World
     ) {
         let limit = Int(world.state.agent(agent)!.openLimit)
-        let open = world.state.openSessions(of: agent)
+        let open = world.state.activeSessions(of: agent)
         if limit > 0, open.count > limit { broken.append("\(agent) has \(open.count) of \(limit)") }
         for id in Set(sessions.map { world.state.session($0)!.project }) {
             let tighter = Int(world.state.project(id)!.settings.openLimit)

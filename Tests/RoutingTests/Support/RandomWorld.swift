@@ -479,6 +479,7 @@ struct RandomWorld {
         let session = dice.pick(sessions)
         let version = world.version(session) - (dice.once(in: 10) ? 1 : 0)
         let by = dice.once(in: 3) ? dice.pick(agents) : world.owner(session) ?? dice.pick(agents)
+        if isNewest, dice.once(in: 6) { return snoozeOrMention(in: session, by: by) }
         switch dice.roll(1...8) {
         case 1: return .claim(session, by: by, version: version)
         case 2: return .giveBack(session, by: by, version: version)

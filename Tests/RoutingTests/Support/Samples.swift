@@ -104,7 +104,7 @@ enum Samples {
     private static var newer: [Command] {
         let parts: [[Command]] = [
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, sends, zonesAndBots,
+            retention, security, snoozesAndMentions, sends, zonesAndBots,
         ]
         return parts.flatMap { $0 }
     }
