@@ -2,7 +2,7 @@
 
 from chatting import Chat
 
-REPLY_BOX = '.composer [aria-label="Reply"]:is(textarea, [contenteditable])'
+REPLY_BOX = ".composer rich-text"
 
 
 class Desk(Chat):

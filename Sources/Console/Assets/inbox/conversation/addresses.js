@@ -15,18 +15,19 @@ const ADDRESS = new RegExp(
 const FILE_NAME =
     /^[^/]*\.(js|json|pdf|docx?|xlsx?|pptx?|txt|csv|png|jpe?g|gif|zip|exe|apk|html?|php|xml)$/i;
 
-/** The address as typed, with a scheme added if it has none; null if it is no web address. */
+// Telegram's rule for a link. It is stricter than `URL`, which also repairs what it parses.
+const NAME = String.raw`(?:[\w.!$,~*'();&+=-]|%[\da-f]{2}|\P{ASCII})`;
+const LINK = new RegExp(String.raw`^https?://(?<user>(?:${NAME}|:)*@)?`
+    + String.raw`(?<host>${NAME}+|\[[\da-f:.]+\])(?::0*[1-9]\d*)?(?:[/?#]|$)`, 'iu');
+
+/** The address as typed, with a scheme added if it has none; null if Telegram would refuse it. */
 export function webAddress(typed) {
     const hasScheme = /^https?:\/\//i.test(typed);
     const address = hasScheme ? typed : `https://${typed}`;
-    try {
-        const { hostname, username } = new URL(address);
-        // Without a scheme, an email address would pass as a user name and a host.
-        const isWeb = /[.:]/.test(hostname) && !/\s/.test(typed) && (hasScheme || !username);
-        return isWeb ? address : null;
-    } catch {
-        return null;
-    }
+    const { user, host = '' } = LINK.exec(address)?.groups ?? {};
+    // Without a scheme, an email address would pass as a user name and a host.
+    const isWeb = /[.:]/.test(host) && !/[\s\p{Cc}]/u.test(typed) && (hasScheme || !user);
+    return isWeb && URL.canParse(address) ? address : null;
 }
 
 export const isTooLong = (address) => new TextEncoder().encode(address).length > ADDRESS_BYTES;

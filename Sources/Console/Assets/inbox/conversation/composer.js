@@ -9,6 +9,7 @@ import { h, icon, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { openEditor } from './editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
+import { linkError } from './formatdialogs.js';
 import { alertOf } from '../../lib/notice.js';
 import { editLastReply } from './lastreply.js';
 import { replyBar } from './quotes.js';
@@ -63,6 +64,8 @@ export function openComposer({ onSent }) {
                     limit: ENTITY_LIMIT, count: words.entities.length,
                 }),
             }));
+        } else if (linkError(words)) {
+            alertOf(new Problem(0, { title: t('composer.notSent'), detail: linkError(words) }));
         } else if (!attachments.isEmpty()) sendFiles(words);
         else if (words.text) send(words);
     }

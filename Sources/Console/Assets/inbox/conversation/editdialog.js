@@ -5,6 +5,7 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { openEditor } from './editor.js';
 import { trimmed } from './entities.js';
+import { linkError } from './formatdialogs.js';
 import { t } from '../../lib/i18n.js';
 import { ruleWarning } from './sending.js';
 import { isSendKey } from './sendkey.js';
@@ -25,6 +26,8 @@ export function editMessage(path, current) {
         verb: t('common.save'),
         submit: async ({ button, said }) => {
             const { text, entities } = trimmed(editor.value());
+            said.textContent = linkError({ text, entities }) ?? '';
+            if (said.textContent) return false;
             try {
                 await put(path, {
                     text, entities: entities.length ? entities : undefined,

@@ -5,6 +5,8 @@
 
 import { h, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { queued } from '../../lib/modules.js';
+import { alertOf } from '../../lib/notice.js';
 import { isAddress, misleads, withoutStaleLinks } from './addresses.js';
 import {
     cleared, difference, editable, EMPTY, inherited, replaced, sliced, spliced, styled, wholeLines,
@@ -55,7 +57,7 @@ function isSimple({ collapsed, startContainer, endContainer, startOffset, endOff
 
 /**
  * Makes a <rich-text> an editor, and calls `onChanged` after each change by the user. Returns
- * { toolbar, value, insert, type, load }; the caller places the toolbar.
+ * { toolbar, value, insert, load }; the caller places the toolbar.
  */
 export function openEditor(field, onChanged) {
     let revisions = openRevisions(EMPTY);
@@ -63,7 +65,7 @@ export function openEditor(field, onChanged) {
     let armed = null;
     /** The state before the browser's current edit: { selection, target }. */
     let beforeInput = null;
-    /** The state before the current composition, which is one edit: { value, target, armed }. */
+    /** A composition is one edit of { value, target, armed }; `caret` is where it last was. */
     let beforeComposition = null;
     const toolbar = openToolbar(run);
     const language = h('button.quiet.language', { type: 'button', onclick: editLanguage });
@@ -76,8 +78,12 @@ export function openEditor(field, onChanged) {
     field.addEventListener('beforeinput', intercept);
     field.addEventListener('input', readBack);
     field.addEventListener('compositionstart', () => {
-        beforeComposition = { value: value(), target: selection(), armed };
-    });
+        // Browsers join lines with inline styles. Capturing runs before the field is composing.
+        if (value().text.slice(...selection()).includes('\n')) {
+            put(selection(), EMPTY, 'insertText');
+        }
+        beforeComposition = { value: value(), target: selection(), armed, caret: selection() };
+    }, true);
     field.addEventListener('compositionend', () => {
         readBack({ inputType: 'insertFromComposition' }, true);
         beforeComposition = null;
@@ -130,8 +136,10 @@ export function openEditor(field, onChanged) {
         const next = typed(
             base.value, range, inserted, base.armed, inputType === 'insertReplacementText');
         revisions.add({
-            value: next, before: before?.selection ?? range, after, kind: kindOf(inputType),
+            value: next, before: base.caret ?? before?.selection ?? range, after,
+            kind: kindOf(inputType),
         });
+        base.caret = after;
         // Changing the elements would break the composition.
         if (isComposing) field.classList.toggle('blank', !text);
         else field.show(next, after);
@@ -183,6 +191,10 @@ export function openEditor(field, onChanged) {
     }
 
     function run(command) {
+        if (command === 'emoji') {
+            addEmoji();
+            return;
+        }
         field.focus();
         if (isLink(command)) {
             editLink();
@@ -204,6 +216,20 @@ export function openEditor(field, onChanged) {
         } else if (type === 'clear') format(cleared(value(), range));
         else if (isOn) format(cleared(value(), range, (each) => each === type));
         else format(styled(value(), range, { type }));
+    }
+
+    async function addEmoji() {
+        const opened = revisions;
+        try {
+            const { pickEmoji } = await queued(() => import('./emoji.js'));
+            pickEmoji(toolbar.node.lastChild, (text) => {
+                field.focus();
+                // Another draft may have been loaded while the picker was open.
+                if (text && revisions === opened) put(selection(), { text, entities: [] });
+            });
+        } catch (problem) {
+            alertOf(problem, t('talk.dialogFailed'));
+        }
     }
 
     function editLink() {
@@ -268,11 +294,6 @@ export function openEditor(field, onChanged) {
             field.focus();
             commit(withoutStaleLinks(spliced(value(), range, piece), value()),
                 caretAt(range[0] + piece.text.length));
-        },
-        /** Types text at the selection. */
-        type(words) {
-            field.focus();
-            put(selection(), { text: words, entities: [] });
         },
         /** Replaces the content and starts a new undo history. */
         load(next) {

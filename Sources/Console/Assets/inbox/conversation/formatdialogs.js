@@ -3,6 +3,7 @@
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { plain } from '../../lib/typed.js';
 import { ADDRESS_BYTES, isTooLong, misleads, webAddress } from './addresses.js';
 
 function addressError(typed, label) {
@@ -14,6 +15,18 @@ function addressError(typed, label) {
     if (isTooLong(address)) return t('editor.link.tooLong', { limit: ADDRESS_BYTES });
     return misleads(label, address) ? t('editor.link.misleading') : '';
 }
+
+/** Describes the first link that Telegram would refuse, as an older draft or message may have. */
+export function linkError({ text, entities }) {
+    const link = entities.find(({ type, url }) => type === 'text_link' && !webAddress(url));
+    return link && t('editor.link.refused', {
+        url: link.url, text: text.slice(link.offset, link.offset + link.length),
+    });
+}
+
+/** Tidies a typed address. Its path and query stay as they are, in any script. */
+const tidied = (typed) => typed.replace(/\p{Cf}/gu, '').trim().replace(
+    /^(.{4,5}[:：][/／]{2})?[^/?#]*/, (start) => plain(start).replaceAll('。', '.'));
 
 /** Calls `apply` on submission, after closing: an open dialog makes the text field inert. */
 function prompt(title, fields, apply) {
@@ -36,14 +49,14 @@ export function askLink({ url = '', text, needsLabel }, apply) {
     const label = h('input', { dir: 'auto', oninput: check });
 
     function check() {
-        const typed = address.value.trim();
+        const typed = tidied(address.value);
         address.setCustomValidity(url && !typed ? '' : addressError(typed, text || label.value));
     }
 
     prompt(url ? t('editor.link.edit') : t('editor.link.add'), [
         field(t('editor.link.address'), address, url && t('editor.link.removeHint')),
         needsLabel && field(t('editor.link.label'), label, t('editor.link.labelHint')),
-    ], () => apply(webAddress(address.value.trim()), label.value || address.value.trim()));
+    ], () => apply(webAddress(tidied(address.value)), label.value || tidied(address.value)));
 }
 
 /** Asks for the language in which Telegram highlights a code block. */

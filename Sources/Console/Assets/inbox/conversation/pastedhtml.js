@@ -18,7 +18,8 @@ const TAG_STYLES = {
 /** Renames what the Content Security Policy would report and drop even in an inert document. */
 const defused = (html) => html
     .replace(/<(\/?)style\b/gi, '<$1noframes').replace(/<(base|link)\b/gi, '<wbr')
-    .replace(/<[a-z](?:[^<>"]|"[^"]*")*>/gi, (tag) => tag.replace(/\sstyle\s*=/gi, ' data-css='));
+    .replace(/<[a-z](?:[^<>"]|"[^"]*")*>/gi, (tag) => tag
+        .replace(/\sstyle\s*=/gi, ' data-css=').replace(/\son[a-z]+\s*=/gi, ' data-on='));
 
 function cssOf(element) {
     const rules = (element.getAttribute('data-css') ?? '').toLowerCase().split(';');

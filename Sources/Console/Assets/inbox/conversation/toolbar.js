@@ -5,7 +5,7 @@ import { t } from '../../lib/i18n.js';
 
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
-/** A command is an entity type or `clear`. Its keys are pressed with Ctrl, or Cmd on a Mac. */
+/** A command is an entity type, `clear` or `emoji`. Its keys go with Ctrl, or Cmd on a Mac. */
 const COMMANDS = [
     { type: 'bold', keys: ['B'] },
     { type: 'italic', keys: ['I'] },
@@ -18,6 +18,7 @@ const COMMANDS = [
     { type: 'blockquote', keys: ['Shift+.'] },
     // Most browsers reserve Telegram's Ctrl+Shift+N for a private window.
     { type: 'clear', keys: ['\\', 'Shift+N'] },
+    { type: 'emoji', keys: ['E'] },
 ];
 const PUNCTUATION = { Period: '.', Backslash: '\\' };
 
@@ -45,6 +46,7 @@ export function openToolbar(run) {
         type: 'button', 'aria-label': nameOf(type), tabindex: at ? '-1' : '0',
         title: keys.length ? `${nameOf(type)} (${keyLabel(keys[0])})` : nameOf(type),
         'aria-keyshortcuts': keys.length ? `${IS_APPLE ? 'Meta' : 'Control'}+${keys[0]}` : null,
+        'aria-haspopup': type === 'emoji' && 'dialog',
         // The text field keeps the focus, so its selection and a phone's keyboard stay visible.
         onmousedown: (event) => event.preventDefault(),
         onclick: () => run(type),
@@ -66,7 +68,7 @@ export function openToolbar(run) {
         }, buttons),
         draw(pressed) {
             for (const [at, { type }] of COMMANDS.entries()) {
-                if (type === 'clear') continue;
+                if (type === 'clear' || type === 'emoji') continue;
                 set(buttons[at], { 'aria-pressed': String(pressed.includes(type)) });
             }
         },
