@@ -91,7 +91,8 @@ extension API.AuditView.Subject {
             known = state.agent(AgentID(number))?.name.string
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
-            .changedModeration, .archivedProject, .restoredProject, .deletedProject:
+            .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
+            .deletedProject:
             kind = "project"
             lifecycle = state.lifecycle(of: .project(ProjectID(number)))
             known = state.project(ProjectID(number))?.settings.name.string
@@ -139,6 +140,8 @@ extension AuditLine.Act {
         case .usedRecoveryCode: "usedRecoveryCode"
         case .changedTwoFactorPolicy: "changedTwoFactorPolicy"
         case .endedSignIns: "endedSignIns"
+        case .storedFile: "storedFile"
+        case .deletedFile: "deletedFile"
         case .createdProject: "createdProject"
         case .changedProject: "changedProject"
         case .changedMembers: "changedMembers"

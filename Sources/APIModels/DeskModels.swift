@@ -37,13 +37,39 @@ extension API {
     }
 
     /// A canned reply, with its placeholders or with what stands for them.
-    package struct Canned: Codable {
-        package var name: String
-        package var text: String
+    package struct Canned: Encodable {
+        var name: String
+        var text: String
+        /// Absent if it has none.
+        var files: [StoredFileView]?
 
-        package init(name: String, text: String) {
-            self.name = name
-            self.text = text
+        package init(_ reply: CannedReply, text: Text, file: (StoredFileID) -> StoredFile?) {
+            name = reply.name.string
+            self.text = text.string
+            files =
+                reply.files.isEmpty ? nil : reply.files.compactMap(file).map(StoredFileView.init)
+        }
+    }
+
+    /// A canned reply in a request.
+    struct CannedBody: Decodable {
+        var name: String
+        var text: String
+        /// If absent, the reply with this name keeps its files.
+        var files: [StoredFileReference]?
+
+        /// The IDs of `files`.
+        func fileIDs(canUse: (StoredFileID) -> Bool) throws(Problem) -> [StoredFileID]? {
+            guard let files else { return nil }
+            try checkCount(files, "cannedReplies.files", most: DeskBook.Limits.files)
+            return try files.map { file throws(Problem) in
+                guard let id = Int64(file.id).map({ StoredFileID($0) }), canUse(id) else {
+                    throw .invalidField(
+                        "cannedReplies.files", .reference,
+                        "must list stored files of this project. Upload a missing file again.")
+                }
+                return id
+            }
         }
     }
 
@@ -59,11 +85,12 @@ extension API {
         @Null var expectedWaitSeconds: Int64?
         var etag: String?
 
-        package init(_ book: DeskBook, waitMilliseconds: Int64?, etag: String?) {
+        package init(
+            _ book: DeskBook, waitMilliseconds: Int64?, etag: String?,
+            file: (StoredFileID) -> StoredFile?
+        ) {
             tags = book.tags.map(\.string)
-            cannedReplies = book.canned.map {
-                Canned(name: $0.name.string, text: $0.text.string)
-            }
+            cannedReplies = book.canned.map { Canned($0, text: $0.text, file: file) }
             welcome = book.welcome.string
             privacyNotice = book.privacyNotice.string
             nobodyAvailable = book.nobodyAvailable.string
@@ -76,23 +103,31 @@ extension API {
     /// Fields to set; absent ones stay.
     package struct DeskBody: Decodable {
         var tags: [String]?
-        var cannedReplies: [Canned]?
+        var cannedReplies: [CannedBody]?
         var welcome: String?
         var privacyNotice: String?
         var nobodyAvailable: String?
         var outOfHours: String?
 
-        package func apply(to book: inout DeskBook) throws(Problem) {
+        package func apply(to book: inout DeskBook, canUse: (StoredFileID) -> Bool) throws(Problem)
+        {
             try checkCount(tags, "tags", most: DeskBook.Limits.tags)
             try checkCount(cannedReplies, "cannedReplies", most: DeskBook.Limits.canned)
             if let tags { book.tags = tags.map { Text($0) } }
             if let cannedReplies {
+                let old = book.canned
                 book.canned = try checkEach(of: cannedReplies, "cannedReplies") {
                     reply throws(Problem) in
                     let name = try checked(
                         reply.name, "cannedReplies.name", 1...DeskBook.Limits.name)
+<<<<<<< HEAD
                     try TelegramText.checkVisible(Text(reply.text), field: "cannedReplies.text")
                     return CannedReply(name: name, text: Text(reply.text))
+=======
+                    let files =
+                        try reply.fileIDs(canUse: canUse) ?? old.first { $0.name == name }?.files
+                    return CannedReply(name: name, text: Text(reply.text), files: files ?? [])
+>>>>>>> 5b11e9d8 (Send voice messages, videos, albums and quoted files, and store files)
                 }
                 let names = book.canned.map(\.name)
                 for (place, name) in names.enumerated() where names[..<place].contains(name) {

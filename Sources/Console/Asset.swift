@@ -42,7 +42,7 @@ public struct Asset: Sendable {
     /// The `Content-Security-Policy` under which the page works: its own files, nothing inline.
     private static let contentSecurityPolicy = """
         default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-        img-src 'self'; media-src 'self'; base-uri 'none'; form-action 'self'; \
+        img-src 'self'; media-src 'self' blob:; base-uri 'none'; form-action 'self'; \
         frame-ancestors 'none'
         """
 

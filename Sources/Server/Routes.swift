@@ -37,6 +37,7 @@ extension APIServer {
         addSessionRoutes(&routes)
         addFileRoutes(&routes)
         addUploadRoutes(&routes)
+        addStoredFileRoutes(&routes)
         addMessageRoutes(&routes)
         addDeskRoutes(&routes)
         addMentionRoutes(&routes)

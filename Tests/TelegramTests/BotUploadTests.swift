@@ -9,8 +9,12 @@ import Wire
         caption: Text = "", entities: [MessageEntity] = []
     ) -> BotUpload {
         BotUpload(
-            chat: 7, kind: kind, fileName: name, mimeType: type, caption: caption,
-            entities: entities)
+            chat: 7,
+            [
+                .init(
+                    kind: kind, fileName: name, mimeType: type, caption: caption, entities: entities
+                )
+            ])
     }
 
     private func text(_ bytes: [UInt8]) -> String { String(decoding: bytes, as: UTF8.self) }
@@ -20,7 +24,7 @@ import Wire
         let upload = upload(caption: "See", entities: [bold])
         #expect(text(upload.target(token: "1:a")) == "/bot1:a/sendPhoto")
         #expect(
-            text(upload.body(Array("bytes".utf8), boundary: "B"))
+            text(upload.body([ArraySlice("bytes".utf8)], boundary: "B"))
                 == [
                     "--B", #"Content-Disposition: form-data; name="chat_id""#, "", "7",
                     "--B", #"Content-Disposition: form-data; name="caption""#, "", "See",
@@ -35,7 +39,7 @@ import Wire
     @Test func `A document keeps its name and is not looked into`() {
         let upload = upload(.document, name: "b.pdf", type: "application/pdf")
         #expect(text(upload.target(token: "1:a")) == "/bot1:a/sendDocument")
-        let body = text(upload.body([], boundary: "B"))
+        let body = text(upload.body([[]], boundary: "B"))
         #expect(body.contains("name=\"disable_content_type_detection\"\r\n\r\ntrue\r\n"))
         #expect(body.contains("name=\"document\"; filename=\"b.pdf\"\r\n"))
         #expect(!body.contains("caption"))
@@ -44,17 +48,17 @@ import Wire
     @Test(
         arguments: [
             ("a\"b\\c", #"a\"b\\c"#), ("a\r\nb\u{0}\u{7f}c", "abc"),
-            ("naïve 文.txt", "naïve 文.txt"),
+            ("naïve 文.txt", "naïve 文.txt"), ("100%cashback.pdf", "100%25cashback.pdf"),
         ])
     func `A name can't end its quotes or its line`(name: String, written: String) {
-        let body = text(upload(name: Text(name)).body([], boundary: "B"))
+        let body = text(upload(name: Text(name)).body([[]], boundary: "B"))
         #expect(body.contains("filename=\"\(written)\"\r\nContent-Type: image/jpeg\r\n\r\n"))
     }
 
     @Test(arguments: ["", "image", "image/", "/x", "a/b/c", "a/b\r\nX: y", "a b/c", "ä/b"])
     func `What is no media type is sent as bytes`(type: String) {
         #expect(!Text(type).isMediaType)
-        let body = text(upload(type: Text(type)).body([], boundary: "B"))
+        let body = text(upload(type: Text(type)).body([[]], boundary: "B"))
         #expect(body.contains("Content-Type: application/octet-stream\r\n\r\n"))
     }
 
@@ -73,7 +77,7 @@ import Wire
         #expect(
             BotUpload.contentType(boundary: boundary)
                 == "multipart/form-data; boundary=roundhouse-0000000000000000000000000000feed")
-        let body = upload().body(bytes, boundary: boundary)
+        let body = upload().body([bytes[...]], boundary: boundary)
         let end = Array("\r\n--\(boundary)--\r\n".utf8)
         #expect(Array(body.suffix(end.count)) == end)
         #expect(Array(body.dropLast(end.count).suffix(bytes.count)) == bytes)

@@ -10,13 +10,37 @@ extension Workload {
         message.file = FileOffer(
             kind: .photo, name: "a.jpg", mimeType: "image/jpeg", size: 300, holder: holder,
             incarnation: 1, key: 7)
+        if senderLevel >= .fourth, let file = message.file, cluster.chance.happens(permille: 400) {
+            message.moreFiles = [file, file]
+        }
         return message.command(at: senderLevel)
+    }
+
+    /// The next step in the life of a stored file: creation, content, use or deletion.
+    func storing(in project: ProjectID, _ state: RoutingState) -> Command {
+        guard let file = state.storedFiles(of: project).last, cluster.chance.happens(permille: 800)
+        else { return .files(.create(in: project, by: nil, name: "a", mimeType: "t/p", size: 2)) }
+        guard file.isComplete else {
+            return .files(.storeChunk(0, of: file.id, in: project, [1, 2]))
+        }
+        if cluster.chance.happens(permille: 300) {
+            return .files(.delete(file.id, of: project, by: nil))
+        }
+        var book = state.deskBook(of: project)
+        book.canned = [CannedReply(name: "a", text: "", files: [file.id])]
+        return .setDeskBook(project, by: nil, book)
     }
 
     /// What the sender is told of a message.
     func result(of message: OutboxMessage) -> DeliveryResult {
         let number = message.id.rawValue
         guard message.file != nil else { return .sent(messageID: number) }
+        guard message.companions.isEmpty else {
+            return .sentAlbum(
+                ([message.id] + message.companions).map {
+                    Album.SentPart($0, messageID: $0.rawValue, SentFile(fileID: "F1"))
+                })
+        }
         return .sentFile(messageID: number, SentFile(fileID: "F1", thumbnailID: "T1"))
     }
 }

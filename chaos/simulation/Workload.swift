@@ -471,6 +471,9 @@ final class Workload {
 
     /// Somebody writes about a session, or the desk's texts change.
     private func paperwork(_ project: ProjectID) throws {
+        if let view, senderLevel >= .fourth, cluster.chance.happens(permille: 300) {
+            return try submit(storing(in: project, view.state))
+        }
         guard let (session, owner) = owned() else {
             if cluster.chance.happens(permille: 300) { return try point(project) }
             var book = DeskBook()

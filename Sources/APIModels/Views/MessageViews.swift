@@ -91,6 +91,7 @@ extension RoutingState {
         view.entities = Array(shown: message.entities)
         if message.changedAt != nil { view.changed = true }
         view.replyTo = message.replyTo.map { "\($0)" }
+        view.album = message.album.map { "\($0)" }
         if case .sent(let messageID) = message.state { view.number = number(messageID) }
         view.outbox = "\(message.outbox)"
         // The row is written anew once a state is reached that lasts; until then memory knows more.

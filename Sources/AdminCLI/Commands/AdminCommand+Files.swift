@@ -18,7 +18,7 @@ extension AdminCommand {
         let count = { (name: String) in document[name]?.elements?.count ?? 0 }
         output.done(
             "\(file): \(count("agents")) agents, \(count("projects")) projects, \(count("links")) "
-                + "links; secrets are not exported")
+                + "links; secrets and stored files are not exported")
     }
 
     func importFile(_ file: String) throws {

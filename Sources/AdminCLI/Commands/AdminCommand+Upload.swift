@@ -19,7 +19,7 @@ extension AdminCommand {
             && ImageSize(of: bytes)?.fitsTelegramPhoto != false
         let kind = arguments.options["kind"] ?? (isPhoto && fits ? "photo" : "document")
         guard FileOffer.Kind(word: Text(kind)) != nil else {
-            throw Arguments.Problem(description: "--kind must be photo or document")
+            throw Arguments.Problem(description: "--kind must be photo, document, video or voice")
         }
         let name = file.split(separator: "/").last.map(String.init) ?? "file"
         var path = try sessionPath(session) + "/files?kind=\(kind)&name=\(Self.escaped(name))"

@@ -90,12 +90,22 @@ struct ConfigurationExport {
         }
         members.append(.init("pools", .array(pools)))
         let desk = try client.get("/api/v1/projects/\(id)/desk")
-        members.append(
-            .init("desk", .object(ConfigurationExport.deskFields.map { desk.member($0) })))
+        let deskMembers = ConfigurationExport.deskFields.map { withoutFiles(desk.member($0)) }
+        members.append(.init("desk", .object(deskMembers)))
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         members.append(.init("moderation", .object([moderation.member("rules")])))
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
+    }
+
+    /// Stored files are not exported, and their IDs mean nothing in another cluster. An import
+    /// leaves the files of an existing reply alone.
+    private func withoutFiles(_ field: JSONValue.Member) -> JSONValue.Member {
+        guard field.name == "cannedReplies", let replies = field.value.elements else {
+            return field
+        }
+        let plain = replies.map { JSONValue.object([$0.member("name"), $0.member("text")]) }
+        return .init(field.name, .array(plain))
     }
 
     /// Responses omit empty holidays and closures, but an import removes them only if it has them.

@@ -182,10 +182,33 @@ final class ConfigurationImport {
         for (name, what) in [
             ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
         ] {
-            guard let part = wanted[name], found?[name]?.says(part.value) != true else { continue }
+            guard var part = wanted[name] else { continue }
+            if name == "desk" { part.value = withoutLostReplies(part.value, found?[name], bot) }
+            guard found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
+    }
+
+    /// An exported canned reply without text has only files, so it can be kept but not created.
+    private func withoutLostReplies(
+        _ desk: JSONValue, _ found: JSONValue?, _ bot: String
+    ) -> JSONValue {
+        guard let members = desk.members, let replies = desk["cannedReplies"]?.elements else {
+            return desk
+        }
+        let known = (found?["cannedReplies"]?.elements ?? []).map { $0["name"] }
+        var kept: [JSONValue] = []
+        for reply in replies {
+            if reply["text"] == "", !known.contains(reply["name"]) {
+                let name = "\(reply["name"]?.string ?? "") of \(bot)"
+                note("canned reply", name, "skipped: it has only files, which are not exported")
+            } else {
+                kept.append(reply)
+            }
+        }
+        return .object(
+            members.map { $0.name == "cannedReplies" ? .init($0.name, .array(kept)) : $0 })
     }
 
     private func applyHook(_ wanted: Item, of bot: String) throws {

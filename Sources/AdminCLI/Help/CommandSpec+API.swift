@@ -177,7 +177,9 @@ extension CommandSpec {
         .init(
             "session send-file SESSION FILE", "Send a file to the customer",
             [
-                Option("--kind KIND", "photo or document; by default chosen from the file"),
+                Option(
+                    "--kind KIND",
+                    "photo, document, video or voice; by default one of the first two"),
                 Option("--caption TEXT", "The text under the file"),
                 Option("--confirm", "Send despite a moderation warning"),
             ], example: "session send-file 42 invoice.pdf"),

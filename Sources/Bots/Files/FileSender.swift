@@ -39,7 +39,8 @@ package final class FileSender: Job {
     static let notKept: Text = "its node keeps the file no more: send the file again"
 
     private struct Held {
-        var bytes: [UInt8]
+        var bytes: ArraySlice<UInt8>
+        /// The files of an album have one share.
         var share: UploadShare
         /// Its message, once the cluster has it.
         var message: OutboxID?
@@ -83,7 +84,9 @@ package final class FileSender: Job {
     /// Whether no turn waits for its call, no call is under way, and every result is committed.
     package var isIdle: Bool { calls.used == 0 && waiting.isEmpty && unrecorded == 0 }
     /// Whether an agent is uploading a file.
-    package var isReceiving: Bool { room.files > held.count }
+    package var isReceiving: Bool {
+        room.files > Set(held.values.map { ObjectIdentifier($0.share) }).count
+    }
     /// The files whose messages are queued or being sent. They are lost if the node exits.
     package var undelivered: Int { keys.keys.count { node.state.outbox($0)?.isHeld == true } }
 
@@ -99,7 +102,7 @@ package final class FileSender: Job {
     // MARK: Keeping
 
     /// Keeps a file; gives what it is called here.
-    package func keep(_ bytes: [UInt8], _ share: UploadShare) -> UInt64 {
+    package func keep(_ bytes: ArraySlice<UInt8>, _ share: UploadShare) -> UInt64 {
         var key = SecureRandom.uint64()
         while held[key] != nil { key = SecureRandom.uint64() }
         held[key] = Held(bytes: bytes, share: share, idleSince: node.loop.now)
@@ -258,7 +261,10 @@ package final class FileSender: Job {
         guard let message = node.state.outbox(turn.id), let file = message.file else {
             return end(turn)
         }
-        guard let bytes = held[file.key]?.bytes else {
+        let messages = [message] + node.state.carried(by: message)
+        let files = messages.compactMap(\.file)
+        let contents = files.compactMap { held[$0.key]?.bytes }
+        guard contents.count == messages.count else {
             return finish(turn, message, .failed(reason: Self.notKept, unreachable: nil))
         }
         guard let project = node.state.project(message.project),
@@ -266,24 +272,27 @@ package final class FileSender: Job {
         else {
             return finish(turn, message, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
-        let isPhoto = file.kind == .photo && held[file.key]?.isRejectedAsPhoto == false
+        // Telegram does not group documents with other kinds, so an album changes as a whole.
+        let asDocuments = held[file.key]?.isRejectedAsPhoto == true
+        let items = zip(files, messages).map { BotUpload.Item($0, of: $1, asDocument: asDocuments) }
+        let hasPhoto = items.contains { $0.kind == .photo }
         let upload = BotUpload(
-            chat: message.chat.rawValue, kind: isPhoto ? .photo : .document,
-            fileName: file.name, mimeType: file.mimeType, caption: message.text,
-            entities: message.entities.map(MessageEntity.init),
-            topic: node.delivery.topic(of: message))
+            chat: message.chat.rawValue, items, topic: node.delivery.topic(of: message),
+            replyTo: message.replyTo?.messageID)
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
-        let makeForm: @Sendable () -> [UInt8] = { upload.body(bytes, boundary: boundary) }
+        let makeForm: @Sendable () -> [UInt8] = { upload.body(contents, boundary: boundary) }
         let send = { [weak self] (form: [UInt8]) in
             guard let self, !node.isRetired else { return }
             client.upload(upload, form: form, boundary: boundary, token: token) {
                 [weak self] answer in
                 guard let self else { return }
-                if isPhoto, Self.rejectsPhoto(answer) {
+                if hasPhoto, Self.rejectsPhoto(answer) {
                     held[file.key]?.isRejectedAsPhoto = true
                     return confirm(turn, since: node.loop.now)
                 }
-                finish(turn, message, node.delivery.result(of: answer, for: message))
+                finish(
+                    turn, message,
+                    node.delivery.result(of: answer, for: message, sent: messages.map(\.id)))
             }
         }
         // Copying 20 MB into the form would stall the loop.

@@ -158,16 +158,18 @@ package final class Delivery: Job {
         return retry(after: 0, reason)
     }
 
-    /// What an answer of the Bot API, or none, makes of a message.
+    /// What an answer of the Bot API, or none, makes of a message. `sent` lists the messages of an
+    /// upload in order.
     func result(
-        of answer: Result<HTTPResponse, BotClient.Failure>, for message: OutboxMessage
+        of answer: Result<HTTPResponse, BotClient.Failure>, for message: OutboxMessage,
+        sent: [OutboxID] = []
     ) -> DeliveryResult {
         switch answer {
         case .failure(.notSent(let reason)): retry(message, BotToken.redacted(Text(reason)))
         case .failure(.lost(let reason)): inDoubt(message, BotToken.redacted(Text(reason)))
         case .success(let response):
             switch read(response, of: message) {
-            case .ok(let result): done(message, result)
+            case .ok(let result): done(message, result, sent)
             case .retryAfter(let seconds, let reason):
                 held(message, seconds: Int64(seconds), reason)
             case .failed(let failure) where failure.isTopicGone && topic(of: message) != 0:
@@ -202,8 +204,18 @@ package final class Delivery: Job {
         return retry(after: seconds * 1000, reason)
     }
 
-    private func done(_ message: OutboxMessage, _ result: JSONValue) -> DeliveryResult {
+    private func done(_ message: OutboxMessage, _ result: JSONValue, _ sent: [OutboxID])
+        -> DeliveryResult
+    {
         topicless.remove(message.id)
+        if sent.count > 1 {
+            return .sentAlbum(
+                zip(sent, result.elements ?? []).compactMap { id, each in
+                    guard let media = SentMedia(each) else { return nil }
+                    let file = SentFile(fileID: media.fileID, thumbnailID: media.thumbnailID)
+                    return Album.SentPart(id, messageID: media.messageID, file)
+                })
+        }
         if message.file != nil, let media = SentMedia(result) {
             return .sentFile(
                 messageID: media.messageID,
@@ -254,7 +266,7 @@ package final class Delivery: Job {
     /// Counts a result, and logs one that is not as it should be.
     func say(_ message: OutboxMessage, _ result: DeliveryResult) {
         switch result {
-        case .sent, .sentFile: node.metrics.count(.messagesSent)
+        case .sent, .sentFile, .sentAlbum: node.metrics.count(.messagesSent)
         case .failed, .uncertain:
             node.metrics.count(.messagesFailed)
             node.log.warning(

@@ -53,6 +53,8 @@ extension RoutingState {
             facts.add("signIns", signIns(of: id).count)
         case .cluster where act.isAboutSignIn: facts.add("twoFactorRequired", isTwoFactorRequired)
         case .agent(let id): id.flatMap { agent($0) }.map { add($0, to: &facts) }
+        case .project(let id?) where act == .storedFile || act == .deletedFile:
+            for file in storedFiles(of: id) { facts.add(Text("file \(file.id)"), file.name) }
         case .project(let id):
             id.flatMap { project($0) }.map { project in
                 if act.changesSettings { add(project.settings, to: &facts) }
@@ -152,6 +154,8 @@ extension RoutingState {
         facts.add("tags", Text(book.tags.map(\.string).joined(", ")))
         for reply in book.canned {
             facts.add(Text("cannedReply \(reply.name)"), reply.text)
+            facts.add(
+                Text("cannedFiles \(reply.name)"), Text(reply.files.map { "\($0)" }.joined(" ")))
         }
         facts.add("welcome", book.welcome)
         facts.add("privacyNotice", book.privacyNotice)

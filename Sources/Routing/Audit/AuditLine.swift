@@ -23,6 +23,10 @@ public struct AuditLine: Hashable, Sendable {
         case changedTwoFactorPolicy = 239
         /// An account ended some of its own sign-ins.
         case endedSignIns = 240
+        /// A file was added to a project's store.
+        case storedFile = 241
+        /// A file was deleted from a project's store.
+        case deletedFile = 242
         /// A new project.
         case createdProject = 4
         /// A project's settings were changed.

@@ -44,6 +44,7 @@ enum CommandTag: UInt8, CaseIterable {
     case addRemark = 61
     case setTags = 62
     case setDeskBook = 63
+    case setDeskBookWithExtras = 154
     case makeLink = 50
     case editLink = 51
     case clicksWithFingerprints = 52
@@ -146,6 +147,9 @@ extension Command {
         case .addRemark(let id, let by, let text): writer.put(.addRemark, id, by, text)
         case .setTags(let id, let by, let add, let remove):
             writer.put(.setTags, id, by, add, remove)
+        case .setDeskBook(let id, let by, let book) where book.hasExtras:
+            writer.put(.setDeskBookWithExtras, id, by, book)
+            DeskBook.extras.encode(book, into: &writer)
         case .setDeskBook(let id, let by, let book): writer.put(.setDeskBook, id, by, book)
         case .setModeration(let id, let by, let rules):
             writer.put(.setModeration, id, by, rules)
@@ -251,6 +255,12 @@ extension Command: Coded {
         case .setTags:
             self = .setTags(
                 try r.take(), by: try r.take(), add: try r.take(), remove: try r.take())
+        case .setDeskBookWithExtras:
+            let (id, by): (ProjectID, AgentID?) = (try r.take(), try r.take())
+            var book: DeskBook = try r.take()
+            try DeskBook.extras.decode(into: &book, from: &r)
+            guard book.hasExtras else { throw WireError(.badValue("desk"), offset: r.offset) }
+            self = .setDeskBook(id, by: by, book)
         case .setDeskBook: self = .setDeskBook(try r.take(), by: try r.take(), try r.take())
         case .setModeration: self = .setModeration(try r.take(), by: try r.take(), try r.take())
         case .refuseReply: self = .refuseReply(try r.take(), by: try r.take(), try r.take())

@@ -65,9 +65,9 @@ extension Command {
             Traits(
                 successor == nil && members.allSatisfy(\.tags.isEmpty) ? .first : .second, by: by,
                 audit: (.changedMembers, .project(id)), on: .setting(Setting(.members, of: id)))
-        case .setDeskBook(let id, let by, _):
+        case .setDeskBook(let id, let by, let book):
             Traits(
-                .second, by: by, audit: (.changedDesk, .project(id)),
+                book.hasExtras ? .fourth : .second, by: by, audit: (.changedDesk, .project(id)),
                 on: .setting(Setting(.desk, of: id)))
         case .setModeration(let id, let by, _):
             Traits(
@@ -129,6 +129,7 @@ extension DeliveryResult {
         case .failed(_, let unreachable):
             unreachable == nil || unreachable == .blockedBot ? .first : .second
         case .sentFile: .second
+        case .sentAlbum: .fourth
         }
     }
 }

@@ -270,6 +270,9 @@ extension DeliveryResult: Coded {
             writer.u8(5)
             writer.zigzag(messageID)
             writer.put(file)
+        case .sentAlbum(let parts):
+            writer.u8(6)
+            writer.put(parts)
         }
     }
 
@@ -282,6 +285,7 @@ extension DeliveryResult: Coded {
         case 3: self = .retry(notBefore: try reader.take(), reason: try reader.text())
         case 4: self = .uncertain(reason: try reader.text())
         case 5: self = .sentFile(messageID: try reader.zigzag(), try reader.take())
+        case 6: self = .sentAlbum(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
     }

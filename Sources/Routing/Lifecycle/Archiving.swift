@@ -75,6 +75,7 @@ extension RoutingState {
         case .deleted:
             (project.settings.sealedToken, project.settings.sealedSecret) = ([], [])
             project.intake = IntakeState()
+            removeFiles(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
                 draft.applied.write(.webhookPoint, project.id.rawValue, as: nil)
             }

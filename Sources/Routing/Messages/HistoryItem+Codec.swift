@@ -62,6 +62,7 @@ private enum HistoryTag: UInt8 {
     case unreachable = 80
     case inboundWithContext = 90
     case editedWithContext = 91
+    case outboundWithFields = 103
     case replyTarget = 108
 }
 
@@ -84,6 +85,9 @@ extension HistoryItem.What: Coded {
         case .inbound(let message) where message.extras.hasMore:
             writer.put(.inboundWithMore, message, WholeExtras(message.extras))
         case .inbound(let message): writer.put(.inboundWithExtras, message, message.extras)
+        case .outbound(let message) where message.needsFields:
+            writer.put(.outboundWithFields, message)
+            HistoryItem.Outbound.fields.encode(message, into: &writer)
         case .outbound(let message) where message.file != nil:
             writer.put(
                 .outboundWithFile, message, message.entities, message.changedAt, message.file!)
@@ -159,6 +163,10 @@ extension HistoryItem.What: Coded {
             message.extras = try ContextExtras(from: &r).extras
             self = .inbound(message)
         case .outbound: self = .outbound(try r.take())
+        case .outboundWithFields:
+            var message: HistoryItem.Outbound = try r.take()
+            try HistoryItem.Outbound.fields.decode(into: &message, from: &r)
+            self = .outbound(message)
         case .outboundWithMore:
             var message: HistoryItem.Outbound = try r.take()
             message.entities = try r.take()
@@ -261,6 +269,13 @@ extension HistoryItem.Edited {
 extension HistoryItem.Outbound {
     /// Whether it has what the first level does not know.
     fileprivate var hasMore: Bool { !entities.isEmpty || changedAt != nil }
+    /// Whether it has a combination that no form before level 4 can hold.
+    fileprivate var needsFields: Bool { album != nil || (file != nil && replyTo != nil) }
+
+    fileprivate static let fields = ExtraFields<Self>([
+        .init(1, \.entities, default: []), .init(2, \.changedAt), .init(3, \.file),
+        .init(4, \.replyTo), .init(5, \.album),
+    ])
 }
 
 extension HistoryItem.Outbound: Coded {

@@ -137,6 +137,8 @@ public struct HistoryItem: Hashable, Sendable {
         public var file: OutboundFile?
         /// The item of the history that it answers; nil: none.
         public var replyTo: Int64?
+        /// The first message of its album; nil outside albums.
+        public var album: OutboxID?
     }
     /// The log index at which it happened.
     public var index: Int64

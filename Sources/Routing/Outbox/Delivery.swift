@@ -5,7 +5,8 @@ import Wire
 extension RoutingState {
     /// Queues one part of an agent's message.
     mutating func queue(
-        _ text: Text, _ entities: [TextEntity] = [], file: FileOffer? = nil, number: Int64,
+        _ text: Text, _ entities: [TextEntity] = [], file: FileOffer? = nil,
+        isInAlbum: Bool = false, number: Int64,
         by agent: AgentID, in session: inout Session
     ) {
         var message = OutboxMessage(
@@ -15,6 +16,7 @@ extension RoutingState {
         message.entities = entities
         message.topic = session.topic
         if let file { message.act = .sendFile(file) }
+        if isInAlbum { message.album = OutboxID(now.index * OutboxMessage.partsPerReply) }
         keep(message)
         record(message.historyWhat, in: &session)
         if agent != .automatic { session.answer?.messages &+= 1 }
@@ -49,6 +51,7 @@ extension RoutingState {
             message.state = .sending(epoch: epoch)
             message.attempts &+= 1
             message.notBefore = nil
+            message.companions = albumMates(of: message).filter { $0.state == .queued }.map(\.id)
             keep(message)
             started += 1
         }
@@ -69,6 +72,9 @@ extension RoutingState {
             noteArrival(in: message.session)
         case .sentFile(let messageID, let file):
             settle(id, .sent(messageID: messageID), file)
+            noteArrival(in: message.session)
+        case .sentAlbum(let parts):
+            settleAlbum(message, parts)
             noteArrival(in: message.session)
         case .uncertain(let reason): settle(id, .uncertain(reason: reason))
         case .failed(let reason, let unreachable):
@@ -91,14 +97,14 @@ extension RoutingState {
     private func endsDoubt(_ result: DeliveryResult, of message: OutboxMessage) -> Bool {
         guard level >= .second, case .uncertain = message.state else { return false }
         return switch result {
-        case .sent, .sentFile: true
+        case .sent, .sentFile, .sentAlbum: true
         case .failed, .retry, .uncertain: false
         }
     }
 
     /// A person repeats a message that failed or may not have arrived.
     mutating func resend(_ id: OutboxID, by agent: AgentID) -> Outcome {
-        guard var message = outgoing[id], let session = sessions[message.session],
+        guard let message = outgoing[id], let session = sessions[message.session],
             canSee(agent, session)
         else { return .refused(.notFound) }
         guard session.owner == agent || isManager(agent, of: session.project) else {
@@ -108,10 +114,14 @@ extension RoutingState {
         case .queued, .sending, .sent, .withdrawn: return .refused(.wrongState)
         case .failed, .uncertain: break
         }
-        message.state = .queued
-        message.notBefore = nil
-        keep(message)
-        noteResending(message, by: agent)
+        // An album fails as a whole, and is repeated as a whole.
+        for var each in [message] + albumMates(of: message) where each.state.isStuck {
+            each.state = .queued
+            each.notBefore = nil
+            each.companions = []
+            keep(each)
+            noteResending(each, by: agent)
+        }
         return .done(id: id.rawValue)
     }
 
@@ -140,8 +150,15 @@ extension RoutingState {
         level >= .second && sessions[id]?.state == .completed
     }
 
-    /// A message reached a state that the history shows.
+    /// A message reached a state that the history shows, as did the others in its call.
     mutating func settle(_ id: OutboxID, _ state: DeliveryState, _ sent: SentFile? = nil) {
+        let carried = carried(by: outgoing[id]!)
+        settleAlone(id, state, sent)
+        for other in carried { settleAlone(other.id, state) }
+    }
+
+    /// The same for one message only.
+    mutating func settleAlone(_ id: OutboxID, _ state: DeliveryState, _ sent: SentFile? = nil) {
         var message = outgoing[id]!
         if level >= .fourth, let change = ReplyChange(message, becoming: state) {
             draft.replyChanges.append(change)
@@ -183,6 +200,7 @@ extension OutboxMessage {
         outbound.changedAt = changedAt
         outbound.file = file.map { OutboundFile($0, sentFile) }
         outbound.replyTo = replyTo?.ordinal
+        outbound.album = album
         guard let target = act.target else { return .outbound(outbound) }
         return .revised(
             outbound, of: target.ordinal, isDeletion: act == .delete(target))

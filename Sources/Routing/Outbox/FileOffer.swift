@@ -1,7 +1,7 @@
 import Wire
 
-/// A photo or document that an agent sends, as long as it is on its way. Its bytes are in the
-/// memory of one node, its holder, and never in the log.
+/// A file that an agent sends, as long as it is on its way. Its bytes are in the memory of one
+/// node, its holder, and never in the log.
 public struct FileOffer: Hashable, Sendable {
     /// As what it is sent.
     public enum Kind: UInt8, Hashable, Sendable, CaseIterable {
@@ -9,9 +9,24 @@ public struct FileOffer: Hashable, Sendable {
         case photo = 0
         /// Anything, as it is.
         case document = 1
+        /// A voice message.
+        case voice = 2
+        /// An MP4 video, which plays in the chat.
+        case video = 3
 
+        /// Whether it is played, and so has `Playback` details.
+        public var isPlayed: Bool { self == .voice || self == .video }
+        /// The lowest feature level that has the kind.
+        public var level: FeatureLevel { isPlayed ? .fourth : .second }
         /// The kind's name in the Bot API and in the API.
-        public var word: Text { self == .photo ? "photo" : "document" }
+        public var word: Text {
+            switch self {
+            case .photo: "photo"
+            case .document: "document"
+            case .voice: "voice"
+            case .video: "video"
+            }
+        }
         /// The kind of this name.
         public init?(word: Text) {
             guard let kind = Kind.allCases.first(where: { $0.word == word }) else { return nil }
@@ -20,6 +35,18 @@ public struct FileOffer: Hashable, Sendable {
         /// The largest file of the kind, in bytes: Telegram takes no larger photos from bots, and
         /// gives them no larger documents back.
         public var maxBytes: Int64 { self == .photo ? 10 << 20 : 20 << 20 }
+    }
+    /// What Telegram shows of a voice message or video before it is played; 0 where unknown.
+    public struct Playback: Hashable, Sendable {
+        /// The duration.
+        public var seconds: UInt32 = 0
+        /// A video's width in pixels.
+        public var width: UInt32 = 0
+        /// A video's height in pixels.
+        public var height: UInt32 = 0
+
+        /// Nothing is known.
+        public init() {}
     }
     /// As what it is sent.
     public var kind: Kind
@@ -35,6 +62,8 @@ public struct FileOffer: Hashable, Sendable {
     public var incarnation: UInt64
     /// What the holder calls them: drawn at random when they came.
     public var key: UInt64
+    /// Encoded only for the kinds that are played.
+    public var playback = Playback()
 
     /// The longest caption, in code points: what Telegram takes.
     public static let captionLimit = 1024
@@ -157,6 +186,10 @@ extension FileOffer: Coded {
         writer.put(holder)
         writer.u64(incarnation)
         writer.u64(key)
+        guard kind.isPlayed else { return }
+        writer.put(playback.seconds)
+        writer.put(playback.width)
+        writer.put(playback.height)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
@@ -164,6 +197,10 @@ extension FileOffer: Coded {
             kind: try reader.takeCase(), name: try reader.text(), mimeType: try reader.text(),
             size: try reader.take(), holder: try reader.take(), incarnation: try reader.u64(),
             key: try reader.u64())
+        guard kind.isPlayed else { return }
+        playback.seconds = try reader.take()
+        playback.width = try reader.take()
+        playback.height = try reader.take()
     }
 }
 

@@ -17,7 +17,8 @@ struct LegacyReply: CommandFamily {
 
     var traits: CommandTraits {
         CommandTraits(
-            tag == .answerInTopic ? .third : .second, by: message.author,
+            tag == .answerInTopic ? .third : message.file?.kind.level ?? .second,
+            by: message.author,
             on: .reply(message.session))
     }
 
@@ -60,8 +61,9 @@ extension OutgoingMessage {
     /// The command for a cluster below level 4. There, only a text has a quote, and only a quote
     /// has a topic, from level 3 on.
     func legacyCommand(at level: FeatureLevel) -> Command {
+        // No older command has these, so the cluster refuses them for its level.
+        if file != nil, quote != nil || !moreFiles.isEmpty { return .send(self) }
         var message = self
-        if file != nil { message.quote = nil }
         if message.quote == nil || level < .third { message.topic = nil }
         let tag: LegacyReply.Tag? =
             if file != nil {

@@ -36,6 +36,10 @@ public struct OutboxMessage: Hashable, Sendable {
     public internal(set) var notBefore: LogTime?
     /// What Telegram calls its file once it was sent; then the outbox has it no more.
     var sentFile: SentFile?
+    /// The first message of its album; nil outside albums.
+    public internal(set) var album: OutboxID?
+    /// The other messages of its album that its latest call carries. They stay `queued` meanwhile.
+    public internal(set) var companions: [OutboxID] = []
 
     /// What is done at Telegram.
     public enum Act: Hashable, Sendable {
@@ -101,6 +105,8 @@ public enum DeliveryResult: Hashable, Sendable {
     case sent(messageID: Int64)
     /// The same of a message with a file, and what Telegram calls that.
     case sentFile(messageID: Int64, SentFile)
+    /// The same for each message of an album.
+    case sentAlbum([Album.SentPart])
     /// Not sent, and repeating would not help; the reason for people, and what it says of the
     /// customer, if anything.
     case failed(reason: Text, unreachable: Unreachable?)

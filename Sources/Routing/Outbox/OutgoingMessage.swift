@@ -17,8 +17,10 @@ public struct OutgoingMessage: Hashable, Sendable {
     public var quote: SentMessage?
     /// The topic that all parts go to; nil for the session's topic.
     public var topic: Int64?
-    /// A photo or document.
+    /// A file, or the first file of an album.
     public var file: FileOffer?
+    /// The other files of an album.
+    public var moreFiles: [FileOffer] = []
 
     /// A message without a verdict, quote, topic or file.
     public init(
@@ -40,9 +42,8 @@ public struct OutgoingMessage: Hashable, Sendable {
         if let objection = file?.objection(to: text) ?? entities.objection(in: text) {
             return objection
         }
-        // A history item holds a quote or a file, not both.
-        if let quote, quote.messageID <= 0 || file != nil { return "a message that it answers" }
-        return nil
+        if let quote, quote.messageID <= 0 { return "a message that it answers" }
+        return moreFiles.isEmpty ? nil : Album.objection(to: file, moreFiles)
     }
 
     /// A plain reply with as many parts, which leads to the same routing decisions. The journal
@@ -56,7 +57,7 @@ public struct OutgoingMessage: Hashable, Sendable {
 extension OutgoingMessage: Coded {
     private static let extras = ExtraFields<OutgoingMessage>([
         .init(1, \.entities, default: []), .init(2, \.verdict), .init(3, \.quote),
-        .init(4, \.topic), .init(5, \.file),
+        .init(4, \.topic), .init(5, \.file), .init(6, \.moreFiles, default: []),
     ])
 
     func encode(into writer: inout ByteWriter) {
@@ -78,13 +79,14 @@ extension RoutingState {
         if let objection = message.objection { return .refused(.invalid(objection)) }
         return marked(by: message.author, message.verdict, in: message.session) { state in
             if let file = message.file,
-                state.outgoing.held(by: file.holder).count >= FileOffer.perHolder
+                state.outgoing.held(by: file.holder).count + message.moreFiles.count
+                    >= FileOffer.perHolder
             {
                 return .refused(.invalid("too many files of this node wait"))
             }
             let outcome = state.reply(
                 message.session, by: message.author, message.text, message.entities,
-                file: message.file)
+                files: message.file.map { [$0] + message.moreFiles } ?? [])
             guard case .done(let first) = outcome else { return outcome }
             if let quote = message.quote { state.setQuote(quote, of: OutboxID(first)) }
             if let topic = message.topic { state.move(partsFrom: first, to: topic) }

@@ -127,6 +127,7 @@ extension RoutingState {
             canSee(agent, session)
         else { return .refused(.notFound) }
         guard message.agent == agent else { return .refused(.forbidden) }
+        guard !isOnItsWay(message) else { return .refused(.wrongState) }
         switch (message.state, revision) {
         case (.queued, .text(let text, let entities)) where message.act == .send,
             (.queued, .caption(let text, let entities)) where message.file != nil:

@@ -106,6 +106,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case twoFactor = 125
     /// The latest rotation of the cluster key: (0).
     case keyRotation = 128
+    /// A stored file's description, by project and file.
+    case storedFile = 132
+    /// A stored file's content, by file and chunk number.
+    case fileChunk = 133
     /// The time in which a project was open: (project).
     case businessClock = 136
     /// Unread mentions: (agent, log index of the team note).

@@ -206,6 +206,13 @@ extension RowTable {
                 let mention = try Mention(index: row.minor, value: row.value)
                 state.records.mentions.append(mention, for: AgentID(row.major))
             }
+        case .storedFile:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                let (project, id) = (ProjectID(row.major), StoredFileID(row.minor))
+                state.load(try StoredFile(id: id, project: project, value: row.value))
+            }
+        case .fileChunk: .onDisk(.majorAndMinor, customerData: false)
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

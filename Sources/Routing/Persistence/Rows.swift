@@ -216,7 +216,12 @@ extension DeliveryState: Coded {
 }
 
 extension OutboxMessage {
+    private static let extras = ExtraFields<OutboxMessage>([
+        .init(1, \.album), .init(2, \.companions, default: []),
+    ])
+
     func encoded() -> [UInt8] {
+        let hasExtras = !Self.extras.areDefault(in: self)
         var writer = ByteWriter(capacity: 48 + text.utf8.count)
         writer.put(session)
         writer.put(ordinal)
@@ -228,18 +233,21 @@ extension OutboxMessage {
         writer.put(state)
         writer.put(attempts)
         writer.put(notBefore)
-        if !entities.isEmpty || act != .send || changedAt != nil || replyTo != nil || topic != 0 {
+        if !entities.isEmpty || act != .send || changedAt != nil || replyTo != nil || topic != 0
+            || hasExtras
+        {
             writer.put(entities)
             writer.put(act)
             writer.put(changedAt)
         }
-        if topic != 0 {
+        if topic != 0 || hasExtras {
             // The topic follows the quoted message, so message ID 0 stands for none.
             writer.put(replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at))
             writer.put(topic)
         } else if let replyTo {
             writer.put(replyTo)
         }
+        if hasExtras { Self.extras.encode(self, into: &writer) }
         return writer.bytes
     }
 
@@ -262,6 +270,7 @@ extension OutboxMessage {
             topic = try reader.take()
             if replyTo?.messageID == 0 { replyTo = nil }
         }
+        if !reader.isAtEnd { try Self.extras.decode(into: &self, from: &reader) }
         try reader.expectEnd()
     }
 }

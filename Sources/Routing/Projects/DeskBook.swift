@@ -34,6 +34,8 @@ public struct DeskBook: Hashable, Sendable {
         public static let canned = 100
         /// Each text.
         public static let text = 4096
+        /// Files of one canned reply.
+        public static let files = Album.sizes.upperBound
     }
 
     /// The book of a row. One that was written before there was a text for outside the hours ends
@@ -42,7 +44,31 @@ public struct DeskBook: Hashable, Sendable {
         var reader = ByteReader(row)
         try self.init(old: &reader)
         if !reader.isAtEnd { outOfHours = try reader.text() }
+        if !reader.isAtEnd { try Self.extras.decode(into: &self, from: &reader) }
         try reader.expectEnd()
+    }
+
+    /// The book's row.
+    var row: [UInt8] {
+        var writer = ByteWriter()
+        writer.put(self)
+        if hasExtras { Self.extras.encode(self, into: &writer) }
+        return writer.bytes
+    }
+
+    /// The fields of level 4, which follow the older encoding.
+    static let extras = ExtraFields<DeskBook>([.init(1, \.cannedFiles, default: [])])
+
+    var hasExtras: Bool { !Self.extras.areDefault(in: self) }
+
+    /// The files of each canned reply; empty if none has any.
+    private var cannedFiles: [[StoredFileID]] {
+        get { canned.allSatisfy(\.files.isEmpty) ? [] : canned.map(\.files) }
+        set {
+            for place in canned.indices {
+                canned[place].files = newValue.count == canned.count ? newValue[place] : []
+            }
+        }
     }
 
     /// What can't be as it is.
@@ -50,7 +76,10 @@ public struct DeskBook: Hashable, Sendable {
         let names = canned.map(\.name)
         if tags.count > Limits.tags || !DeskBook.areNames(tags) { return "tags" }
         if canned.count > Limits.canned || !DeskBook.areNames(names) { return "cannedReplies" }
-        if canned.contains(where: { $0.text.messageParts.isEmpty }) { return "cannedReplies" }
+        for reply in canned {
+            if reply.text.messageParts.isEmpty, reply.files.isEmpty { return "cannedReplies" }
+            if reply.files.count > Limits.files { return "cannedReplies.files" }
+        }
         for text in canned.map(\.text) + automatic
         where text.utf8.count > Limits.text {
             return "a text of more than 4096 bytes"
@@ -71,8 +100,11 @@ public struct CannedReply: Hashable, Sendable {
     public var name: Text
     /// The text, with the placeholders `{customer}`, `{agent}` and `{project}`.
     public var text: Text
+    /// The stored files that go with the text. They are encoded in `DeskBook.extras`.
+    public var files: [StoredFileID]
     /// A reply of these parts.
-    public init(name: Text, text: Text) {
+    public init(name: Text, text: Text, files: [StoredFileID] = []) {
+        self.files = files
         self.name = name
         self.text = text
     }
@@ -125,6 +157,8 @@ struct DeskRecords: Equatable, Sendable {
     var preferences: [AgentID: [AccountPreference]] = [:]
     var keyRotation: KeyRotation?
     var mentions = UnreadMentions()
+    /// Descriptions of the stored files, for the projects that have some.
+    var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.
@@ -142,9 +176,13 @@ extension RoutingState {
         guard roomSlots[id] != nil else { return .refused(.notFound) }
         guard isManager(by, of: id) else { return .refused(.forbidden) }
         if let why = book.refusal { return .refused(.invalid(why)) }
+        guard book.canned.flatMap(\.files).allSatisfy({ canUse($0, in: id) }) else {
+            return .refused(.invalid("cannedReplies.files"))
+        }
         let isEmpty = book == DeskBook()
         records.books[id] = isEmpty ? nil : book
-        draft.applied.write(.deskBook, id.rawValue, as: isEmpty ? nil : book.encodedAlone())
+        draft.applied.write(.deskBook, id.rawValue, as: isEmpty ? nil : book.row)
+        updateFileUse(in: id)
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)
     }

@@ -17,14 +17,15 @@ extension RoutingState {
     /// waits on.
     mutating func reply(
         _ id: SessionID, by agent: AgentID, _ text: Text, _ entities: [TextEntity],
-        file: FileOffer?
+        files: [FileOffer]
     ) -> Outcome {
         guard var session = sessions[id] else { return .refused(.notFound) }
         if let refusal = strangerRefusal(session, by: agent) { return .refused(refusal) }
         // A caption may be empty, and is never cut.
         let parts =
-            file == nil
-            ? text.messageParts(entities, at: level) : [(text: text, entities: entities)]
+            files.isEmpty
+            ? text.messageParts(entities, at: level)
+            : [(text: text, entities: entities)] + files.dropFirst().map { _ in ("", []) }
         guard !parts.isEmpty, parts.count <= OutboxMessage.partsPerReply else {
             return .refused(.invalid("text"))
         }
@@ -39,10 +40,11 @@ extension RoutingState {
         {
             claim(&session, by: agent)
         }
-        answer(&session, by: agent, text, kind: file?.kind.word ?? "text")
+        answer(&session, by: agent, text, kind: files.first?.kind.word ?? "text")
         for (number, part) in parts.enumerated() {
             queue(
-                part.text, part.entities, file: file, number: Int64(number), by: agent,
+                part.text, part.entities, file: files.isEmpty ? nil : files[number],
+                isInAlbum: files.count > 1, number: Int64(number), by: agent,
                 in: &session)
         }
         store(session)

@@ -51,6 +51,7 @@ extension RoutingState {
         case .signIn(let agent, let id): endSignIn(agent, id)
         case .exclusion(let session): endExclusions(of: session)
         case .restriction(let pool): endRestriction(pool)
+        case .storedFile(let project, let id): expireFile(id, of: project)
         case .firstReply(let key): endReply(key)
         case .gone(let project): endGone(project)
         case .rest(let project): endRest(project)

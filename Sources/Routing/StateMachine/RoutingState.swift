@@ -283,6 +283,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case signIn(AgentID, Int64)
     case exclusion(SessionID)
     case restriction(PoolID)
+    case storedFile(ProjectID, StoredFileID)
     case firstReply(ReplyWatch.Key)
     case gone(ProjectID)
     case rest(ProjectID)

@@ -8,6 +8,7 @@ extension RoutingState {
     mutating func resetTime() -> Outcome {
         resetSessions()
         resetConnections()
+        resetFileTimes()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
         for (epoch, interval) in seenClicks.cap(at: now.time) {

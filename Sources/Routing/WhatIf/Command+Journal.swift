@@ -229,7 +229,7 @@ extension InboundMessage {
 extension DeliveryResult {
     fileprivate var forJournal: DeliveryResult {
         switch self {
-        case .sent, .sentFile: .sent(messageID: 0)
+        case .sent, .sentFile, .sentAlbum: .sent(messageID: 0)
         case .failed(_, let why): .failed(reason: "", unreachable: why)
         case .retry(let notBefore, _): .retry(notBefore: notBefore, reason: "")
         case .uncertain: .uncertain(reason: "")

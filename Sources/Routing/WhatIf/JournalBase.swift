@@ -135,6 +135,7 @@ extension OutboxMessage {
             case .withdrawn: .withdrawn
             }
         message.act = act.forJournal
+        (message.album, message.companions) = (album, companions)
         return message
     }
 }

@@ -21,6 +21,20 @@ extension APICall {
     /// fingerprints. Requests under these paths have no credentials and keep that form.
     private static let pathsWithoutSecrets = ["/api/v1/sessions/", "/api/v1/outbox/"]
 
+    /// Runs a handler, after hashing a large body off the loop if the request has a key.
+    func withBodyHash(_ handler: @escaping (APICall) throws(Problem) -> Void) throws(Problem) {
+        let bytes = exchange.request.body
+        guard bytes.count > Self.hashedBodyBytes, exchange.request.header(Self.keyHeader) != nil
+        else { return try handler(self) }
+        offLoop {
+            SHA256.hash(bytes)
+        } completion: { hash throws(Problem) in
+            var hashed = self
+            hashed.bodyHash = hash
+            try handler(hashed)
+        }
+    }
+
     /// The key to propose with this request; nil if the client sent none.
     var requestKey: RequestKey? {
         get throws(Problem) {

@@ -36,6 +36,15 @@ enum InvalidRefusal {
             "There are too many tags, or a tag is repeated or not valid.", .format, field: "tags"),
         "cannedReplies": .invalid(
             "A canned reply has a blank name or a blank text.", .length, field: "cannedReplies"),
+        "cannedReplies.files": .invalidField(
+            "cannedReplies.files", .reference, "must list up to 10 stored files of this project."),
+        "the project's files": .invalid(
+            "A project can store at most \(StoredFile.Limits.projectFiles) files and "
+                + "\(StoredFile.Limits.projectBytes >> 20) MB.", .limit,
+            hint: "Remove files from canned replies and save them, then try again."),
+        "the cluster's files": .invalid(
+            "All projects together can store at most \(StoredFile.Limits.clusterBytes >> 20) MB.",
+            .limit, hint: "Remove files from canned replies and save them, then try again."),
         "pool": .invalidField(
             "pool", .reference, "must be the ID of a pool in the link's project."),
         "rules.pool": .invalidField(

@@ -30,8 +30,11 @@ extension APIServer {
             let session = try server.visibleSession(call)
             let (replies, placeholders) = server.state.cannedReplies(
                 for: session, by: call.caller.agent)
-            call.respond(items: replies, next: nil) {
-                API.Canned(name: $0.name.string, text: $0.text.filled(placeholders).string)
+            let project = server.state.session(session)?.project
+            call.respond(items: replies, next: nil) { reply in
+                API.Canned(reply, text: reply.text.filled(placeholders)) { file in
+                    project.flatMap { server.state.storedFile(file, of: $0) }
+                }
             }
         }
         api(.get, "/api/v1/projects/*/desk", &routes) { server, call throws(Problem) in
@@ -40,7 +43,7 @@ extension APIServer {
         api(.put, "/api/v1/projects/*/desk", &routes) { server, call throws(Problem) in
             let id = try server.managedProject(call).id
             var book = server.state.deskBook(of: id)
-            try call.body(API.DeskBody.self).apply(to: &book)
+            try call.body(API.DeskBody.self).apply(to: &book) { server.state.canUse($0, in: id) }
             call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
                 server.respondDesk(id, call)
             }
@@ -53,7 +56,7 @@ extension APIServer {
             API.DeskView(
                 state.deskBook(of: id),
                 waitMilliseconds: state.expectedWaitMilliseconds(in: id),
-                etag: state.etag(of: setting)),
+                etag: state.etag(of: setting), file: { state.storedFile($0, of: id) }),
             setting: setting)
     }
 

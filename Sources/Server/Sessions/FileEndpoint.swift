@@ -155,12 +155,17 @@ extension APIServer {
         relay(file, call)
     }
 
-    /// The head of a response with a customer's file, which is never shown as a page of this site.
     private func fileResponse(_ file: WantedFile, first: FilePart) -> HTTPResponse {
-        var response = HTTPResponse(status: 200, contentType: FileType.of(first.bytes), body: [])
+        var response = downloadResponse(startingWith: first.bytes, named: file.name)
         response.headers.append("Accept-Ranges", "bytes")
         response.headers.append("ETag", file.entityTag)
-        response.headers.append("Content-Disposition", FileName.attachment(file.name))
+        return response
+    }
+
+    /// The head of a response with a user's file, which is never shown as a page of this site.
+    func downloadResponse(startingWith bytes: [UInt8], named name: Text) -> HTTPResponse {
+        var response = HTTPResponse(status: 200, contentType: FileType.of(bytes), body: [])
+        response.headers.append("Content-Disposition", FileName.attachment(name))
         response.headers.append("Content-Security-Policy", "default-src 'none'; sandbox")
         response.headers.append("X-Content-Type-Options", "nosniff")
         response.headers.append("Cross-Origin-Resource-Policy", "same-origin")

@@ -15,9 +15,18 @@ extension APIServer {
         try TelegramText.checkVisible(text, field: "text")
         let message = OutgoingMessage(id, by: call.caller.agent, text: text, entities)
         let isConfirmed = body.confirm ?? false
-        guard let target = body.replyTo else {
-            return try send(message, isConfirmed: isConfirmed, call)
+        try quote(body.replyTo, in: message, call) { [self] message throws(Problem) in
+            try send(message, isConfirmed: isConfirmed, call)
         }
+    }
+
+    /// Goes on with the message as a reply to the history item `target`, if there is one.
+    func quote(
+        _ target: String?, in message: OutgoingMessage, _ call: APICall,
+        then proceed: @escaping (OutgoingMessage) throws(Problem) -> Void
+    ) throws(Problem) {
+        guard let target else { return try proceed(message) }
+        let id = message.session
         guard let ordinal = Int64(target), ordinal >= 0 else { throw .noQuoted }
         // Reading the history needs the right to see it. `apply` checks the right to reply.
         guard state.canSee(call.caller.agent, id) else {
@@ -25,10 +34,10 @@ extension APIServer {
         }
         read(call) { reader throws(StorageError) in
             try reader.row(.history, major: id.rawValue, minor: ordinal)
-        } completion: { [self] row in
+        } completion: { row in
             do throws(Problem) {
                 guard let row, let item = try? HistoryItem(value: row) else { throw .noQuoted }
-                try send(message.quoting(item, at: ordinal), isConfirmed: isConfirmed, call)
+                try proceed(message.quoting(item, at: ordinal))
             } catch {
                 call.respond(error)
             }

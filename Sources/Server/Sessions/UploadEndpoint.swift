@@ -1,32 +1,20 @@
 import APIModels
 import Base
 import Bots
-import Crypto
 import HTTP
 import HTTPService
 import NodeRuntime
 import Raft
 import Routing
-import Telegram
 import Wire
 
-/// `POST /api/v1/sessions/{id}/files`: a photo or document for the session's customer. The body is
-/// the file itself. This node keeps it until it is delivered; see docs/internals/telegram.md.
+/// `POST /api/v1/sessions/{id}/files`: a file or an album for the session's customer. This node
+/// keeps the body until it is delivered; see docs/internals/telegram.md.
 extension APIServer {
     func addUploadRoutes(_ routes: inout Router) {
         api(.post, APIServer.uploadPattern, &routes, takes: .anything) {
             server, call throws(Problem) in
-            let bytes = call.exchange.request.body
-            guard bytes.count > APICall.hashedBodyBytes,
-                call.exchange.request.header(APICall.keyHeader) != nil
-            else { return try server.sendFile(call) }
-            call.offLoop {
-                SHA256.hash(bytes)
-            } completion: { hash throws(Problem) in
-                var hashed = call
-                hashed.bodyHash = hash
-                try server.sendFile(hashed)
-            }
+            try call.withBodyHash(server.sendFiles)
         }
     }
 
@@ -37,17 +25,24 @@ extension APIServer {
         let request = body.head.request
         let segments = request.pathSegments.filter { !$0.isEmpty }
         guard request.method == .post, segments.count == 5,
-            Array(segments.prefix(3)) == ["api", "v1", "sessions"], segments[4] == "files"
+            Array(segments.prefix(2)) == ["api", "v1"], segments[4] == "files",
+            segments[2] == "sessions" || segments[2] == "projects"
         else { return body.refuse(HTTPFront.tooLarge) }
         guard node.isVoter else { return refuse(body, .joining) }
+        let isForStore = segments[2] == "projects"
         whenNewEnough(body.head, about: segments[3]) { [self] result in
             do throws(Problem) {
                 try result.get()
-                let caller = try authorizedCaller(body.head, .post, APIServer.uploadPattern)
+                let pattern = isForStore ? APIServer.storedFilesPattern : APIServer.uploadPattern
+                let caller = try authorizedCaller(body.head, .post, pattern)
                 try refuseCrossSite(body.head, takes: .anything, by: caller)
                 let call = APICall(
                     server: self, exchange: body.head, caller: caller, parts: [segments[3]])
-                body.take(holding: try room(for: WantedUpload(call), body.byteCount, call))
+                let share =
+                    isForStore
+                    ? try roomToStore(body.byteCount, call)
+                    : try room(for: WantedUpload(call), body.byteCount, call)
+                body.take(holding: share)
             } catch {
                 refuse(body, error)
             }
@@ -63,62 +58,12 @@ extension APIServer {
         body.refuse(response)
     }
 
-    /// What the query says of a file.
-    private struct WantedUpload {
-        var kind: FileOffer.Kind
-        var name: Text
-        var mimeType: Text
-        var caption: Text
-        var entities: [TextEntity] = []
-        var isConfirmed: Bool
-
-        init(_ call: APICall) throws(Problem) {
-            let request = call.exchange.request
-            guard let kind = FileOffer.Kind(word: request.queryItem("kind") ?? "") else {
-                throw .invalidParameter("kind", .choice, "must be photo or document.")
-            }
-            self.kind = kind
-            name = request.queryItem("name") ?? ""
-            let isShort = (1...FileOffer.maxNameBytes).contains(name.utf8.count)
-            guard isShort, UTF8Form.isValid(name.utf8),
-                !name.utf8.contains(where: { $0 < 0x20 || $0 == 0x7f || $0 == 0x2f || $0 == 0x5c })
-            else {
-                throw .invalidParameter(
-                    "name", .length,
-                    "must be 1 to \(FileOffer.maxNameBytes) bytes long and "
-                        + "contain no slashes or control characters.")
-            }
-            let type = request.header("Content-Type")?.string.prefix { $0 != ";" && $0 != " " }
-            mimeType = Text(String(type ?? "").lowercased())
-            if !mimeType.isMediaType { mimeType = Text(FileType.unknown) }
-            caption = request.queryItem("caption") ?? ""
-            guard UTF8Form.isValid(caption.utf8) else {
-                throw .invalidParameter("caption", .format, "must be UTF-8.")
-            }
-            let points = caption.utf8.count { $0 & 0xc0 != 0x80 }
-            guard points <= FileOffer.captionLimit else {
-                throw .invalid(
-                    "A caption can have at most \(FileOffer.captionLimit) characters; this one has "
-                        + "\(points).", .length, field: "caption",
-                    hint: "Shorten the caption, or send it as a separate message.")
-            }
-            isConfirmed = request.queryItem("confirm") == "true"
-            guard let told = request.queryItem("entities") else { return }
-            guard let all = try? JSON.decode([API.Entity].self, from: told.utf8) else {
-                throw .invalidParameter(
-                    "entities", .format,
-                    "must be a JSON array in the same format as a reply's entities.")
-            }
-            entities = try API.checkedEntities(all, in: caption)
-        }
-    }
-
     /// Room for a file that its sender may send; else why not.
     private func room(
         for wanted: WantedUpload, _ byteCount: Int, _ call: APICall
     ) throws(Problem) -> UploadShare {
         if let problem = node.outOfRoom { throw problem }
-        guard node.level >= .second else { throw .needsLevel }
+        guard node.level >= wanted.level else { throw .needsLevel }
         let id = try call.id(0, as: SessionID.self)
         try checkSender(of: id, call)
         guard byteCount > 0 else {
@@ -148,7 +93,7 @@ extension APIServer {
         }
     }
 
-    private func sendFile(_ call: APICall) throws(Problem) {
+    private func sendFiles(_ call: APICall) throws(Problem) {
         let wanted = try WantedUpload(call)
         let id = try contestedSession(call)
         let bytes = call.exchange.request.body
@@ -158,29 +103,38 @@ extension APIServer {
         } else {
             share = try room(for: wanted, bytes.count, call)
         }
-        guard wanted.kind == .document || FileType.of(bytes).hasPrefix("image/") else {
-            throw .noPicture
+        let files = try wanted.files(in: bytes)
+        let message = OutgoingMessage(
+            id, by: call.caller.agent, text: wanted.caption, wanted.entities)
+        try quote(wanted.replyTo, in: message, call) { [self] message throws(Problem) in
+            try moderate(
+                message.text, message.entities, in: id, isConfirmed: wanted.isConfirmed, call
+            ) { [self] verdict in
+                var message = message
+                message.verdict = verdict
+                queue(message, with: files, share, call)
+            }
         }
-        // With an unreadable header, Telegram decides; `FileSender` handles a rejection.
-        let isPhoto =
-            wanted.kind == .photo && bytes.count <= FileOffer.Kind.photo.maxBytes
-            && ImageSize(of: bytes)?.fitsTelegramPhoto != false
-        try moderate(
-            wanted.caption, wanted.entities, in: id, isConfirmed: wanted.isConfirmed, call
-        ) { [self] verdict in
-            let key = services.fileSender.keep(bytes, share)
-            var message = OutgoingMessage(
-                id, by: call.caller.agent, text: wanted.caption, wanted.entities)
-            message.verdict = verdict
-            message.file = FileOffer(
-                kind: isPhoto ? .photo : .document, name: wanted.name, mimeType: wanted.mimeType,
-                size: Int64(bytes.count), holder: configuration.node.rawValue,
-                incarnation: services.incarnation, key: key)
-            // The outbox holds the file from here on, unless the request was refused or a retry.
-            call.queue(
-                message.command(at: node.level), in: id,
-                settled: { [self] in services.fileSender.release(key) })
+    }
+
+    private func queue(
+        _ message: OutgoingMessage, with files: [UploadedFile], _ share: UploadShare,
+        _ call: APICall
+    ) {
+        let offers = files.map { file in
+            var offer = FileOffer(
+                kind: file.kind, name: file.name, mimeType: file.mimeType,
+                size: Int64(file.bytes.count), holder: configuration.node.rawValue,
+                incarnation: services.incarnation, key: services.fileSender.keep(file.bytes, share))
+            if file.kind.isPlayed { offer.playback = file.playback }
+            return offer
         }
+        var message = message
+        (message.file, message.moreFiles) = (offers.first, Array(offers.dropFirst()))
+        // The outbox holds the files from here on, unless the request was refused or a retry.
+        call.queue(
+            message.command(at: node.level), in: message.session,
+            settled: { [self] in for offer in offers { services.fileSender.release(offer.key) } })
     }
 }
 
@@ -194,8 +148,4 @@ extension Problem {
         detail: "This node has reached its limit of unsent files, in total or for this account. "
             + "Nothing was sent.",
         hint: "Try again in a moment, or use another node.")
-    static let noPicture = Problem(
-        422, "invalid", "Unsupported image format",
-        detail: "A photo must be a JPEG, PNG, GIF or WebP image.",
-        hint: "Send it as a document.", rule: .format)
 }

@@ -28,6 +28,16 @@ struct Arguments {
         read(body: body, contentType: contentType)
     }
 
+    /// The arguments for one file of `sendMediaGroup`: its own fields, then those of the call.
+    func forAlbumItem(_ item: JSONValue) -> Arguments {
+        var arguments = self
+        arguments.values = []
+        arguments.readJSON(item.serialized())
+        arguments.values.append((item["type"]?.text ?? "", item["media"]?.text ?? ""))
+        arguments.values += values
+        return arguments
+    }
+
     private mutating func read(body: [UInt8], contentType: String) {
         let parts = contentType.split(separator: ";", omittingEmptySubsequences: true)
         switch parts.first.map({ Self.trimmed($0).lowercased() }) {
@@ -40,7 +50,7 @@ struct Arguments {
                 } else {
                     uploads.append(
                         Upload(
-                            field: part.name, fileName: part.fileName ?? "",
+                            field: part.name, fileName: UploadedName.of(part.fileName ?? ""),
                             contentType: part.contentType, bytes: Array(part.bytes)))
                 }
             }

@@ -63,7 +63,8 @@ struct BotAPI {
         "getme", "setwebhook", "deletewebhook", "getwebhookinfo", "getupdates", "sendmessage",
         "editmessagetext", "editmessagecaption", "deletemessage", "sendphoto", "senddocument",
         "sendaudio", "sendvideo", "sendvoice", "sendvideonote", "sendanimation", "sendsticker",
-        "sendchataction", "getfile", "answercallbackquery", "getchat", "setmycommands", "close",
+        "sendmediagroup", "sendchataction", "getfile", "answercallbackquery", "getchat",
+        "setmycommands", "close",
         "logout",
     ]
 
@@ -90,6 +91,7 @@ struct BotAPI {
         case "sendvideonote": answer(messages.sendFile("video_note"))
         case "sendanimation": answer(messages.sendFile("animation"))
         case "sendsticker": answer(messages.sendFile("sticker"))
+        case "sendmediagroup": answer(messages.sendMediaGroup())
         case "sendchataction": answer(messages.sendChatAction())
         case "answercallbackquery": answer(messages.answerCallbackQuery())
         case "getfile": answer(messages.getFile())

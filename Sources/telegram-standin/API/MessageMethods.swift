@@ -6,6 +6,8 @@ struct MessageMethods {
     let world: World
     let bot: Bot
     let arguments: Arguments
+    /// Set for one file of `sendMediaGroup`.
+    var albumStep: AlbumStep?
 
     /// The largest upload, the largest photo among them, and the largest download, in bytes.
     static let maxUpload = 50 << 20
@@ -82,7 +84,8 @@ struct MessageMethods {
         return send(text: caption) {
             func add(_ bytes: [UInt8]) -> StoredFile {
                 bot.files.add(
-                    kind: kind, bytes: bytes, name: upload.fileName, mimeType: type, bot: bot.id)
+                    kind: kind, bytes: bytes, name: upload.fileName, mimeType: type, bot: bot.id,
+                    seconds: arguments.int("duration"))
             }
             let small = kind == "photo" ? [add(FileShelf.small(upload.bytes))] : []
             return .files(kind: kind, small + [add(upload.bytes)])
@@ -112,11 +115,19 @@ struct MessageMethods {
             if !mayBeMissing { return .bad("message to be replied not found") }
             replyTo = nil
         }
-        if let seconds = bot.admitMessage(to: conversation) { return .tooMany(seconds: seconds) }
+        var group: Text?
+        switch albumStep {
+        case .check: return .ok(true)
+        case .send(let id, _): group = id
+        case nil: break
+        }
+        if albumStep?.isRateLimited != false, let seconds = bot.admitMessage(to: conversation) {
+            return .tooMany(seconds: seconds)
+        }
         let message = ChatMessage(
             id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
             content: content(), text: text, entities: entities(),
-            replyTo: replyTo, replyMarkup: inlineKeyboard(), topic: topic)
+            replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
         conversation.append(message)
         return .ok(message.json(in: conversation))
     }

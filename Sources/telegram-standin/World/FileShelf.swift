@@ -13,6 +13,8 @@ struct StoredFile {
     let path: Text
     /// What the file was sent as.
     let kind: Text
+    /// The duration that its sender stated.
+    let seconds: Int64?
 
     private var idMembers: [JSONValue.Member] {
         [
@@ -49,7 +51,7 @@ struct StoredFile {
         func square(_ side: Int64) -> [JSONValue.Member] {
             [.init("width", .int(side)), .init("height", .int(side))]
         }
-        let duration = JSONValue.Member("duration", 3)
+        let duration = JSONValue.Member("duration", .int(file.seconds ?? 3))
         switch kind.string {
         case "photo":
             let sizes = files.enumerated().map { index, size in
@@ -90,7 +92,8 @@ final class FileShelf {
 
     /// Puts bytes on the shelf as a file of a kind.
     func add(
-        kind: Text, bytes: [UInt8], name: Text, mimeType: Text, size: Int? = nil, bot: Int64
+        kind: Text, bytes: [UInt8], name: Text, mimeType: Text, size: Int? = nil, bot: Int64,
+        seconds: Int64? = nil
     ) -> StoredFile {
         var writer = ByteWriter()
         writer.u8(2)
@@ -101,7 +104,8 @@ final class FileShelf {
         let file = StoredFile(
             fileID: Text(Base64URL.encode(writer.bytes)), uniqueID: Text(unique), bytes: bytes,
             size: size ?? bytes.count, name: name, mimeType: mimeType,
-            path: Text("\(kind.string)s/file_\(counter)\(Self.suffix(of: name))"), kind: kind)
+            path: Text("\(kind.string)s/file_\(counter)\(Self.suffix(of: name))"), kind: kind,
+            seconds: seconds)
         counter += 1
         files[file.fileID] = file
         order.append(file.fileID)

@@ -15,7 +15,7 @@ import Wire
         static let topic = Shape(rawValue: 16)
         static let file = Shape(rawValue: 32)
 
-        /// Every combination that the API produces.
+        /// Every combination that the API produces below level 4.
         static let all = (0..<64).map(Shape.init).filter {
             (!$0.contains(.topic) || $0.contains(.quote))
                 && (!$0.contains(.file) || $0.isDisjoint(with: [.quote, .long]))
@@ -84,11 +84,17 @@ import Wire
         #expect(desk.world.apply(.send(desk.message([]))) == .refused(.needsLevel(.fourth)))
     }
 
-    @Test func `A file with a quote is refused, in the journal too`() {
-        var desk = Desk(at: .fourth)
-        let command = Command.send(desk.message([.file, .quote]))
-        #expect(desk.world.apply(command) == .refused(.invalid("a message that it answers")))
-        #expect(desk.world.applied.rows.isEmpty && command.forJournal == .advance)
+    @Test func `A file keeps its quote, which needs level 4`() throws {
+        var (new, old) = (Desk(at: .fourth), Desk(at: .third))
+        let message = new.message([.file, .quote, .topic])
+        #expect(old.world.apply(message.command(at: .third)) == .refused(.needsLevel(.fourth)))
+        let id = OutboxID(new.world.done(message.command(at: .fourth)))
+        let item = try #require(new.world.state.outbox(id)).historyItem
+        guard case .outbound(let stored) = try HistoryItem(value: item.encoded()).what else {
+            throw CancellationError()
+        }
+        #expect(stored.replyTo == 0 && stored.file?.kind == .photo)
+        #expect(try new.world.rebuilt() == new.world.state)
     }
 
     @Test(arguments: [FeatureLevel.third, .fourth])

@@ -227,6 +227,7 @@ import Wire
         // What has no account behind it, and what only carries another, has tests of its own.
         let apart: Set<CommandTag> = [
             .bootstrap, .raiseLevel, .through, .ifUnchanged, .createAgentWithKey,
+            .setDeskBookWithExtras,
         ]
         let inTable = Set(Self.kinds.compactMap(\.tag))
         #expect(others.isDisjoint(with: inTable))
@@ -239,7 +240,9 @@ import Wire
             #expect((command.traits.audit == nil) == others.contains(tag), "\(tag)")
         }
         let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
-        let tested = AuditLine.Act.ofLifecycle.union([.raisedLevel, .rotatedKey]).union(
+        let tested = AuditLine.Act.ofLifecycle.union([
+            .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
+        ]).union(
             Self.kinds.map(\.act))
         #expect(tested == Set(acts))
     }

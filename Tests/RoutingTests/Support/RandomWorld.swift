@@ -383,6 +383,12 @@ struct RandomWorld {
         guard world.state.outbox(id)?.file != nil, case .sent = result else {
             return .finishSending(id, epoch: epoch, result)
         }
+        if let message = world.state.outbox(id), !message.companions.isEmpty {
+            let parts = ([id] + message.companions).map {
+                Album.SentPart($0, messageID: 4, SentFile(fileID: "F"))
+            }
+            return .finishSending(id, epoch: epoch, .sentAlbum(parts))
+        }
         return .finishSending(
             id, epoch: epoch, .sentFile(messageID: 4, SentFile(fileID: "F", thumbnailID: "T")))
     }
@@ -404,6 +410,7 @@ struct RandomWorld {
         if dice.once(in: 2) { book.welcome = "Hello {customer}" }
         if dice.once(in: 2) { book.nobodyAvailable = "About {minutes} minutes" }
         if dice.once(in: 3) { book.outOfHours = "Closed" }
+        if isNewest, world.index % 3 == 0 { return storing(in: project, book) }
         let sessions = world.state.sessions(in: project, limit: 12)
         guard !sessions.isEmpty, !dice.once(in: 5) else {
             return dice.once(in: 3) ? pointing(project) : .setDeskBook(project, by: nil, book)
@@ -419,6 +426,20 @@ struct RandomWorld {
                 session, by: by, add: [dice.pick(["vip", "refund"])],
                 remove: [dice.pick(["vip", "late"])])
         }
+    }
+
+    /// The next step in the life of a stored file: creation, content, use or deletion.
+    private mutating func storing(in project: ProjectID, _ book: DeskBook) -> Command {
+        guard let file = world.state.storedFiles(of: project).last, !dice.once(in: 5) else {
+            return .files(.create(in: project, by: nil, name: "a", mimeType: "t/p", size: 2))
+        }
+        guard file.isComplete else {
+            return .files(.storeChunk(0, of: file.id, in: project, [1, 2]))
+        }
+        if dice.once(in: 3) { return .files(.delete(file.id, of: project, by: nil)) }
+        var book = book
+        book.canned = [CannedReply(name: "a", text: "", files: [file.id])]
+        return .setDeskBook(project, by: nil, book)
     }
 
     /// An agent formats a message, or changes or deletes one.
@@ -451,6 +472,15 @@ struct RandomWorld {
     private mutating func file(in session: SessionID, by agent: AgentID) -> Command {
         let holder = UInt64(dice.roll(1...3))
         if dice.once(in: 8) { return .forgetFiles(holder: holder, but: dice.once(in: 2) ? nil : 2) }
+        if isNewest, world.index % 2 == 0 {
+            var album = OutgoingMessage(session, by: agent, text: "see")
+            album.file = Samples.offer(holder: holder)
+            album.moreFiles = [
+                Samples.offer(.video, holder: holder), Samples.offer(holder: holder),
+            ]
+            album.quote = SentMessage(ordinal: 0, messageID: 5, at: world.time)
+            return .send(album)
+        }
         return .replyWithFile(
             session, by: agent, caption: dice.once(in: 2) ? "" : "see", [], nil,
             Samples.offer(

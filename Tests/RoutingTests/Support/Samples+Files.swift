@@ -21,6 +21,23 @@ extension Samples {
         return [.send(plain), .send(quoting), .send(file)]
     }
 
+    static var albumsAndStoredFiles: [Command] {
+        var album = OutgoingMessage(SessionID(40), by: AgentID(2), text: "")
+        var video = offer(.video, name: "v", type: "v/4")
+        (video.playback.seconds, video.playback.width, video.playback.height) = (3, 4, 5)
+        (album.file, album.moreFiles) = (offer(name: "p", type: "i/j"), [video])
+        let (project, file) = (ProjectID(8), StoredFileID(9))
+        var book = DeskBook()
+        book.canned = [CannedReply(name: "a", text: "", files: [file])]
+        let part = Album.SentPart(OutboxID(16), messageID: 12, SentFile(fileID: "F"))
+        return [
+            .send(album), .finishSending(OutboxID(16), epoch: 9, .sentAlbum([part])),
+            .files(.create(in: project, by: AgentID(2), name: "a", mimeType: "t/p", size: 2)),
+            .files(.storeChunk(0, of: file, in: project, [1, 2])),
+            .files(.delete(file, of: project, by: nil)), .setDeskBook(project, by: nil, book),
+        ]
+    }
+
     static var files: [Command] {
         let sent = SentMessage(ordinal: 3, messageID: 12, at: time)
         let (session, ana) = (SessionID(40), AgentID(2))

@@ -103,6 +103,7 @@ enum Samples {
 
     private static var newer: [Command] {
         let parts: [[Command]] = [
+            albumsAndStoredFiles,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, snoozesAndMentions, sends, zonesAndBots,
         ]
