@@ -25,7 +25,7 @@ def test_a_shortcut_formats_the_selection_and_the_style_follows_edits(desk):
     assert message["entities"] == [{"type": "bold", "offset": 7, "length": 3}]
 
 
-def test_lines_undo_and_growth(desk):
+def test_lines_growth_undo_and_a_drop(desk):
     desk.send(text="Hello")
     desk.open()
     tab = desk.tab
@@ -42,32 +42,44 @@ def test_lines_undo_and_growth(desk):
     tab.expect(REPLY_BOX, [""], of="value")
     tab.press("Control+z", "Control+z")
     tab.expect(REPLY_BOX, ["a  \n\n\n"], of="value")
-    tab.press("Control+Shift+Z", "Enter")
-    assert desk.received(1)[0]["text"] == "a  \n\n\nسلام"
+    tab.press("Control+Shift+Z")
+    tab.evaluate("""() => {
+        const line = document.activeElement.children[1];
+        const { x, y } = line.getBoundingClientRect();
+        const dataTransfer = new DataTransfer();
+        dataTransfer.setData('text/plain', 'dropped');
+        line.dispatchEvent(new DragEvent('drop', {
+            dataTransfer, clientX: x + 50, clientY: y + 8, bubbles: true, cancelable: true }));
+    }""")
+    tab.press("Enter")
+    assert desk.received(1)[0]["text"] == "a  \ndropped\n\nسلام"
 
 
 def test_the_clipboard_keeps_links_and_no_link_goes_stale(desk):
     url = "https://old.example/a"
-    desk.send(text="Read this", entities=[
-        {"type": "bold", "offset": 0, "length": 4},
-        {"type": "text_link", "offset": 5, "length": 4, "url": url}])
+    desk.send(text="Hello")
     desk.open()
     tab = desk.tab
-    tab.evaluate("""() => {
+    tab.evaluate("""(url) => {
+        const page = document.querySelector('.message.theirs .text');
+        page.innerHTML = `<b>Read</b> <a href="${url}">this</a>`;
         document.activeElement.blur();
-        getSelection().selectAllChildren(document.querySelector('.message.theirs .text'));
-    }""")
+        getSelection().selectAllChildren(page);
+    }""", url)
     tab.press("Control+c")
     tab.click(REPLY_BOX)
     tab.press("Control+v")
     tab.expect(f"{REPLY_BOX} strong", ["Read"])
     tab.press("Control+a", "Control+x", "Control+v", "Shift+Enter", "Control+v")
     tab.expect(f"{REPLY_BOX} .link", [url, url], of="title")
-    tab.press(*["Shift+ArrowLeft"] * 2)
-    tab.type(" new.example")
+    tab.press("Shift+Enter", "Control+Shift+V")
+    tab.expect(f"{REPLY_BOX} > div", ["Read this"] * 3)
+    tab.expect(f"{REPLY_BOX} strong", ["Read"] * 2)
+    tab.press("Control+z", "Control+z", *["Shift+ArrowLeft"] * 4)
+    tab.type("new.example")
     tab.press("Enter")
     [message] = desk.received(1)
-    assert message["text"] == "Read this\nRead th new.example"
+    assert message["text"] == "Read this\nRead new.example"
     assert [each["offset"] for each in message["entities"] if each["type"] == "text_link"] == [5]
 
 

@@ -44,7 +44,7 @@ def test_a_link_never_keeps_a_stale_target(office):
     chat = Chat(office)
     page, field, keys = chat.page, chat.field, chat.page.keyboard
     for label, selected, words in [
-            ("our page", "our page", NEW), ("our page", "page", NEW), ("our page", "r p", "new.io"),
+            ("our page", "our page", NEW), ("our page", "our", NEW), ("our page", "r p", "new.io"),
             (OLD, OLD, NEW), (OLD, "old", "new"), (OLD, "/a", "/b"), ("our page", "our page", "x")]:
         for enter in (lambda words: paste(field, words), keys.type):
             start_with_link(field, label)
@@ -59,7 +59,10 @@ def test_a_link_never_keeps_a_stale_target(office):
     select(field, "our")
     keys.type("the")
     assert draft(page) == ("See the page now", [(OLD, "the page")])
-    select(field, "the page")
+    select(field, "page")
+    keys.type("site")
+    assert draft(page) == ("See the site now", [(OLD, "the ")])
+    select(field, "the site")
     paste(field, html=f'<a href="{NEW}">this</a>')
     assert draft(page) == ("See this now", [(NEW, "this")])
     start_with_link(field, OLD)

@@ -34,7 +34,8 @@ const caretAt = (at) => [at, at];
 
 /** Types text over a range. `armed` has the styles that were switched for that place. */
 function typed(value, range, words, armed, isCorrection) {
-    const isReplaced = (link) => isLink(link.type) && String(rangeOf(link)) === String(range);
+    // A link does not grow at its end, so it would keep only the first letter typed over that.
+    const isReplaced = (link) => isLink(link.type) && rangeOf(link)[1] === range[1];
     const kept = !isCorrection && value.entities.some(isReplaced)
         ? cleared(value, range, isLink) : value;
     let next = replaced(kept, range, words);
@@ -133,8 +134,9 @@ export function openEditor(field, onChanged) {
         const base = (isComposing && beforeComposition)
             || { value: value(), target: before?.target ?? caretAt(0), armed };
         const { range, inserted } = difference(base.value.text, text, base.target, after[1]);
-        const next = typed(
-            base.value, range, inserted, base.armed, inputType === 'insertReplacementText');
+        const isCorrection = inputType === 'insertReplacementText'
+            || base.target[0] === base.target[1];
+        const next = typed(base.value, range, inserted, base.armed, isCorrection);
         revisions.add({
             value: next, before: base.caret ?? before?.selection ?? range, after,
             kind: kindOf(inputType),
@@ -158,6 +160,7 @@ export function openEditor(field, onChanged) {
     }
 
     function show(range, inputType) {
+        beforeComposition = null;
         field.show(value(), range);
         announce();
         field.dispatchEvent(new InputEvent('input', { bubbles: true, inputType }));
@@ -299,6 +302,7 @@ export function openEditor(field, onChanged) {
         load(next) {
             revisions = openRevisions(editable(next));
             armed = null;
+            beforeComposition = null;
             field.show(value(), caretAt(value().text.length));
             drawControls();
         },

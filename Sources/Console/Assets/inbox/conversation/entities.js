@@ -82,7 +82,9 @@ export function spliced(value, [start, end], piece) {
 
 /** Reduces entities from elsewhere to the types, fields and combinations that the API accepts. */
 export function conforming({ text, entities }) {
-    const all = (types) => merged(entities.filter((each) => types.includes(each.type))
+    // A whole web page can have thousands, which would be slow and could not be sent anyway.
+    const first = entities.slice(0, 3 * ENTITY_LIMIT);
+    const all = (types) => merged(first.filter((each) => types.includes(each.type))
         .map(({ type, offset, length, url, language }) => ({
             type, offset, length, ...type === 'text_link' && { url },
             ...type === 'pre' && typeof language === 'string' && { language },

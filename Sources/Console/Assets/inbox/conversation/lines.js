@@ -53,6 +53,7 @@ export function readLines(root, points = []) {
     let count = 0;
     let isLineOpen = false;
     const offsets = points.map(() => 0);
+    const marked = new Set(points.map(([node]) => node));
     const leaves = [];
 
     function openLine() {
@@ -63,6 +64,7 @@ export function readLines(root, points = []) {
     }
 
     function mark(node, offsetOf) {
+        if (!marked.has(node)) return;
         for (const [at, point] of points.entries()) {
             if (point[0] === node) offsets[at] = offsetOf(point[1]) ?? offsets[at];
         }
@@ -84,7 +86,7 @@ export function readLines(root, points = []) {
         const isBlock = BLOCK.test(node.nodeName);
         const before = count;
         if (isBlock) isLineOpen = false;
-        for (const [index, child] of [...node.childNodes].entries()) {
+        for (let child = node.firstChild, index = 0; child; child = child.nextSibling, index += 1) {
             const start = text.length + (isLineOpen || !count ? 0 : 1);
             mark(node, (offset) => (offset === index ? start : null));
             if (child instanceof Text || child.nodeName === 'BR') readLeaf(child);
