@@ -25,10 +25,38 @@ extension Workload {
         let expired = view.state.expiredSessions(in: project, at: time).sessions.filter { id in
             view.state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
         }
+        if !expired.isEmpty, view.state.keepsTotals(of: project), cluster.chance.happens(permille: 800) {
+            return try submit(fold(expired, in: project, at: time, view.state, member.disk))
+        }
         if !expired.isEmpty { return try submit(.retention(.expireSessions(expired, at: time))) }
         guard let id = view.state.latestSession(project: project, user: Self.forgettable),
             let session = view.state.session(id), session.state != .completed
         else { return try write(project, as: Self.forgettable) }
         try submit(.complete(id, by: agents[0], version: session.version))
+    }
+
+    /// The command that deletes sessions and keeps their totals. It merges no rows, because the
+    /// disk may lag behind the state.
+    private func fold(
+        _ ids: [SessionID], in project: ProjectID, at time: LogTime, _ state: RoutingState,
+        _ disk: SimulatedDisk
+    ) throws -> Command {
+        let expiry = state.expiry(of: ids, in: project, at: time).expiry
+        var draft = TotalsDraft()
+        for expiring in state.expiringSessions(expiry) {
+            var facts = SessionFacts()
+            for ordinal in 0..<expiring.session.historyCount {
+                if let item = try disk.history(of: expiring.session.id, at: ordinal) {
+                    facts.take(item)
+                }
+            }
+            draft.add(expiring, facts)
+        }
+        let revision = state.totalsRevision(of: project)
+        let rows = draft.quarters.map {
+            TotalsUpdate.Row(
+                KeptTotals.rowKeys(of: $0.quarter).lowerBound + revision % KeptTotals.maxParts, $0)
+        }
+        return .totals(.foldSessions(expiry, TotalsUpdate(project, revision: revision, rows: rows)))
     }
 }

@@ -29,6 +29,10 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         static let sweepAfter: Int64 = 60_000_000_000
         /// Bytes of expired histories read in one step, a last page's surplus aside.
         static let purgeBytes = 4 << 20
+        /// Bytes of totals in one entry. Only a session with tens of thousands of events has more.
+        static let totalsBytes = 768 << 10
+        /// Rows of a deleted project's totals that one entry deletes.
+        static let droppedRows = 200
         /// After a step of session retention, the job rests this many times as long as the step
         /// took, so that a backlog leaves most of the disk's time to traffic.
         static let restParts: Int64 = 2
@@ -70,6 +74,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         let tombstones = node.state.tombstones
         if !tombstones.isEmpty { return purge(tombstones) }
         if let erasure = node.state.erasureUnderWay { return findSessions(erasure, after: 0, []) }
+        if let project = node.state.projectWithTotalsToDrop { return dropTotals(of: project) }
         let (projects, now) = (node.state.projects, node.loop.now)
         let keepsAll = projects.allSatisfy { $0.settings.clickRetentionDays == 0 }
         // A backlog of sessions delays the clicks by one interval at most.
@@ -209,23 +214,10 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         let keys = touches.filter { $0.via == .own }.map(\.key)
         guard !keys.isEmpty else { return next() }
         read { reader throws(StorageError) in
-            try Self.redactedClicks(keys, reader)
+            try reader.clicks(keys).map(\.withoutVisitor)
         } then: { [self] clicks in
             forget(clicks[...], then: next)
         }
-    }
-
-    /// The stored clicks with these keys, without their visitors.
-    private static func redactedClicks(
-        _ keys: [ClickKey], _ reader: StateReader
-    ) throws(StorageError) -> [Click] {
-        var clicks: [Click] = []
-        for key in keys {
-            let row = try reader.row(
-                .click, major: Int64(bitPattern: key.epoch), minor: Int64(bitPattern: key.sequence))
-            if let row, let click = try? Click(value: row) { clicks.append(click.withoutVisitor) }
-        }
-        return clicks
     }
 
     /// Deletes clicks, or redacts those that started a session.
@@ -243,14 +235,26 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         guard let time = node.replica.retentionTime else { return look(after: Limits.look) }
         let start = EventLoop.clock()
         let (ids, next) = node.state.expiredSessions(in: pass.project, at: time, after: pass.after)
-        let advance = { [self] in
-            expiry.advance(pass, to: next, now: node.loop.now)
+        let advance = { [self] (last: SessionID?) in
+            expiry.advance(pass, to: last, now: node.loop.now)
             rest(since: start)
         }
-        if ids.isEmpty {
-            advance()
-        } else {
-            put(.retention(.expireSessions(ids, at: time)), then: advance)
+        guard !ids.isEmpty else { return advance(next) }
+        guard let collector = collector(for: pass.project) else {
+            return put(.retention(.expireSessions(ids, at: time))) { advance(next) }
+        }
+        let (batch, others) = node.state.expiry(of: ids, in: pass.project, at: time)
+        let last = others.isEmpty ? next : ids.dropLast(others.count).last
+        let sessions = node.state.expiringSessions(batch)
+        guard !sessions.isEmpty else { return advance(last) }
+        read { reader throws(StorageError) in
+            try collector.update(for: sessions, reader)
+        } then: { [self] update in
+            guard update.bytes <= Limits.totalsBytes else {
+                // Deleting matters more than the totals. Reports mark the period as incomplete.
+                return put(.retention(.expireSessions(batch.sessions, at: time))) { advance(last) }
+            }
+            fold(.foldSessions(batch, update)) { advance(last) }
         }
     }
 
@@ -278,11 +282,11 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                     }
                 }
             }
-            return (purges, try Self.redactedClicks(keys, reader))
+            return (purges, try reader.clicks(keys).map(\.withoutVisitor))
         } then: { [self] (purges: [HistoryPurge], clicks: [Click]) in
             // A session lists only its first clicks. The history is the only way to the others.
             let orphans = clicks.filter { node.state.session(startedBy: $0.key) == nil }
-            forget(orphans[...]) { [self] in
+            expire(orphans) { [self] in
                 put(.retention(.purgeHistories(purges))) { [self] in rest(since: start) }
             }
         }
@@ -293,7 +297,58 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         look(after: min(.nanoseconds(rest), Limits.retry))
     }
 
+    // MARK: Totals
+
+    /// Nil if the project keeps no totals.
+    private func collector(for id: ProjectID) -> TotalsCollector? {
+        guard node.state.keepsTotals(of: id) else { return nil }
+        return TotalsCollector(id, revision: node.state.totalsRevision(of: id))
+    }
+
+    /// Like `put`, but starts over if the data has changed since it was added up.
+    private func fold(_ command: TotalsCommand, then next: @escaping () -> Void) {
+        node.submit(.totals(command)) { [weak self] answer in
+            guard let self, !node.isStopping else { return }
+            guard case .applied(_, .done(let count)) = answer else { return fail("\(answer)") }
+            if count > 0 { next() } else { look(after: Limits.look) }
+        }
+    }
+
+    private func dropTotals(of project: ProjectID) {
+        let start = EventLoop.clock()
+        read { reader throws(StorageError) in
+            try reader.rows(.keptTotals, major: project.rawValue, limit: Limits.droppedRows)
+                .map(\.minor)
+        } then: { [self] rows in
+            let isLast = rows.count < Limits.droppedRows
+            put(.totals(.dropTotals(project, rows, isLast: isLast))) { [self] in
+                rest(since: start)
+            }
+        }
+    }
+
     // MARK: Clicks
+
+    /// Like `forget`, but keeps totals of the deleted clicks, one project at a time.
+    private func expire(_ clicks: [Click], then next: @escaping () -> Void) {
+        let state = node.state
+        let projects = clicks.map { click in
+            state.session(startedBy: click.key) == nil
+                ? state.link(click.link)?.settings.project : nil
+        }
+        guard let project = projects.compactMap({ $0 }).first(where: state.keepsTotals),
+            let collector = collector(for: project)
+        else { return forget(clicks[...], then: next) }
+        let places = Set(clicks.indices.filter { projects[$0] == project }.prefix(Limits.clicks))
+        let keys = places.map { clicks[$0].key }
+        let others = clicks.indices.filter { !places.contains($0) }.map { clicks[$0] }
+        read { reader throws(StorageError) in
+            try collector.update(for: keys, reader)
+        } then: { [self] (found: [Click], update: TotalsUpdate) in
+            guard !found.isEmpty else { return expire(others, then: next) }
+            fold(.foldClicks(found, update)) { [self] in expire(others, then: next) }
+        }
+    }
 
     /// Looks through all clicks for those that are too old, some rows at a time.
     private func sweep(after: (major: Int64, minor: Int64)?) {
@@ -314,7 +369,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                 let stays = node.state.session(startedBy: click.key) != nil
                 return !(stays && click == click.withoutVisitor)
             }
-            forget(due.map(\.withoutVisitor)[...]) { [self] in
+            expire(due.map(\.withoutVisitor)) { [self] in
                 guard let next else { return swept() }
                 sweep(after: (major: next.0, minor: next.1))
             }

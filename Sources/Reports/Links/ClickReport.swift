@@ -20,11 +20,14 @@ package struct ClickReport: Sendable {
     }
     typealias Group = (name: String, count: ClickCount)
     static let rest = "(rest)"
+    /// The group of the clicks of which only totals are left.
+    static let deletedName = "(deleted)"
 
     let uniqueHours: Int
     let property: Property?
     let zone: Zone
     let all: ClickCount
+    private let deleted: ClickCount
     /// The clicks by `property`: the most frequent value first, or in order of time.
     private(set) var groups: [Group] = []
     /// Empty in a report on one link.
@@ -33,6 +36,9 @@ package struct ClickReport: Sendable {
     let interval: SeriesInterval?
     /// The series, including periods without clicks.
     private(set) var periods: [(span: Range<Int64>, count: ClickCount)] = []
+    /// The gaps of the whole range, and of each period. `findGaps` fills them.
+    private(set) var gaps: [ReportGap] = []
+    private(set) var periodGaps: [[ReportGap]] = []
 
     /// Reads a report. `series` adds the clicks of every hour or day in a range.
     package static func read(
@@ -47,6 +53,17 @@ package struct ClickReport: Sendable {
         return report
     }
 
+    /// Finds the gaps of the requested range. `hasExpiredClicks` tells whether click retention
+    /// has reached the range.
+    package mutating func findGaps(
+        _ coverage: CoverageQuery, in span: Range<Int64>, hasExpiredClicks: Bool,
+        _ store: ReportStore
+    ) throws(StorageError) {
+        periodGaps = try coverage.gaps(of: [span] + periods.map(\.span), in: store)
+        gaps = periodGaps.removeFirst()
+        if deleted.human > 0 || hasExpiredClicks { gaps.append(.visitorsDeleted) }
+    }
+
     private init(
         _ reader: LinkReader, _ query: LinkQuery, _ property: Property?, _ zone: Zone,
         _ interval: SeriesInterval?, _ spans: [Range<Int64>]
@@ -56,6 +73,8 @@ package struct ClickReport: Sendable {
         self.zone = zone
         self.interval = interval
         all = try reader.total()
+        deleted = try reader.deleted()
+        periodGaps = spans.map { _ in [] }
         outcomes = try reader.outcomes()
         if case .project = query.scope { byLink = try reader.clicksByLink() }
         if !spans.isEmpty {
@@ -67,7 +86,11 @@ package struct ClickReport: Sendable {
     private func groups(_ reader: LinkReader, by property: Property) throws(StorageError) -> [Group]
     {
         func values(_ property: ClickProperty) throws(StorageError) -> [Group] {
-            try reader.clicks(by: property, total: all).map { (name: $0, count: $1) }
+            var stored = all
+            stored -= deleted
+            var groups = try reader.clicks(by: property, total: stored)
+            if deleted.total > 0 { groups[Self.deletedName, default: ClickCount()] += deleted }
+            return groups.map { (name: $0, count: $1) }
         }
         switch property {
         case .source: return try values(.source)

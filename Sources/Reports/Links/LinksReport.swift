@@ -21,7 +21,8 @@ extension API {
         var uniqueHours: Int
         /// False while the node is still building its report index.
         var whole: Bool
-        /// From when on the clicks are kept, and so counted; null: all are.
+        package var gaps: [ReportGap]
+        /// From when on single clicks are kept; null: all are.
         @Null var keptSince: String?
         /// Of all links; a visitor of several is unique once.
         var clicks: LinkReport.Clicks
@@ -46,6 +47,7 @@ extension API {
             self.keptSince = keptSince?.text(in: report.zone)
             uniqueHours = report.uniqueHours
             whole = isWhole
+            gaps = report.gaps
             by = report.property?.rawValue
             groups = report.groups.map(LinkReport.Item.init)
             interval = report.interval?.rawValue
@@ -106,7 +108,8 @@ extension API.LinkReport.Item {
 extension API.LinkReport.Period {
     static func rows(_ periods: [Self]) -> [[String]] {
         let head = ["from", "to"] + API.LinkReport.Clicks.columns
-        return [head] + periods.map { [$0.from, $0.to] + $0.clicks.cells }
+        let rows = [head] + periods.map { [$0.from, $0.to] + $0.clicks.cells }
+        return GapColumn.appended(to: rows, periods.map(\.gaps))
     }
 }
 

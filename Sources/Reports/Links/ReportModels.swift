@@ -41,12 +41,14 @@ extension API {
             var from: String
             var to: String
             var clicks: Clicks
+            var gaps: [ReportGap]
 
             static func all(of report: ClickReport) -> [Period] {
-                report.periods.map { span, count in
+                zip(report.periods, report.periodGaps).map { period, gaps in
                     Period(
-                        from: report.zone.text(span.lowerBound),
-                        to: report.zone.text(span.upperBound), clicks: Clicks(count))
+                        from: report.zone.text(period.span.lowerBound),
+                        to: report.zone.text(period.span.upperBound), clicks: Clicks(period.count),
+                        gaps: gaps)
                 }
             }
         }
@@ -82,7 +84,8 @@ extension API {
         var uniqueHours: Int
         /// False while the node is still building its report index.
         var whole: Bool
-        /// From when on the clicks are kept, and so counted; null: all are.
+        package var gaps: [ReportGap]
+        /// From when on single clicks are kept; null: all are.
         @Null var keptSince: String?
         var clicks: Clicks
         var funnel: Funnel
@@ -101,6 +104,7 @@ extension API {
             uniqueHours = report.uniqueHours
             link = "\(id)"
             whole = isWhole
+            gaps = report.gaps
             clicks = Clicks(report.all)
             funnel = Funnel(outcome.funnel, of: report.all.human)
             attribution = Attribution(outcome.attribution)

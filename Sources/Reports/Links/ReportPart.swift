@@ -1,3 +1,5 @@
+import Storage
+
 /// A part of a report on links, as a table.
 package enum ReportPart: String, CaseIterable {
     /// Clicks by value, or links side by side.
@@ -18,4 +20,15 @@ package enum ReportPart: String, CaseIterable {
 package protocol ReportTables {
     /// A part of it: the head, then the rows. Cells are as they are, not yet made safe.
     func rows(_ part: ReportPart) -> [[String]]
+    /// The gaps of the whole range.
+    var gaps: [ReportGap] { get }
+}
+
+extension ReportTables {
+    /// A part with its `GapColumn`.
+    package func table(_ part: ReportPart) -> [[String]] {
+        let rows = rows(part)
+        guard part != .periods else { return rows }
+        return GapColumn.appended(to: rows, rows.dropFirst().map { _ in gaps })
+    }
 }

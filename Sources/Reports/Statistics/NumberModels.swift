@@ -18,6 +18,19 @@ extension API {
                 p90 = times.p90.map { Double($0) / 1000 }
             }
         }
+        /// Waits for a reply, by whether they ended within the project's target.
+        struct ReplyTarget: Encodable {
+            static let columns = ["targetsMet", "targetsMissed", "targetShare"]
+            var met: Int
+            var missed: Int
+            @Null var share: Double?
+            init(_ rate: Routing.Numbers.Rate) {
+                met = rate.inTime
+                missed = rate.judged - rate.inTime
+                share = rate.value.map(API.Numbers.rounded)
+            }
+            var cells: [String] { ["\(met)", "\(missed)", share.map { "\($0)" } ?? ""] }
+        }
         struct Figures: Encodable {
             var sessions: Int
             var opened: Int
@@ -36,8 +49,14 @@ extension API {
             var handedOn: Int
             var received: Int
             var bounces: Int
+            /// Only in a project that has or had a target.
+            var replyTarget: ReplyTarget?
 
-            init(_ figures: Routing.Numbers.Figures, sessions: Int, openNow: Int, past: Int64) {
+            init(
+                _ figures: Routing.Numbers.Figures, sessions: Int, openNow: Int, past: Int64,
+                hasTargets: Bool
+            ) {
+                replyTarget = hasTargets ? ReplyTarget(figures.targets) : nil
                 self.sessions = sessions
                 opened = figures.opened
                 assigned = figures.assigned
@@ -67,11 +86,14 @@ extension API {
             @Null var lastSignIn: String?
             /// A member with an active account and without a sign-in for a week.
             var isInactive: Bool
+            /// Those of the report, and those of this agent alone.
+            var gaps: [ReportGap]
         }
         struct Before: Encodable {
             var inTime: Int
             var judged: Int
             @Null var successRate: Double?
+            var gaps: [ReportGap]
         }
         struct Alert: Encodable {
             var code: String
@@ -83,6 +105,7 @@ extension API {
         var to: String
         /// False while the node builds its report index.
         var whole: Bool
+        var gaps: [ReportGap]
         var exactPercentiles: Bool
         var unassignedNow: Int
         var all: Figures
@@ -103,7 +126,7 @@ extension API.Numbers {
     /// Combines the result of a query with the current state, which must have the project.
     package init(
         index: String, _ numbers: Numbers, for query: StatisticsQuery, isWhole: Bool,
-        in state: RoutingState, zone: Zone = .utc
+        gaps: [ReportGap] = [], gapsBefore: [ReportGap] = [], in state: RoutingState, zone: Zone = .utc
     ) {
         let project = state.project(query.project)!
         self.index = index
@@ -111,6 +134,8 @@ extension API.Numbers {
         from = zone.text(query.span.lowerBound)
         to = zone.text(query.span.upperBound)
         whole = isWhole
+        self.gaps = gaps
+        let hasTargets = numbers.hasTargets || project.settings.hasReplyTarget
         exactPercentiles = numbers.isExact
         unassignedNow = state.waitingCount(in: project.id)
         let past =
@@ -129,16 +154,19 @@ extension API.Numbers {
             let figures = numbers.agents[id] ?? .init()
             return OfAgent(
                 agent: state.named(id), isMember: members.contains(id),
-                figures: Figures(figures, sessions: figures.assigned, openNow: openNow, past: past),
+                figures: Figures(figures, sessions: figures.assigned, openNow: openNow, past: past, hasTargets: hasTargets),
                 onlineSeconds: (numbers.online[id] ?? 0) / 1000,
                 lastSignIn: account?.lastSignIn?.text(in: zone),
-                isInactive: members.contains(id) && account?.isActive == true && isStale)
+                isInactive: members.contains(id) && account?.isActive == true && isStale,
+                gaps: gaps + (numbers.earlierAgents.contains(id) ? [] : [.newAgent]))
         }
-        all = Figures(numbers.all, sessions: numbers.all.opened, openNow: open, past: past)
+        all = Figures(numbers.all, sessions: numbers.all.opened, openNow: open, past: past, hasTargets: hasTargets)
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
-            successRate: numbers.before.value.map(API.Numbers.rounded))
-        alert = numbers.isAlarming ? Alert(after: numbers.before, numbers.all.rate) : nil
+            successRate: numbers.before.value.map(API.Numbers.rounded), gaps: gapsBefore)
+        // Retention deletes the sessions that ended first, which are no fair sample.
+        let isAlarming = numbers.isAlarming && !(gaps + gapsBefore).contains(.deleted)
+        alert = isAlarming ? Alert(after: numbers.before, numbers.all.rate) : nil
     }
 
     /// The project and each agent as a table.
@@ -149,14 +177,16 @@ extension API.Numbers {
             "resolutionMedian", "resolutionP90", "openNow", "meanOpen", "handedOn", "received",
             "bounces", "onlineSeconds", "lastSignIn", "isInactive",
         ]
-        var rows = [columns.joined(separator: ",")]
-        rows.append((["project"] + cells(project, all) + ["", "", ""]).joined(separator: ","))
+        var rows = [columns + (all.replyTarget == nil ? [] : ReplyTarget.columns)]
+        rows.append(
+            ["project"] + cells(project, all) + ["", "", ""] + (all.replyTarget?.cells ?? []))
         for each in agents {
             let more = ["\(each.onlineSeconds)", each.lastSignIn ?? "", "\(each.isInactive)"]
-            rows.append(
-                (["agent"] + cells(each.agent, each.figures) + more).joined(separator: ","))
+            let target = each.figures.replyTarget?.cells ?? []
+            rows.append(["agent"] + cells(each.agent, each.figures) + more + target)
         }
-        return Array(rows.map { $0 + "\r\n" }.joined().utf8)
+        rows = GapColumn.appended(to: rows, [gaps] + agents.map(\.gaps))
+        return Array(rows.map { $0.joined(separator: ",") + "\r\n" }.joined().utf8)
     }
 
     private func cells(_ who: API.Named, _ figures: Figures) -> [String] {

@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Routing
+import Storage
 import Wire
 
 extension API {
@@ -23,6 +24,9 @@ extension API {
             var received: Int
             var bounces: Int
             var onlineSeconds: Int64
+            /// Only in a project that has or had a target.
+            var replyTarget: Numbers.ReplyTarget?
+            var gaps: [ReportGap]
         }
         var index: String
         var project: Named
@@ -39,10 +43,10 @@ extension API {
 }
 
 extension API.NumberSeries {
-    /// `series` has at least one period.
+    /// `series` has at least one period, and `gaps` has those of each.
     package init(
         index: String, _ series: Numbers.Series, project: API.Named, agent: AgentID?,
-        interval: SeriesInterval, isWhole: Bool, zone: Zone
+        interval: SeriesInterval, isWhole: Bool, gaps: [[ReportGap]], hasTarget: Bool, zone: Zone
     ) {
         self.index = index
         self.project = project
@@ -50,7 +54,8 @@ extension API.NumberSeries {
         self.interval = interval.rawValue
         whole = isWhole
         exactPercentiles = series.isExact
-        let periods = series.periods.map { period in
+        let hasTargets = hasTarget || series.hasTargets
+        let periods = zip(series.periods, gaps).map { period, gaps in
             let figures = period.figures
             return Period(
                 from: zone.text(period.span.lowerBound), to: zone.text(period.span.upperBound),
@@ -60,7 +65,8 @@ extension API.NumberSeries {
                 assignment: .init(figures.assignment), firstReply: .init(figures.firstReply),
                 resolution: .init(figures.resolution), handedOn: figures.handedOn,
                 received: figures.received, bounces: figures.bounces,
-                onlineSeconds: period.onlineMilliseconds / 1000)
+                onlineSeconds: period.onlineMilliseconds / 1000,
+                replyTarget: hasTargets ? .init(figures.targets) : nil, gaps: gaps)
         }
         from = periods[0].from
         to = periods[periods.count - 1].to
@@ -74,7 +80,9 @@ extension API.NumberSeries {
             "offline", "assignmentMedian", "assignmentP90", "firstReplyMedian", "firstReplyP90",
             "resolutionMedian", "resolutionP90", "handedOn", "received", "bounces", "onlineSeconds",
         ]
-        return CSV.bytes([header] + periods.map(\.cells))
+        let target = periods[0].replyTarget == nil ? [] : API.Numbers.ReplyTarget.columns
+        let rows = [header + target] + periods.map(\.cells)
+        return CSV.bytes(GapColumn.appended(to: rows, periods.map(\.gaps)))
     }
 }
 
@@ -86,6 +94,6 @@ extension API.NumberSeries.Period {
         cells += [cell(successRate), "\(offline)"]
         cells += [assignment, firstReply, resolution].flatMap { [cell($0.median), cell($0.p90)] }
         cells += [handedOn, received, bounces].map { "\($0)" }
-        return cells + ["\(onlineSeconds)"]
+        return cells + ["\(onlineSeconds)"] + (replyTarget?.cells ?? [])
     }
 }

@@ -40,6 +40,7 @@ public struct FamilyCommand: Hashable, Sendable {
         RetentionCommand.self,
         SecurityCommand.self,
         SnoozeCommand.self,
+        TotalsCommand.self,
     ]
 
     let base: any CommandFamily

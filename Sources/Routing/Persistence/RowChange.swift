@@ -114,4 +114,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case businessClock = 136
     /// Unread mentions: (agent, log index of the team note).
     case mention = 139
+    /// Anonymous totals of deleted sessions and clicks: (project, quarter of an hour and part).
+    case keptTotals = 142
+    /// What retention has kept and lost of a project's reports: (project).
+    case retentionLedger = 143
 }

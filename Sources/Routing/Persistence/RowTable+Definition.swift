@@ -213,6 +213,11 @@ extension RowTable {
                 state.load(try StoredFile(id: id, project: project, value: row.value))
             }
         case .fileChunk: .onDisk(.majorAndMinor, customerData: false)
+        case .keptTotals: .onDisk(.majorAndMinor, customerData: false)
+        case .retentionLedger:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.retention.ledgers[ProjectID(row.major)] = try .init(alone: row.value)
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

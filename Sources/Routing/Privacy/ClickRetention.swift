@@ -29,19 +29,28 @@ extension RoutingState {
     /// Whether they are so is decided here: by log time, and by whose session they led to.
     mutating func forget(_ clicks: [Click]) -> Outcome {
         var count: Int64 = 0
-        for click in clicks where click == click.withoutVisitor {
-            let session = started[click.key].flatMap { sessions[$0] }
-            let since = clicksKeptSince(on: click.link, at: now.time)
-            let isTooOld = since.map { click.at < $0 } ?? false
-            // Retention finds the clicks that a deleted session did not list in its history.
-            let isOrphan = level >= .fourth && session == nil && !retention.tombstones.isEmpty
-            guard isTooOld || isOrphan || session?.isErased == true else { continue }
+        for click in clicks where mayForget(click) {
+            let session = started[click.key]
+            if session == nil, let link = link(click.link) {
+                noteLoss(\.clicksLostBefore, in: link.settings.project, at: click.at)
+            }
             count += 1
             draft.applied.write(
                 .click, Int64(bitPattern: click.key.epoch), Int64(bitPattern: click.key.sequence),
                 as: session == nil ? nil : click.encodedAsRow())
         }
         return .done(id: count)
+    }
+
+    /// Whether a click has expired, lost its session or is an erased customer's, and comes without
+    /// its visitor.
+    func mayForget(_ click: Click) -> Bool {
+        let session = started[click.key].flatMap { sessions[$0] }
+        let since = clicksKeptSince(on: click.link, at: now.time)
+        let isTooOld = since.map { click.at < $0 } ?? false
+        // Retention finds the clicks that a deleted session did not list in its history.
+        let isOrphan = level >= .fourth && session == nil && !retention.tombstones.isEmpty
+        return click == click.withoutVisitor && (isTooOld || isOrphan || session?.isErased == true)
     }
 }
 

@@ -3,6 +3,7 @@ import Wire
 // Completed sessions are deleted in two steps. `expireSessions` removes a session at once, so that
 // nobody sees a part of it, and leaves a tombstone. Histories exist only on disk, so the leader
 // then reads each tombstone's history and deletes its rows with `purgeHistories`.
+// From level 4 on, `TotalsCommand.foldSessions` takes the first step and keeps totals.
 
 /// The routing state that session retention needs.
 struct Retention: Equatable, Sendable {
@@ -12,11 +13,13 @@ struct Retention: Equatable, Sendable {
     var laterStarts = ShardedDictionary<ClickKey, OrderedSet<SessionID>>(shards: 256)
     /// Stands in for `Session.previous` in sessions that were opened at feature level 1.
     var predecessors = ShardedDictionary<SessionID, SessionID>()
+    /// Only from level 4 on. A project without one has neither kept nor lost anything.
+    var ledgers: [ProjectID: RetentionLedger] = [:]
 
     /// A state that is loaded during an erasure finds other predecessors. They only concern erased
     /// sessions, for which they are ignored.
     static func == (a: Retention, b: Retention) -> Bool {
-        a.tombstones == b.tombstones && a.laterStarts == b.laterStarts
+        a.tombstones == b.tombstones && a.laterStarts == b.laterStarts && a.ledgers == b.ledgers
     }
 }
 
@@ -66,7 +69,7 @@ extension RoutingState {
         return (expired, ids.count < RetentionLimits.candidates ? nil : ids.last)
     }
 
-    private func hasExpired(_ session: Session, at time: LogTime) -> Bool {
+    func hasExpired(_ session: Session, at time: LogTime) -> Bool {
         guard let completedAt = session.completedAt,
             let since = project(session.project)?.settings.sessionsKeptSince(at: time),
             completedAt < since
@@ -78,9 +81,9 @@ extension RoutingState {
 
     /// A customer's sessions are deleted oldest first. Otherwise a restart would take an older
     /// session for the customer's latest.
-    private func hasEarlierSession(_ session: Session) -> Bool {
+    func earlierSession(_ session: Session) -> SessionID? {
         let legacy = session.isErased ? nil : retention.predecessors[session.id]
-        return (session.previous ?? legacy).flatMap { sessions[$0] }?.chat == session.chat
+        return (session.previous ?? legacy).flatMap { sessions[$0]?.chat == session.chat ? $0 : nil }
     }
 
     /// Deletes those of the sessions that had expired at `time`. The outcome counts them.
@@ -91,15 +94,17 @@ extension RoutingState {
         var count: Int64 = 0
         for id in ids {
             guard let session = sessions[id], hasExpired(session, at: min(time, now.time)),
-                !hasEarlierSession(session)
+                earlierSession(session) == nil
             else { continue }
+            noteLoss(\.sessionsLostBefore, in: session.project, at: session.completedAt ?? time)
             delete(session)
             count += 1
         }
         return .done(id: count)
     }
 
-    private mutating func delete(_ session: Session) {
+    /// Deletes a completed session, and leaves a tombstone for its history.
+    mutating func delete(_ session: Session) {
         let (id, slot) = (session.id, roomSlots[session.project]!)
         // Feature level 1 kept the failed messages of completed sessions.
         forgetUndelivered(in: session)

@@ -30,6 +30,7 @@ extension RoutingState {
     /// What the level just reached needs from what is there. The work is bounded: rows of earlier
     /// levels are read for ever and written in the new form when they change next.
     private mutating func migrate() {
+        if level == .fourth { beginTotals() }
         guard level == .second else { return }
         beginOnlineTime()
         beginTimers()

@@ -49,6 +49,8 @@ extension RoutingState {
     private func checkRetention() {
         func exists(_ id: SessionID) -> Bool { sessions.row(of: id) != nil }
         precondition(retention.tombstones.allSatisfy { id, items in !exists(id) && items > 0 })
+        precondition(level >= .fourth || retention.ledgers.isEmpty)
+        precondition(retention.ledgers.allSatisfy { id, _ in roomSlots[id] != nil })
         precondition(latest.allSatisfy { _, id in exists(id) })
         precondition(started.allSatisfy { _, id in exists(id) })
         precondition(records.tags.allSatisfy { id, _ in exists(id) })

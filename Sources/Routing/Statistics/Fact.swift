@@ -1,6 +1,6 @@
 /// One thing that statistics count. A duration is dated at its start.
 public struct Fact: Hashable, Sendable {
-    /// What is counted. The raw values are stored in reports.db.
+    /// What is counted. The raw values are stored in reports.db and in `KeptTotals`.
     public enum Kind: UInt8, Sendable {
         /// A customer's message opened or reopened a session.
         case opened
@@ -34,6 +34,10 @@ public struct Fact: Hashable, Sendable {
         case agentFirstReply
         /// The time from an opening to its completion.
         case resolution
+        /// A customer got a reply within the project's target. Dated at the start of the wait.
+        case targetMet
+        /// The target for a reply ran out. Dated at the start of the wait.
+        case targetMissed
     }
 
     /// What is counted.
@@ -42,14 +46,18 @@ public struct Fact: Hashable, Sendable {
     public var at: LogTime
     /// The agent for whom it counts as well as for the project.
     public var agent: AgentID?
-    /// The length of a duration; otherwise 0.
+    /// The length of a duration. For `began` and `ended` in kept totals, the time from `at` to each
+    /// of their moments, added up. Otherwise 0.
     public var milliseconds: Int64
+    /// How often it occurred; above 1 only in kept totals.
+    public var count: Int64
 
     /// A negative duration, which follows a reset of log time, counts as 0.
-    public init(_ kind: Kind, at: LogTime, agent: AgentID? = nil, milliseconds: Int64 = 0) {
+    public init(_ kind: Kind, at: LogTime, agent: AgentID? = nil, milliseconds: Int64 = 0, count: Int64 = 1) {
         self.kind = kind
         self.at = at
         self.agent = agent
         self.milliseconds = max(0, milliseconds)
+        self.count = count
     }
 }

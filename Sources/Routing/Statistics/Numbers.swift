@@ -83,6 +83,8 @@ public struct Numbers: Sendable {
         public var bounces = 0
         /// How long sessions were an agent's, added up over the sessions.
         public var ownedMilliseconds: Int64 = 0
+        /// Replies within the target, of the waits that got one or ran out of time.
+        public var targets = Rate()
 
         /// Nothing yet.
         public init() {}
@@ -108,6 +110,8 @@ public struct Numbers: Sendable {
     public struct Series: Hashable, Sendable {
         /// Oldest first.
         public var periods: [Period] = []
+        /// Whether a reply target of the project was ever met or missed.
+        public var hasTargets = false
         /// Whether percentiles are exact. Counts always are.
         public let isExact: Bool
         /// An empty series.
@@ -122,6 +126,10 @@ public struct Numbers: Sendable {
     public var before = Rate()
     /// The online time of the members and of `agents`, in milliseconds.
     public var online: [AgentID: Int64] = [:]
+    /// The agents who had a session in the project before the span.
+    public var earlierAgents: Set<AgentID> = []
+    /// Whether a reply target of the project was ever met or missed.
+    public var hasTargets = false
     /// Whether percentiles are exact. Counts always are.
     public let isExact: Bool
 

@@ -20,6 +20,11 @@ public struct SessionFacts: Sendable {
     private var facts: [Fact] = []
     private var opening: Opening?
     private var ownership: Ownership?
+    private var undos = UndoTracker()
+    /// The state just before the latest completion, to which an undo returns.
+    private var beforeCompletion: (facts: Int, opening: Opening?, ownership: Ownership?)?
+    /// Whether an agent wrote to the customer.
+    public private(set) var hasReply = false
 
     /// Starts with an empty history.
     public init() {}
@@ -37,6 +42,9 @@ public struct SessionFacts: Sendable {
     /// Takes the next item.
     public mutating func take(_ item: HistoryItem) {
         let at = item.at
+        if let undo = undos.take(item), case .reopened(let agent) = item.what {
+            return takeCompletionBack(undo, by: agent, at)
+        }
         switch item.what {
         case .inbound(let inbound):
             guard inbound.opening != .none else { return }
@@ -106,6 +114,7 @@ public struct SessionFacts: Sendable {
 
     private mutating func answer(_ agent: AgentID, _ at: LogTime) {
         guard agent != .automatic else { return }
+        hasReply = true
         if let ownership, ownership.agent == agent, !ownership.isAnswered {
             self.ownership?.isAnswered = true
             facts.append(Self.duration(.agentFirstReply, from: ownership.since, to: at, agent))
@@ -117,12 +126,29 @@ public struct SessionFacts: Sendable {
     }
 
     private mutating func complete(_ at: LogTime, resolvedAt: LogTime) {
+        beforeCompletion = (facts.count, opening, ownership)
         let owner = ownership?.agent
         facts.append(Fact(.completed, at: at, agent: owner))
         release(at)
         guard let opening, opening.isAssigned else { return end(resolvedAt) }
         self.opening?.resolution = Self.duration(
             .resolution, from: opening.at, to: resolvedAt, owner)
+    }
+
+    private mutating func takeCompletionBack(
+        _ undo: UndoTracker.Undo, by agent: AgentID, _ at: LogTime
+    ) {
+        if let before = beforeCompletion.take() {
+            facts.removeSubrange(before.facts...)
+            (opening, ownership) = (before.opening, before.ownership)
+        }
+        switch undo {
+        case .withAssignment: assign(to: agent, isReceiving: true, at)
+        case .withoutAssignment:
+            guard ownership?.agent != agent else { return }
+            release(at)
+            ownership = Ownership(agent: agent, since: at)
+        }
     }
 
     /// Nothing more follows from the opening.

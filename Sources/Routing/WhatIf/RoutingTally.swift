@@ -5,6 +5,8 @@ struct RoutingTally: Sendable {
     private struct Known {
         var owner: AgentID?
         var waitsSince: LogTime?
+        /// When it was completed, if an agent had it then.
+        var completedAt: LogTime?
     }
     let project: ProjectID
     /// When counting began.
@@ -46,14 +48,18 @@ struct RoutingTally: Sendable {
             if before.owner == nil {
                 waited = before.waitsSince.map { now.time.milliseconds - $0.milliseconds } ?? 0
             }
+            let isSoon = before.completedAt.map {
+                UndoTracker.isUndo(completedAt: $0, reopenedAt: now.time)
+            }
             assignments.append(
                 WhatIf.Assignment(
                     session: session.id, index: now.index, agent: owner,
-                    waitedMilliseconds: waited))
+                    waitedMilliseconds: waited, isUndo: session.isByHand && isSoon == true))
             known[session.id] = Known(owner: owner)
         case .completed:
             endWait(before, at: now.time)
-            known[session.id] = Known()
+            known[session.id] = Known(
+                completedAt: before.owner == nil ? before.completedAt : now.time)
         }
     }
 
@@ -65,6 +71,7 @@ struct RoutingTally: Sendable {
     /// What the stretch came to at its end.
     func figures(until end: LogTime) -> WhatIf.Figures {
         var figures = WhatIf.Figures()
+        let assignments = assignments.filter { !$0.isUndo }
         let waits = assignments.compactMap(\.waitedMilliseconds).sorted()
         figures.assigned = waits.count
         figures.handedOn = assignments.count - waits.count

@@ -71,6 +71,8 @@ public struct WhatIf: Sendable {
         public var agent: AgentID
         /// How long it had waited; nil: another agent had it before.
         public var waitedMilliseconds: Int64?
+        /// Whether it only takes a completion back. Figures do not count it.
+        public var isUndo = false
     }
     /// The comparison.
     public struct Report: Hashable, Sendable {
@@ -175,7 +177,7 @@ public struct WhatIf: Sendable {
 
     private static func agents(_ assignments: [Assignment]) -> [SessionID: [AgentID]] {
         var agents: [SessionID: [AgentID]] = [:]
-        for assignment in assignments {
+        for assignment in assignments where !assignment.isUndo {
             agents[assignment.session, default: []].append(assignment.agent)
         }
         return agents

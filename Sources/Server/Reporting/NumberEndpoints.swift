@@ -25,13 +25,16 @@ extension APIServer {
         let project = try managedProject(call)
         let (csv, zone) = (try call.csv, try call.zone)
         let query = try statisticsQuery(call, project)
+        let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         try call.hold(quotas.reports)
         readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
-            try query.totals(in: store)
-        } completion: { [self] totals, isWhole in
+            let gaps = try coverage.gaps(of: [query.span, query.previous], in: store)
+            return (try query.totals(in: store), gaps)
+        } completion: { [self] (found: (Numbers, [[ReportGap]]), isWhole) in
+            let (totals, gaps) = found
             guard state.project(project.id) != nil else { return call.respond(Problem.notFound) }
             let numbers = API.Numbers(
-                index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, in: state,
+                index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, gaps: gaps[0], gapsBefore: gaps[1], in: state,
                 zone: zone)
             guard let csv else { return respondLarge(call) { JSON.encode(numbers) } }
             respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + numbers.csv }
@@ -51,14 +54,18 @@ extension APIServer {
         }
         try call.hold(quotas.reports)
         let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
+        let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
+        let hasTarget = project.settings.hasReplyTarget
         readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
-            try query.series(interval.periods(of: query.span, in: zone), of: agent, in: store)
-        } completion: { [self] found, isWhole in
+            let periods = interval.periods(of: query.span, in: zone)
+            let gaps = try coverage.gaps(of: periods, in: store)
+            return (try query.series(periods, of: agent, in: store), gaps)
+        } completion: { [self] (found: (Numbers.Series, [[ReportGap]]), isWhole) in
             let index = "\(appliedIndex)"
             let series: @Sendable () -> API.NumberSeries = {
                 API.NumberSeries(
-                    index: index, found, project: name, agent: agent, interval: interval,
-                    isWhole: isWhole, zone: zone)
+                    index: index, found.0, project: name, agent: agent, interval: interval,
+                    isWhole: isWhole, gaps: found.1, hasTarget: hasTarget, zone: zone)
             }
             guard let csv else { return respondLarge(call) { JSON.encode(series()) } }
             respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + series().csv }

@@ -28,11 +28,9 @@ extension APIServer {
 
     private func reportLink(_ call: APICall) throws(Problem) {
         let managed = try managedLink(call)
-        let (link, project) = (managed.id, managed.settings.project)
-        var question = try LinkQuestion(call, now: logTime)
-        let since = state.clicksKeptSince(on: link, at: logTime)
-        question.keptSince = since
-        try answer(call, question, on: .link(link, of: project)) { index, report, isWhole in
+        guard let project = state.project(managed.settings.project) else { throw .notFound }
+        let (link, since) = (managed.id, project.settings.clicksKeptSince(at: logTime))
+        try answer(call, on: project, link: managed) { index, report, isWhole in
             API.LinkReport(index: index, link, report, isWhole: isWhole, keptSince: since)
         }
     }
@@ -40,32 +38,41 @@ extension APIServer {
     /// All links of a project side by side.
     private func compareLinks(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
-        var question = try LinkQuestion(call, now: logTime)
         let (id, since) = (project.id, project.settings.clicksKeptSince(at: logTime))
-        question.keptSince = since
         let links = state.links.filter { $0.settings.project == id }
-        try answer(call, question, on: .project(id)) { index, report, isWhole in
+        try answer(call, on: project, link: nil) { index, report, isWhole in
             API.LinksReport(index: index, id, links, report, isWhole: isWhole, keptSince: since)
         }
     }
 
     private func answer<Model: Encodable & Sendable & ReportTables>(
-        _ call: APICall, _ question: LinkQuestion, on scope: LinkQuery.Scope,
+        _ call: APICall, on project: Project, link: Link?,
         _ model: @escaping @Sendable (_ index: String, ClickReport, _ isWhole: Bool) -> Model
     ) throws(Problem) {
+        let question = try LinkQuestion(call, now: logTime)
         try call.hold(quotas.reports)
-        let query = LinkQuery(scope, in: question.span, uniqueHours: question.uniqueHours)
+        let since = project.settings.clicksKeptSince(at: logTime)?.milliseconds ?? .min
+        let createdAt = (link?.createdAt ?? project.createdAt).milliseconds
+        let hasExpired = max(question.asked.lowerBound, createdAt) < since
+        // Without totals, the expired clicks that are still stored would be an arbitrary sample.
+        let counted = (state.keepsTotals(of: project.id) ? .min : since)..<Int64.max
+        let query = LinkQuery(
+            link.map { .link($0.id, of: project.id) } ?? .project(project.id),
+            in: question.asked.clamped(to: counted), uniqueHours: question.uniqueHours)
+        let coverage = CoverageQuery(.links, of: project, link: link, in: state, at: logTime)
         let index = "\(appliedIndex)"
         // CSV has no field that could mark a result as partial.
         readReport(call, acceptsPartial: question.table == nil) { store throws(StorageError) in
-            try ClickReport.read(
+            var report = try ClickReport.read(
                 store, query, by: question.property, zone: question.zone, series: question.series)
-        } completion: { [self] report, isWhole in
+            try report.findGaps(coverage, in: question.asked, hasExpiredClicks: hasExpired, store)
+            return report
+        } completion: { [self] (report: ClickReport, isWhole) in
             guard let table = question.table else {
                 return respondLarge(call) { JSON.encode(model(index, report, isWhole)) }
             }
             respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                table.form.prefix + CSV.bytes(model(index, report, isWhole).rows(table.part))
+                table.form.prefix + CSV.bytes(model(index, report, isWhole).table(table.part))
             }
         }
     }
@@ -73,7 +80,7 @@ extension APIServer {
 
 /// What a report is asked for.
 struct LinkQuestion {
-    private let asked: Range<Int64>
+    let asked: Range<Int64>
     let property: ClickReport.Property?
     let uniqueHours: Int
     /// The part that is asked for as a table; nil: all of it, as JSON.
@@ -81,14 +88,6 @@ struct LinkQuestion {
     let zone: Zone
     /// The requested series, if any.
     private(set) var series: (interval: SeriesInterval, span: Range<Int64>)?
-    /// From when on clicks are kept; nil: all are.
-    var keptSince: LogTime?
-
-    /// What is asked for, as far as clicks are kept: some that are too old may still be there.
-    var span: Range<Int64> {
-        guard let since = keptSince?.milliseconds else { return asked }
-        return asked.clamped(to: since ..< .max)
-    }
 
     init(_ call: APICall, now: LogTime) throws(Problem) {
         let from = try call.moment("from") ?? .min

@@ -51,6 +51,19 @@ final class IndexedWorld {
         changes.note([PackedRows(rows)], through: index)
     }
 
+    /// Deletes a project's expired sessions as the leader does; returns their number.
+    @discardableResult
+    func fold(_ world: inout World, in project: ProjectID) throws -> Int64 {
+        try write(world)
+        let ids = world.state.expiredSessions(in: project, at: world.time).sessions
+        let expiry = world.state.expiry(of: ids, in: project, at: world.time).expiry
+        let collector = TotalsCollector(project, revision: world.state.totalsRevision(of: project))
+        let update = try collector.update(for: world.state.expiringSessions(expiry), reader)
+        let count = world.done(.totals(.foldSessions(expiry, update)))
+        try write(world)
+        return count
+    }
+
     func step() throws { _ = try store.step(changes, reader, rows: 7) }
 
     func catchUp() throws {
@@ -158,7 +171,7 @@ extension World {
         for id in state.sessions(in: project, limit: .max).reversed() {
             let key = RowKey(table: RowTable.session.rawValue, major: id.rawValue, minor: 0)
             guard rows[key] != nil, numbers.concerns(state.session(id)!) else { continue }
-            var walk = NumbersWalk()
+            var walk = NumbersWalk(history(id))
             for item in history(id) { walk.take(item, into: &numbers) }
             walk.finish(into: &numbers)
         }

@@ -22,14 +22,39 @@ struct NumbersWalk: Sendable {
 
     private var opening: Opening?
     private var owning: Owning?
+    /// The log indexes of the completions that are taken back, and of the reopenings that do it.
+    private var undone: Set<Int64> = []
+    private var completedBy: AgentID?
 
-    /// A walk that begins.
-    init() {}
+    /// A walk through a history. It looks ahead for the completions that are taken back.
+    init(_ history: [HistoryItem]) {
+        var completion: HistoryItem?
+        for item in history {
+            switch item.what {
+            case .completed, .autoCompleted: completion = item
+            case .inbound(let inbound) where inbound.opening != .none: completion = nil
+            case .reopened:
+                guard let last = completion.take(),
+                    item.at.milliseconds - last.at.milliseconds <= 600_000
+                else { continue }
+                undone.formUnion([last.index, item.index])
+            default: break
+            }
+        }
+    }
 
     /// Takes the next item.
     mutating func take(_ item: HistoryItem, into numbers: inout ScannedNumbers) {
         let at = item.at
         switch item.what {
+        case .completed(let agent) where undone.contains(item.index): completedBy = agent
+        case .autoCompleted where undone.contains(item.index): completedBy = nil
+        case .reopened(let agent)
+        where undone.contains(item.index) && owning != nil
+            && [owning?.agent, completedBy].contains(agent):
+            guard owning?.agent != agent else { return }
+            release(at, &numbers)
+            owning = Owning(agent: agent, since: at)
         case .inbound(let inbound):
             guard inbound.opening != .none else { return }
             open(at, item.decision, &numbers)

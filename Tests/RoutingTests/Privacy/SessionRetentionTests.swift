@@ -154,6 +154,10 @@ import Wire
         random.commit(.raiseLevel(to: .newest))
         for round in 0..<8 {
             for project in random.projects {
+                if random.dice.once(in: 2) {
+                    random.expire(in: project)
+                    continue
+                }
                 random.world.change(project) { $0.sessionRetentionMilliseconds = 1 }
                 let time = random.world.time
                 let ids = random.world.state.expiredSessions(in: project, at: time).sessions

@@ -24,9 +24,12 @@ enum ReportChange {
     /// The reader finds the link of the click.
     case click(ClickKey, Click?, StateReader)
     case onlineSpan(AgentID, from: Int64, OnlineSpan?)
+    /// `index` is the log index that wrote the row.
+    case keptTotals(ProjectID, minor: Int64, KeptTotals?, index: Int64)
+    case audit(index: Int64, AuditLine?)
 
     /// The tables that reports are computed from, in the order in which they are read.
-    static let tables: [RowTable] = [.click, .session, .onlineSpan]
+    static let tables: [RowTable] = [.keptTotals, .audit, .click, .session, .onlineSpan]
 
     /// A row that fails to decode is of a newer release, because its checksum held. It counts as
     /// absent.
@@ -39,6 +42,12 @@ enum ReportChange {
             let click = ClickKey(
                 epoch: UInt64(bitPattern: key.major), sequence: UInt64(bitPattern: key.minor))
             self = .click(click, value.flatMap { try? Click(value: $0) }, reader)
+        } else if key.table == .keptTotals {
+            let row = value.flatMap { try? KeptTotals.row(minor: key.minor, value: $0) }
+            self = .keptTotals(
+                ProjectID(key.major), minor: key.minor, row?.totals, index: row?.index ?? 0)
+        } else if key.table == .audit {
+            self = .audit(index: key.major, value.flatMap { try? AuditLine(value: $0) })
         } else {
             let span = value.flatMap { try? OnlineSpan(from: key.minor, value: $0) }
             self = .onlineSpan(AgentID(key.major), from: key.minor, span)

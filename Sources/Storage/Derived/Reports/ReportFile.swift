@@ -29,6 +29,9 @@ struct ReportFile: DerivedConnection {
 
     /// The aggregates include every entry up to this log index; nil until the files were compared.
     private(set) var index: UInt64?
+    /// The latest log index whose kept totals were read. Until `index` reaches it, the sessions
+    /// and clicks that they replace may be counted as well.
+    private(set) var totalsIndex: UInt64 = 0
     /// The file and its WAL hold nothing that was erased up to this log index.
     private(set) var erased: Int64 = 0
     private(set) var aggregates: [any ReportAggregate] = []
@@ -170,6 +173,9 @@ struct ReportFile: DerivedConnection {
             try deleteSource.run()
         }
         let change = ReportChange(key, value, reader)
+        if case .keptTotals(_, _, _, let index) = change {
+            totalsIndex = max(totalsIndex, UInt64(clamping: index))
+        }
         for place in aggregates.indices { try aggregates[place].take(change) }
     }
 

@@ -10,8 +10,10 @@ public final class ReportStore: Sendable {
 
     /// Whether the aggregates include every entry up to a log index.
     public func includes(_ index: UInt64) -> Bool {
-        let reached = try? file.use { (file) throws(StorageError) in file.index }
-        return reached.map { $0 >= index } ?? false
+        let isReached = try? file.use { (file) throws(StorageError) in
+            file.index.map { $0 >= max(index, file.totalsIndex) }
+        }
+        return isReached ?? false
     }
 
     /// The file holds nothing that was erased up to this log index.

@@ -3,7 +3,7 @@ import Routing
 /// Every assignment in reports.db, ordered by time within each cause. A query for all causes merges
 /// their ranges, so two orders serve every combination of filters without skipping rows.
 struct AssignmentTable: ReportAggregate {
-    static let version = 1
+    static let version = 2
     static let schema = [
         "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
             + " agent INTEGER, cause INTEGER, mode INTEGER, previous INTEGER, actor INTEGER,"
@@ -21,7 +21,7 @@ struct AssignmentTable: ReportAggregate {
 
     private let sql: StatementCache
     /// How far long histories were read. An assignment never changes, even through erasure.
-    private var itemsRead: [SessionID: Int64] = [:]
+    private var itemsRead: [SessionID: (count: Int64, undos: UndoTracker)] = [:]
 
     init(_ database: Database) { sql = StatementCache(database) }
 
@@ -31,13 +31,15 @@ struct AssignmentTable: ReportAggregate {
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
         guard case .session(let id, let session, let history) = change else { return }
-        var start = itemsRead.removeValue(forKey: id) ?? 0
-        if start > history.count { start = 0 }
+        var (start, undos) = itemsRead.removeValue(forKey: id) ?? (0, UndoTracker())
+        if start > history.count { (start, undos) = (0, UndoTracker()) }
         var records: [AssignmentRecord] = []
         if let session {
             var ordinal = start
             try history.forEach(from: start) { item in
-                if let record = AssignmentRecord(item, ordinal: ordinal, of: session) {
+                if undos.take(item) != .withoutAssignment,
+                    let record = AssignmentRecord(item, ordinal: ordinal, of: session)
+                {
                     records.append(record)
                 }
                 ordinal += 1
@@ -52,7 +54,7 @@ struct AssignmentTable: ReportAggregate {
         for record in records[kept...] { try insert(record) }
         guard history.count >= Self.longHistory else { return }
         if itemsRead.count >= Self.maxLongHistories { itemsRead.removeAll() }
-        itemsRead[id] = history.count
+        itemsRead[id] = (history.count, undos)
     }
 
     /// The newest records of one cause that match a query.

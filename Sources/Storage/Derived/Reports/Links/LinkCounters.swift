@@ -13,6 +13,8 @@ struct LinkCounters: Sendable {
         case clicks
         /// Clicks by property. Clicks with an empty value have no row.
         case property(ClickProperty)
+        /// The clicks of which only totals are left, without a value. They have no properties.
+        case deletedClicks
         /// A project's clicks by link ID.
         case links
         /// Funnel and attribution by link ID.
@@ -23,8 +25,14 @@ struct LinkCounters: Sendable {
             case .clicks: -1
             case .links: -2
             case .outcomes: -3
+            case .deletedClicks: -4
             case .property(let property): property.rawValue
             }
+        }
+
+        /// Whether the clicks in kept totals count.
+        var includesDeleted: Bool {
+            if case .property = self { false } else { true }
         }
 
         /// The stored levels of `TimeBuckets`, finest first. Where values rarely repeat,
@@ -34,7 +42,7 @@ struct LinkCounters: Sendable {
             case .clicks: [0, 1, 2, 3, 4, 5]
             case .property(.network): [3]
             case .property(.term), .property(.content): [2, 3, 5]
-            case .property, .links, .outcomes: [0, 2, 3, 5]
+            case .property, .links, .outcomes, .deletedClicks: [0, 2, 3, 5]
             }
         }
     }

@@ -1,3 +1,5 @@
+import Routing
+
 /// What became of the clicks on a link.
 package struct LinkOutcome: Hashable, Sendable {
     package var funnel = LinkFunnel()
@@ -7,7 +9,7 @@ package struct LinkOutcome: Hashable, Sendable {
     package init() {}
 
     init(_ sums: LinkCounters.Sums) {
-        func sum(_ measure: OutcomeClaims.Measure) -> Int { Int(sums[measure.rawValue]) }
+        func sum(_ measure: LinkMeasure) -> Int { Int(sums[measure.place]) }
         funnel = LinkFunnel(
             starts: sum(.starts), assigned: sum(.assigned), firstReplies: sum(.firstReplies),
             completed: sum(.completed))

@@ -48,7 +48,7 @@ package struct ClickCount: Hashable, Sendable {
         sum.unidentified += other.unidentified
     }
 
-    static func -= (sum: inout ClickCount, other: ClickCount) {
+    package static func -= (sum: inout ClickCount, other: ClickCount) {
         sum.total -= other.total
         sum.human -= other.human
         sum.unique -= other.unique

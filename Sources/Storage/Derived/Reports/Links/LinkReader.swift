@@ -55,7 +55,14 @@ package struct LinkReader {
         return total
     }
 
-    /// The clicks by value. `total` is the result of `total()`.
+    /// The clicks of which only totals are left.
+    package func deleted() throws(StorageError) -> ClickCount {
+        var deleted = ClickCount()
+        try read(.deletedClicks, in: span) { _, count in deleted += count }
+        return deleted
+    }
+
+    /// The clicks by value. `total` is the result of `total()`, less that of `deleted()`.
     package func clicks(
         by property: ClickProperty, total: ClickCount
     ) throws(StorageError) -> [String: ClickCount] {
@@ -106,6 +113,7 @@ package struct LinkReader {
         }
         for edge in edges {
             try tables.claims.read(in: edge) { id, row in sums[id, default: .zero] &+= row }
+            for row in try kept(in: edge) { sums[row.link, default: .zero] &+= row.outcomes }
         }
         return Dictionary(uniqueKeysWithValues: sums.map { (LinkID($0), LinkOutcome($1)) })
     }
@@ -132,7 +140,8 @@ package struct LinkReader {
     private func widened(toLevel level: Int) throws(StorageError) -> Range<Int64> {
         func isEmpty(_ gap: Range<Int64>) throws(StorageError) -> Bool {
             let query = "SELECT 1 FROM link_clicks WHERE \(Self.inBounds) AND at < ?4 LIMIT 1"
-            return try tables.sql.one(query, bounds(gap)) { _ in false } ?? true
+            guard try tables.sql.one(query, bounds(gap), { _ in true }) == nil else { return false }
+            return try kept(in: gap).isEmpty
         }
         guard !span.isEmpty else { return span }
         var (from, to) = (span.lowerBound, span.upperBound)
@@ -154,6 +163,10 @@ package struct LinkReader {
             "SELECT \(value), human, fingerprint, \(gap) FROM link_clicks"
             + " INDEXED BY link_clicks_by_time WHERE \(Self.inBounds) AND at < ?4"
         for edge in edges {
+            for row in kind.includesDeleted ? try kept(in: edge) : [] where row.clicks != .zero {
+                visit(kind == .links ? Text(String(row.link)) : "", count(row.clicks))
+            }
+            guard kind != .deletedClicks else { continue }
             try tables.sql.run(query, bounds(edge)) { row in
                 let sums = ClickSums.of(
                     isHuman: row.integer(1) != 0, fingerprint: row.integer(2), gap: row.integer(3))
@@ -187,6 +200,10 @@ package struct LinkReader {
         try each(0..<hours, "at < min(?4, ?3 + (hours + 1) * \(hour)) AND at - \(gap) < ?3", 1)
     }
 
+    private func kept(in span: Range<Int64>) throws(StorageError) -> [KeptLinks.Row] {
+        try tables.kept.rows(of: project, link: link, in: span)
+    }
+
     private func bounds(_ span: Range<Int64>) -> [Int64] {
         [project, link, span.lowerBound, span.upperBound]
     }
@@ -194,7 +211,7 @@ package struct LinkReader {
     /// The columns of `link_clicks` that correspond to a kind of counters.
     private func columns(_ kind: LinkCounters.Kind) -> (value: String, gap: String) {
         switch kind {
-        case .clicks: ("NULL", chain.column)
+        case .clicks, .deletedClicks: ("NULL", chain.column)
         case .property(let property): (property.column, chain.column)
         case .links, .outcomes: ("link", VisitChain.link.column)
         }

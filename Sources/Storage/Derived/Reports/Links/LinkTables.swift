@@ -3,10 +3,11 @@ import Routing
 /// The link reports in reports.db: keeps the counters equal to the clicks and sessions of state.db.
 struct LinkTables: ReportAggregate {
     static let version = 2
-    static let schema = LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema
+    static let schema = LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema + KeptLinks.schema
 
     let sql: StatementCache
     let claims: OutcomeClaims
+    let kept: KeptLinks
     private(set) var counters: LinkCounters
     private let clicks: ClickRows
     private var parser = ClickParser()
@@ -16,6 +17,7 @@ struct LinkTables: ReportAggregate {
     init(_ database: Database) throws(StorageError) {
         sql = StatementCache(database)
         claims = OutcomeClaims(sql)
+        kept = KeptLinks(sql)
         counters = LinkCounters(sql)
         clicks = ClickRows(sql)
     }
@@ -25,7 +27,9 @@ struct LinkTables: ReportAggregate {
         case .click(let key, let click, let reader): try replace(key, click, reader)
         case .session(let id, let session, let history):
             try claims.replace(id, session, history, &counters)
-        case .onlineSpan: break
+        case .keptTotals(let project, let minor, let totals, _):
+            try kept.replace(project, minor, totals, &counters)
+        case .onlineSpan, .audit: break
         }
     }
 

@@ -6,14 +6,7 @@ import Wire
 /// A token counts in the oldest session that has it, and a customer's last link in the newest. So a
 /// session makes *claims* on subjects, and only the winning claim on each subject is counted.
 struct OutcomeClaims: Sendable {
-    /// What a claim counts. The raw value is the place in the sums of `LinkCounters`.
-    enum Measure: Int, CaseIterable {
-        case starts, assigned, firstReplies, completed
-        case sessionsFirst, sessionsLast, customersFirst, customersLast
-
-        var bit: Int64 { 1 << Int64(rawValue) }
-    }
-
+    private typealias Measure = LinkMeasure
     private enum Subject: Int64 { case token, customer, firstTouch, lastTouch }
 
     private struct Claim: Hashable {
@@ -117,7 +110,7 @@ struct OutcomeClaims: Sendable {
     private static func sums(_ measures: Int64, _ amount: Int64) -> LinkCounters.Sums {
         var sums = LinkCounters.Sums.zero
         for measure in Measure.allCases where measures & measure.bit != 0 {
-            sums[measure.rawValue] = amount
+            sums[measure.place] = amount
         }
         return sums
     }
@@ -129,15 +122,12 @@ struct OutcomeClaims: Sendable {
     ) throws(StorageError) -> [Claim] {
         var seen: Set<ClickKey> = []
         let touches = session.startingTouches.filter { seen.insert($0.key).inserted }
-        var measures = Measure.starts.bit
+        var hasReply = hadReply
         if !touches.isEmpty, session.assignedAt != nil {
-            measures |= Measure.assigned.bit
-            var hasReply = hadReply
             if !hasReply { hasReply = try history.beginning().contains(where: Self.isReply) }
             if !hasReply { try history.forEach { hasReply = hasReply || Self.isReply($0) } }
-            if hasReply { measures |= Measure.firstReplies.bit }
-            if hasReply, session.state == .completed { measures |= Measure.completed.bit }
         }
+        let measures = session.funnel(hasReply: hasReply).reduce(0) { $0 | $1.bit }
         return touches.map { touch in
             let key = [Int64(bitPattern: touch.key.epoch), Int64(bitPattern: touch.key.sequence)]
             return Claim(.token, key, rank: session.id.rawValue, touch, measures)
@@ -161,4 +151,10 @@ struct OutcomeClaims: Sendable {
             Claim(.customer, customer, rank: -id, last, Measure.customersLast.bit),
         ]
     }
+}
+
+extension LinkMeasure {
+    /// The place in the sums of `LinkCounters`.
+    var place: Int { Int(rawValue) }
+    fileprivate var bit: Int64 { 1 << Int64(rawValue) }
 }

@@ -24,7 +24,9 @@ struct Durations {
         return Int64(bin - shift * 64) << shift + Int64(1) << shift / 2
     }
 
-    mutating func add(exact milliseconds: Int64) { exact.append(milliseconds) }
+    mutating func add(_ count: Int, exact milliseconds: Int64) {
+        exact += repeatElement(milliseconds, count: count)
+    }
 
     @inline(__always)
     mutating func add(_ count: Int, toBin bin: Int) {

@@ -2,9 +2,8 @@ import Routing
 
 /// A request for a project's statistics, with the current state that reports.db lacks.
 package struct StatisticsQuery: Sendable {
-    /// Percentiles are exact in a range with at most this many rows of facts. A session has a row
-    /// for each moment at which it was opened, assigned, unassigned or completed.
-    var exactRows = 5_000
+    /// Percentiles are exact in a range with at most this many moments.
+    var exactRows = KeptTotals.exactMoments
 
     package let project: ProjectID
     /// In milliseconds since 1970.
@@ -25,6 +24,9 @@ package struct StatisticsQuery: Sendable {
         self.onlineSince = onlineSince
     }
 
+    /// The range of the same length that ends where `span` begins.
+    package var previous: Range<Int64> { span.lowerBound - Int64(span.count)..<span.lowerBound }
+
     /// The totals of the project and of each agent.
     package func totals(in store: ReportStore) throws(StorageError) -> Numbers {
         try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
@@ -32,8 +34,8 @@ package struct StatisticsQuery: Sendable {
             var numbers = Numbers(isExact: precision == .exact)
             var whole = try Cursor(self, tables, .project, from: span.lowerBound)
             numbers.all = try whole.figures(in: span, precision).values.first ?? .init()
-            numbers.agents = try agents(tables, precision)
-            let previous = span.lowerBound - Int64(span.count)..<span.lowerBound
+            (numbers.agents, numbers.earlierAgents) = try agents(tables, precision)
+            numbers.hasTargets = try hasTargets(tables)
             var before = try Cursor(self, tables, .project, from: previous.lowerBound)
             numbers.before =
                 try before.figures(in: previous, .countsOnly).values.first?.rate ?? .init()
@@ -51,8 +53,9 @@ package struct StatisticsQuery: Sendable {
     ) throws(StorageError) -> Numbers.Series {
         try store.read(StatisticsTables.self) { (tables) throws(StorageError) in
             let precision = try precision(tables)
-            var listed = Set(members).union(try agents(tables, .countsOnly).keys)
+            var listed = Set(members).union(try agents(tables, .countsOnly).figures.keys)
             var series = Numbers.Series(isExact: precision == .exact)
+            series.hasTargets = try hasTargets(tables)
             if let agent { listed.formIntersection([agent]) }
             let scope: StatisticsTables.Scope = agent.map { .agent($0) } ?? .project
             var cursor = try Cursor(self, tables, scope, from: span.lowerBound)
@@ -75,16 +78,22 @@ package struct StatisticsQuery: Sendable {
         try tables.hasFew(of: project, in: span, limit: exactRows) ? .exact : .binned
     }
 
-    /// The figures of the agents who had a session in the range.
+    private func hasTargets(_ tables: StatisticsTables) throws(StorageError) -> Bool {
+        try tables.tallies(of: project, .project, in: TimeBuckets.allTime, .countsOnly)
+            .values.contains { $0.counts[.targetMet] + $0.counts[.targetMissed] > 0 }
+    }
+
+    /// The figures of the agents who had a session in the range, and the agents who had one before.
     private func agents(
         _ tables: StatisticsTables, _ precision: StatisticsTables.Precision
-    ) throws(StorageError) -> [AgentID: Numbers.Figures] {
+    ) throws(StorageError) -> (figures: [AgentID: Numbers.Figures], earlier: Set<AgentID>) {
         var cursor = try Cursor(self, tables, .everyAgent, from: span.lowerBound)
+        let earlier = Set(cursor.owned.keys.map { AgentID($0) })
         var agents: [AgentID: Numbers.Figures] = [:]
         for (agent, figures) in try cursor.figures(in: span, precision) where figures != .init() {
             agents[AgentID(agent)] = figures
         }
-        return agents
+        return (agents, earlier)
     }
 
     /// Reads consecutive periods, and carries the sessions that agents own from one to the next.
@@ -92,7 +101,7 @@ package struct StatisticsQuery: Sendable {
         private let query: StatisticsQuery
         private let tables: StatisticsTables
         private let scope: StatisticsTables.Scope
-        private var owned: [Int64: Int64]
+        private(set) var owned: [Int64: Int64]
 
         init(
             _ query: StatisticsQuery, _ tables: StatisticsTables, _ scope: StatisticsTables.Scope,
@@ -118,8 +127,10 @@ package struct StatisticsQuery: Sendable {
                 // A session that is still owned counts up to now.
                 var past = tally.counts
                 past.add(future[key] ?? FactCounts(), sign: -1)
-                figures.ownedMilliseconds = past.covered(
+                let covered = past.covered(
                     in: period.clamped(to: .min..<now), before: owned[key] ?? 0)
+                // It can be negative in a period that ends inside a row of kept totals.
+                figures.ownedMilliseconds = max(0, covered)
                 owned[key, default: 0] += tally.counts.open
                 found[key] = figures
             }

@@ -5,7 +5,7 @@ import Wire
 ///
 /// | Table | Contents |
 /// |---|---|
-/// | `statistics_sources` | The facts of each session or online span, to remove them later |
+/// | `statistics_sources` | The facts of each session, online span or row of kept totals |
 /// | `statistics_facts` | The same facts by time, for the ends of a range and small ranges |
 /// | `statistics_buckets` | Their sums per `TimeBuckets` bucket, for each project and agent |
 struct StatisticsTables: ReportAggregate {
@@ -38,12 +38,13 @@ struct StatisticsTables: ReportAggregate {
         }
     }
 
-    static let version = 1
+    static let version = 2
     static let schema = [
         "CREATE TABLE statistics_sources(major INTEGER, minor INTEGER, project INTEGER NOT NULL,"
             + " facts BLOB NOT NULL, PRIMARY KEY(major, minor)) WITHOUT ROWID",
         "CREATE TABLE statistics_facts(project INTEGER, at INTEGER, major INTEGER, minor INTEGER,"
-            + " facts BLOB NOT NULL, PRIMARY KEY(project, at, major, minor)) WITHOUT ROWID",
+            + " moments INTEGER NOT NULL, facts BLOB NOT NULL,"
+            + " PRIMARY KEY(project, at, major, minor)) WITHOUT ROWID",
         "CREATE TABLE statistics_buckets(project INTEGER, tier INTEGER, start INTEGER,"
             + " agent INTEGER, body BLOB NOT NULL, PRIMARY KEY(project, tier, start, agent))"
             + " WITHOUT ROWID",
@@ -72,8 +73,8 @@ struct StatisticsTables: ReportAggregate {
         let facts = "statistics_facts WHERE project = ?1 AND at"
         getFacts = try database.prepare("SELECT at, facts FROM \(facts) >= ?2 AND at < ?3")
         countFacts = try database.prepare(
-            "SELECT count(*) FROM (SELECT 1 FROM \(facts) >= ?2 AND at < ?3 LIMIT ?4)")
-        putFacts = try database.prepare("REPLACE INTO statistics_facts VALUES(?, ?, ?, ?, ?)")
+            "SELECT sum(moments) FROM (SELECT moments FROM \(facts) >= ?2 AND at < ?3 LIMIT ?4)")
+        putFacts = try database.prepare("REPLACE INTO statistics_facts VALUES(?, ?, ?, ?, ?, ?)")
         deleteFacts = try database.prepare(
             "DELETE FROM \(facts) = ?2 AND major = ?3 AND minor = ?4")
         let buckets = "statistics_buckets WHERE project = ?1 AND tier = ?2 AND start"
@@ -93,7 +94,11 @@ struct StatisticsTables: ReportAggregate {
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
         switch change {
-        case .click: return
+        case .click, .audit: return
+        case .keptTotals(let project, let minor, let totals, _):
+            try replace(
+                [-project.rawValue, minor], with: totals?.facts ?? [], in: project,
+                moments: totals?.moments ?? 0)
         case .session(let id, let session, let history):
             let facts = try longHistories.facts(of: id, history)
             try replace([id.rawValue, Self.sessionMinor], with: facts.all, in: session?.project)
@@ -106,7 +111,7 @@ struct StatisticsTables: ReportAggregate {
     }
 
     private mutating func replace(
-        _ key: [Int64], with facts: [Fact], in project: ProjectID?
+        _ key: [Int64], with facts: [Fact], in project: ProjectID?, moments: Int64 = 1
     ) throws(StorageError) {
         let new = (project: project?.rawValue ?? 0, facts: facts)
         let old = try source(key) ?? (project: new.project, facts: [])
@@ -118,8 +123,8 @@ struct StatisticsTables: ReportAggregate {
                 count(replaced, in: old.project, sign: -1)
             }
             count(group, in: new.project, sign: 1)
-            putFacts.bind([new.project, at] + key)
-            try putFacts.run(5, Self.encoded(group, after: at))
+            putFacts.bind([new.project, at] + key + [moments])
+            try putFacts.run(6, Self.encoded(group, after: at))
         }
         for (at, group) in before {
             count(group, in: old.project, sign: -1)
@@ -141,7 +146,7 @@ struct StatisticsTables: ReportAggregate {
             func add(to agent: Int64) {
                 func add(_ delta: inout Delta) {
                     delta.counts.add(fact, sign: sign)
-                    if let slot = fact.slot { delta.bins.append((slot, Int(sign))) }
+                    if let slot = fact.slot { delta.bins.append((slot, Int(sign * fact.count))) }
                 }
                 let bucket = Bucket(project: project, level: 0, start: start, agent: agent)
                 add(&pending[bucket, default: Delta()])
@@ -240,7 +245,7 @@ struct StatisticsTables: ReportAggregate {
         return tallies
     }
 
-    /// Whether a range has at most `limit` rows of facts.
+    /// Whether a range has at most `limit` moments; see `KeptTotals.exactMoments`.
     func hasFew(of project: ProjectID, in span: Range<Int64>, limit: Int) throws(StorageError)
         -> Bool
     {
@@ -283,7 +288,7 @@ struct StatisticsTables: ReportAggregate {
         var writer = ByteWriter(capacity: 8 * facts.count + 16)
         var previous = start
         for fact in facts {
-            writer.u8(fact.kind.rawValue)
+            writer.varint(UInt64(fact.count - 1) << 5 | UInt64(fact.kind.rawValue))
             writer.zigzag(fact.at.milliseconds &- previous)
             writer.zigzag(fact.agent?.rawValue ?? wholeProject)
             writer.zigzag(fact.milliseconds)
@@ -297,7 +302,8 @@ struct StatisticsTables: ReportAggregate {
         var at = start
         try decode(bytes) { (reader) throws(WireError) in
             while !reader.isAtEnd {
-                guard let kind = Fact.Kind(rawValue: try reader.u8()) else {
+                let head = try reader.varint()
+                guard let kind = Fact.Kind(rawValue: UInt8(head & 31)) else {
                     throw WireError(.truncated, offset: reader.offset)
                 }
                 at &+= try reader.zigzag()
@@ -306,7 +312,7 @@ struct StatisticsTables: ReportAggregate {
                     Fact(
                         kind, at: LogTime(milliseconds: at),
                         agent: agent == Self.wholeProject ? nil : AgentID(agent),
-                        milliseconds: try reader.zigzag()))
+                        milliseconds: try reader.zigzag(), count: Int64(head >> 5) + 1))
             }
         }
         return facts

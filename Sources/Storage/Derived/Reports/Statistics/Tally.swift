@@ -4,7 +4,7 @@ import Wire
 /// How often each kind of fact occurred.
 struct FactCounts: Equatable, Sendable {
     /// Indexed by `Fact.Kind`.
-    private var counts = SIMD16<Int64>.zero
+    private var counts = SIMD32<Int64>.zero
     /// The moments of all `ended` facts minus those of all `began` facts. It may wrap around.
     private var balance: Int64 = 0
 
@@ -21,9 +21,10 @@ struct FactCounts: Equatable, Sendable {
 
     /// Adds a fact with sign 1, or removes it with -1.
     mutating func add(_ fact: Fact, sign: Int64) {
-        counts[Int(fact.kind.rawValue)] += sign
-        if fact.kind == .began { balance &-= sign &* fact.at.milliseconds }
-        if fact.kind == .ended { balance &+= sign &* fact.at.milliseconds }
+        counts[Int(fact.kind.rawValue)] += sign * fact.count
+        let moments = fact.count &* fact.at.milliseconds &+ fact.milliseconds
+        if fact.kind == .began { balance &-= sign &* moments }
+        if fact.kind == .ended { balance &+= sign &* moments }
     }
 
     mutating func add(_ other: FactCounts, sign: Int64 = 1) {
@@ -34,7 +35,7 @@ struct FactCounts: Equatable, Sendable {
     func encode(into writer: inout ByteWriter) {
         writer.zigzag(balance)
         for kind in counts.indices where counts[kind] != 0 {
-            writer.zigzag(counts[kind] << 4 | Int64(kind))
+            writer.zigzag(counts[kind] << 5 | Int64(kind))
         }
         writer.zigzag(0)
     }
@@ -42,7 +43,7 @@ struct FactCounts: Equatable, Sendable {
     mutating func add(from reader: inout ByteReader) throws(WireError) {
         balance &+= try reader.zigzag()
         while case let entry = try reader.zigzag(), entry != 0 {
-            counts[Int(entry & 15)] &+= entry >> 4
+            counts[Int(entry & 31)] &+= entry >> 5
         }
     }
 }
@@ -122,8 +123,8 @@ final class Tally {
     /// Adds the duration of a fact, if it has one.
     func addDuration(of fact: Fact, isExact: Bool) {
         guard let slot = fact.slot else { return }
-        guard isExact else { return measures.add((slot, 1)) }
-        measures.with(slot) { $0.add(exact: fact.milliseconds) }
+        guard isExact else { return measures.add((slot, Int(fact.count))) }
+        measures.with(slot) { $0.add(Int(fact.count), exact: fact.milliseconds) }
     }
 
     /// Adds the `StoredBins` of a bucket. Large reports spend most of their time here.
@@ -145,6 +146,8 @@ final class Tally {
         figures.handedOn = counts[.handedOn]
         figures.received = counts[.received]
         figures.bounces = counts[.bounced]
+        figures.targets = .init(
+            inTime: counts[.targetMet], judged: counts[.targetMet] + counts[.targetMissed])
         return figures
     }
 }
@@ -159,7 +162,7 @@ extension Fact {
         case .firstReply, .agentFirstReply: Durations.binLimit + Durations.bin(of: milliseconds)
         case .resolution: 2 * Durations.binLimit + Durations.bin(of: milliseconds)
         case .opened, .assigned, .completed, .offline, .inTime, .late, .waiting, .handedOn,
-            .received, .bounced, .began, .ended:
+            .received, .bounced, .began, .ended, .targetMet, .targetMissed:
             nil
         }
     }

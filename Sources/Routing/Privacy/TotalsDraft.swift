@@ -1,0 +1,47 @@
+/// The totals that one step of retention adds, by quarter.
+public struct TotalsDraft: Sendable {
+    private var byQuarter: [Int64: KeptTotals] = [:]
+
+    /// Nothing yet.
+    public init() {}
+
+    /// Oldest first.
+    public var quarters: [KeptTotals] { byQuarter.keys.sorted().compactMap { byQuarter[$0] } }
+
+    /// Adds a session with the facts of its history. Its clicks are added separately.
+    public mutating func add(_ expiring: ExpiringSession, _ history: SessionFacts) {
+        let facts = Dictionary(grouping: history.all) { KeptTotals.quarter(of: $0.at.milliseconds) }
+        for quarter in facts.keys.sorted() {
+            byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(facts[quarter] ?? [])
+        }
+        let session = expiring.session
+        for token in expiring.tokens { add(session.funnel(hasReply: history.hasReply), token) }
+        guard let first = session.firstTouch, let last = session.lastTouch else { return }
+        add([.sessionsFirst] + (session.earlier == nil ? [.customersFirst] : []), first)
+        add([.sessionsLast] + (expiring.hasCustomersLastTouch ? [.customersLast] : []), last)
+    }
+
+    /// Adds a click.
+    public mutating func add(_ click: Click) {
+        add(click.flag == .human ? .humanClicks : .otherClicks, on: click.link, at: click.at)
+    }
+
+    private mutating func add(_ measures: [LinkMeasure], _ touch: Touch) {
+        for measure in measures { add(measure, on: touch.link, at: touch.clickedAt) }
+    }
+
+    private mutating func add(_ measure: LinkMeasure, on link: LinkID, at: LogTime) {
+        let quarter = KeptTotals.quarter(of: at.milliseconds)
+        byQuarter[quarter, default: KeptTotals(quarter: quarter)]
+            .add(measure, on: link, clickedAt: at)
+    }
+}
+
+extension Session {
+    /// The steps of a link's funnel that the session has reached.
+    public func funnel(hasReply: Bool) -> [LinkMeasure] {
+        guard assignedAt != nil else { return [.starts] }
+        guard hasReply else { return [.starts, .assigned] }
+        return [.starts, .assigned, .firstReplies] + (state == .completed ? [.completed] : [])
+    }
+}

@@ -1,0 +1,85 @@
+import Routing
+import Wire
+
+/// What reports need to know about retention to tell whether a range is complete.
+///
+/// | Table | Contents |
+/// |---|---|
+/// | `kept_spans` | The times that each row of `KeptTotals` adds up |
+/// | `retention_changes` | How far a retention period had deleted when it was changed |
+struct RetentionTables: ReportAggregate {
+    static let version = 1
+    static let schema = [
+        "CREATE TABLE kept_spans(project INTEGER, minor INTEGER, subject INTEGER, first INTEGER,"
+            + " last INTEGER, PRIMARY KEY(project, minor, subject)) WITHOUT ROWID",
+        "CREATE TABLE retention_changes(entry INTEGER, subject INTEGER, project INTEGER,"
+            + " cutoff INTEGER, PRIMARY KEY(entry, subject)) WITHOUT ROWID",
+    ]
+    /// The settings, with the milliseconds of their unit.
+    private static let settings: [Text: (subject: CoverageQuery.Subject, unit: Int64)] = [
+        "sessionRetentionSeconds": (.sessions, 1_000), "clickRetentionDays": (.links, 86_400_000),
+    ]
+
+    private let sql: StatementCache
+
+    init(_ database: Database) { sql = StatementCache(database) }
+
+    var buffered: Int { 0 }
+
+    func flush() {}
+
+    func take(_ change: ReportChange) throws(StorageError) {
+        switch change {
+        case .session, .click, .onlineSpan: return
+        case .keptTotals(let project, let minor, let totals, _):
+            let key = [project.rawValue, minor]
+            try sql.run("DELETE FROM kept_spans WHERE project = ? AND minor = ?", key)
+            for subject in CoverageQuery.Subject.allCases {
+                guard let span = subject == .links ? totals?.linkSpan : totals?.sessionSpan
+                else { continue }
+                try sql.run(
+                    "INSERT INTO kept_spans VALUES(?, ?, ?, ?, ?)",
+                    key + [subject.rawValue, span.lowerBound, span.upperBound])
+            }
+        case .audit(let index, let line):
+            try sql.run("DELETE FROM retention_changes WHERE entry = ?", [index])
+            guard let line, let project = line.project else { return }
+            for change in line.changes {
+                guard let (subject, unit) = Self.settings[change.field],
+                    let period = UInt32(change.before.string), period > 0
+                else { continue }
+                let cutoff = line.at.milliseconds - Int64(period) * unit
+                try sql.run(
+                    "REPLACE INTO retention_changes VALUES(?, ?, ?, ?)",
+                    [index, subject.rawValue, project.rawValue, cutoff])
+            }
+        }
+    }
+
+    /// The latest cutoff of the periods that were changed before a log index. Session retention
+    /// deletes clicks too.
+    func cutoff(
+        of project: ProjectID, _ subject: CoverageQuery.Subject, before index: Int64
+    ) throws(StorageError) -> Int64? {
+        try sql.one(
+            "SELECT cutoff FROM retention_changes WHERE project = ? AND entry < ?"
+                + " AND subject IN (?, ?) ORDER BY cutoff DESC LIMIT 1",
+            [project.rawValue, index, subject.rawValue, CoverageQuery.Subject.sessions.rawValue]
+        ) { $0.integer(0) }
+    }
+
+    /// Whether a row of totals adds up events from both sides of a moment.
+    func splitsTotals(
+        of project: ProjectID, _ subject: CoverageQuery.Subject, at moment: Int64
+    ) throws(StorageError) -> Bool {
+        guard moment % KeptTotals.width != 0, TimeBuckets.allTime.contains(moment) else {
+            return false
+        }
+        let keys = KeptTotals.rowKeys(of: KeptTotals.quarter(of: moment))
+        return try sql.one(
+            "SELECT 1 FROM kept_spans WHERE project = ?1 AND minor BETWEEN ?2 AND ?3"
+                + " AND subject = ?4 AND first < ?5 AND last >= ?5 LIMIT 1",
+            [project.rawValue, keys.lowerBound, keys.upperBound, subject.rawValue, moment]
+        ) { _ in true } ?? false
+    }
+}
