@@ -25,7 +25,9 @@ extension Workload {
         let expired = view.state.expiredSessions(in: project, at: time).sessions.filter { id in
             view.state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
         }
-        if !expired.isEmpty, view.state.keepsTotals(of: project), cluster.chance.happens(permille: 800) {
+        if !expired.isEmpty, view.state.keepsTotals(of: project),
+            cluster.chance.happens(permille: 800)
+        {
             return try submit(fold(expired, in: project, at: time, view.state, member.disk))
         }
         if !expired.isEmpty { return try submit(.retention(.expireSessions(expired, at: time))) }

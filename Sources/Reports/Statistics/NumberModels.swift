@@ -126,7 +126,8 @@ extension API.Numbers {
     /// Combines the result of a query with the current state, which must have the project.
     package init(
         index: String, _ numbers: Numbers, for query: StatisticsQuery, isWhole: Bool,
-        gaps: [ReportGap] = [], gapsBefore: [ReportGap] = [], in state: RoutingState, zone: Zone = .utc
+        gaps: [ReportGap] = [], gapsBefore: [ReportGap] = [], in state: RoutingState,
+        zone: Zone = .utc
     ) {
         let project = state.project(query.project)!
         self.index = index
@@ -135,7 +136,7 @@ extension API.Numbers {
         to = zone.text(query.span.upperBound)
         whole = isWhole
         self.gaps = gaps
-        let hasTargets = numbers.hasTargets || project.settings.hasReplyTarget
+        let hasTargets = numbers.hasTargets || project.settings.replyTargetMilliseconds != nil
         exactPercentiles = numbers.isExact
         unassignedNow = state.waitingCount(in: project.id)
         let past =
@@ -154,13 +155,17 @@ extension API.Numbers {
             let figures = numbers.agents[id] ?? .init()
             return OfAgent(
                 agent: state.named(id), isMember: members.contains(id),
-                figures: Figures(figures, sessions: figures.assigned, openNow: openNow, past: past, hasTargets: hasTargets),
+                figures: Figures(
+                    figures, sessions: figures.assigned, openNow: openNow, past: past,
+                    hasTargets: hasTargets),
                 onlineSeconds: (numbers.online[id] ?? 0) / 1000,
                 lastSignIn: account?.lastSignIn?.text(in: zone),
                 isInactive: members.contains(id) && account?.isActive == true && isStale,
                 gaps: gaps + (numbers.earlierAgents.contains(id) ? [] : [.newAgent]))
         }
-        all = Figures(numbers.all, sessions: numbers.all.opened, openNow: open, past: past, hasTargets: hasTargets)
+        all = Figures(
+            numbers.all, sessions: numbers.all.opened, openNow: open, past: past,
+            hasTargets: hasTargets)
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
             successRate: numbers.before.value.map(API.Numbers.rounded), gaps: gapsBefore)

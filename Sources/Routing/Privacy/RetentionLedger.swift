@@ -69,7 +69,8 @@ extension RoutingState {
     /// Records at the raise to level 4 what retention may have deleted until then.
     mutating func beginTotals() {
         for project in projects {
-            let ledger = Self.ledger(withoutTotals: project.settings, at: now.time, until: now.index)
+            let ledger = Self.ledger(
+                withoutTotals: project.settings, at: now.time, until: now.index)
             changeLedger(of: project.id) { $0 = ledger }
         }
     }
@@ -81,7 +82,9 @@ extension RoutingState {
     ) {
         guard level >= .fourth else { return }
         let end = time.adding(milliseconds: 1)
-        changeLedger(of: project) { $0[keyPath: lostBefore] = max($0[keyPath: lostBefore] ?? end, end) }
+        changeLedger(of: project) {
+            $0[keyPath: lostBefore] = max($0[keyPath: lostBefore] ?? end, end)
+        }
     }
 
     private mutating func changeLedger(

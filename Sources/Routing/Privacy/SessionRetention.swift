@@ -83,7 +83,9 @@ extension RoutingState {
     /// session for the customer's latest.
     func earlierSession(_ session: Session) -> SessionID? {
         let legacy = session.isErased ? nil : retention.predecessors[session.id]
-        return (session.previous ?? legacy).flatMap { sessions[$0]?.chat == session.chat ? $0 : nil }
+        return (session.previous ?? legacy).flatMap {
+            sessions[$0]?.chat == session.chat ? $0 : nil
+        }
     }
 
     /// Deletes those of the sessions that had expired at `time`. The outcome counts them.

@@ -86,7 +86,8 @@ extension TotalsCommand: CommandFamily {
 
     func encode(into writer: inout ByteWriter) {
         switch self {
-        case .foldSessions(let expiry, let update): put(.foldSessions, expiry, update, into: &writer)
+        case .foldSessions(let expiry, let update):
+            put(.foldSessions, expiry, update, into: &writer)
         case .foldClicks(let clicks, let update): put(.foldClicks, clicks, update, into: &writer)
         case .dropTotals(let project, let rows, let isLast):
             put(.dropTotals, project, rows, isLast, into: &writer)

@@ -53,7 +53,9 @@ public struct Fact: Hashable, Sendable {
     public var count: Int64
 
     /// A negative duration, which follows a reset of log time, counts as 0.
-    public init(_ kind: Kind, at: LogTime, agent: AgentID? = nil, milliseconds: Int64 = 0, count: Int64 = 1) {
+    public init(
+        _ kind: Kind, at: LogTime, agent: AgentID? = nil, milliseconds: Int64 = 0, count: Int64 = 1
+    ) {
         self.kind = kind
         self.at = at
         self.agent = agent

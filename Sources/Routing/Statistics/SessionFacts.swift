@@ -20,6 +20,8 @@ public struct SessionFacts: Sendable {
     private var facts: [Fact] = []
     private var opening: Opening?
     private var ownership: Ownership?
+    /// The last result of each wait for a reply, by its start.
+    private var targets: [LogTime: Fact] = [:]
     private var undos = UndoTracker()
     /// The state just before the latest completion, to which an undo returns.
     private var beforeCompletion: (facts: Int, opening: Opening?, ownership: Ownership?)?
@@ -31,7 +33,7 @@ public struct SessionFacts: Sendable {
 
     /// The facts of the items taken so far.
     public var all: [Fact] {
-        var all = facts
+        var all = facts + targets.keys.sorted().compactMap { targets[$0] }
         if let ownership { all.append(Fact(.began, at: ownership.since, agent: ownership.agent)) }
         guard let opening else { return all }
         if let resolution = opening.resolution { all.append(resolution) }
@@ -64,14 +66,16 @@ public struct SessionFacts: Sendable {
             release(at)
             assign(item.decision, at)
         case .outbound(let outbound): answer(outbound.agent, at)
+        case .replyTarget(let result):
+            targets[result.since] = Fact(
+                result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)
         case .completed: complete(at, resolvedAt: at)
         case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
         case .snoozed, .woke: return
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
         case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }
-        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded,
-            .blocked,
+        case .revised, .rewritten, .edited, .callback, .alerted, .barred, .flooded, .blocked,
             .noted, .remarked, .tagged, .moderated:
             return
         }

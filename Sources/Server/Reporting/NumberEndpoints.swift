@@ -34,7 +34,8 @@ extension APIServer {
             let (totals, gaps) = found
             guard state.project(project.id) != nil else { return call.respond(Problem.notFound) }
             let numbers = API.Numbers(
-                index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, gaps: gaps[0], gapsBefore: gaps[1], in: state,
+                index: "\(appliedIndex)", totals, for: query, isWhole: isWhole, gaps: gaps[0],
+                gapsBefore: gaps[1], in: state,
                 zone: zone)
             guard let csv else { return respondLarge(call) { JSON.encode(numbers) } }
             respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + numbers.csv }
@@ -55,7 +56,7 @@ extension APIServer {
         try call.hold(quotas.reports)
         let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
-        let hasTarget = project.settings.hasReplyTarget
+        let hasTarget = project.settings.replyTargetMilliseconds != nil
         readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
             let periods = interval.periods(of: query.span, in: zone)
             let gaps = try coverage.gaps(of: periods, in: store)

@@ -138,7 +138,8 @@ final class IndexedWorld {
         init(_ found: Numbers.Figures, _ sessions: Int) {
             counts = [
                 sessions, found.completed, found.rate.inTime, found.rate.judged, found.offline,
-                found.handedOn, found.received, found.bounces,
+                found.handedOn, found.received, found.bounces, found.targets.inTime,
+                found.targets.judged,
             ]
             owned = found.ownedMilliseconds
             times = [found.assignment, found.firstReply, found.resolution]
@@ -147,7 +148,8 @@ final class IndexedWorld {
         init(_ scan: ScannedNumbers.Figures, _ isExact: Bool) {
             counts = [
                 scan.sessions, scan.completed, scan.rate.inTime, scan.rate.judged, scan.offline,
-                scan.handedOn, scan.received, scan.bounces,
+                scan.handedOn, scan.received, scan.bounces, scan.targets.inTime,
+                scan.targets.judged,
             ]
             owned = scan.ownedMilliseconds
             func shown(_ value: Int64) -> Int64 {

@@ -169,6 +169,24 @@ import Wire
         #expect(lengths(numbers(world, project).all.resolution) == [1, 30_000, 30_000])
     }
 
+    @Test(arguments: [(600_000, 1), (600_001, 3)] as [(Int64, Int)])
+    func `Undo: a reopening within ten minutes takes the completion back`(
+        pause: Int64, count: Int
+    ) {
+        var (world, ana, _, project) = desk()
+        world.show(ana)
+        let session = world.write(project, user: 1)
+        for _ in 1...2 {
+            world.done(.complete(session, by: ana, version: world.version(session)))
+            world.pass(milliseconds: pause)
+            world.done(.reopen(session, by: ana, version: world.version(session)))
+        }
+        world.done(.complete(session, by: ana, version: world.version(session)))
+        let found = numbers(world, project)
+        #expect(found.all.sessions == 1 && found.all.completed == count)
+        #expect(found.agents[ana]?.sessions == count && found.all.resolution.count == 1)
+    }
+
     @Test func `Transfers: one hands on, the other receives`() {
         var (world, ana, wei, project) = desk()
         world.show(ana)

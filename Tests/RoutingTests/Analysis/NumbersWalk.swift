@@ -24,6 +24,7 @@ struct NumbersWalk: Sendable {
     private var owning: Owning?
     /// The log indexes of the completions that are taken back, and of the reopenings that do it.
     private var undone: Set<Int64> = []
+    private var targets: [LogTime: ReplyTargetResult] = [:]
     private var completedBy: AgentID?
 
     /// A walk through a history. It looks ahead for the completions that are taken back.
@@ -74,13 +75,14 @@ struct NumbersWalk: Sendable {
             release(at, &numbers)
             give(item.decision, at, &numbers)
         case .outbound(let outbound): answer(outbound.agent, at, &numbers)
+        case .replyTarget(let result): targets[result.since] = result
         case .completed: resolve(at, &numbers)
         case .snoozed, .woke: break
         case .autoCompleted: resolve(opening?.lastAnswer ?? at, endingAt: at, &numbers)
         case .barred(_, true): end(at, &numbers)
         case .blocked(true): if owning == nil { end(at, &numbers) }
         case .unreachable(let why): if why.isFinal, owning == nil { end(at, &numbers) }
-        case .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred, .flooded,
+        case .revised, .rewritten, .edited, .callback, .alerted, .barred, .flooded,
             .blocked,
             .noted, .remarked, .tagged, .moderated:
             return
@@ -89,6 +91,12 @@ struct NumbersWalk: Sendable {
 
     /// Nothing more is in the history.
     mutating func finish(into numbers: inout ScannedNumbers) {
+        for result in targets.values {
+            numbers.count(result.since, of: result.agent) { figures in
+                figures.targets.judged += 1
+                if result.isMet { figures.targets.inTime += 1 }
+            }
+        }
         release(numbers.now, &numbers)
         close(at: numbers.now, &numbers)
     }

@@ -27,7 +27,7 @@ struct ScannedNumbers {
         var bounces = 0
         /// How long sessions were an agent's, added up over the sessions.
         var ownedMilliseconds: Int64 = 0
-
+        var targets = Numbers.Rate()
     }
 
     /// Whose.

@@ -15,7 +15,9 @@ import Testing
         var funnelStarts: [LinkID: Int]
         var sessionsFirst: [LinkID: Int]
 
-        init(_ files: IndexedWorld, _ world: World, _ project: ProjectID, _ span: Range<Int64>) throws {
+        init(_ files: IndexedWorld, _ world: World, _ project: ProjectID, _ span: Range<Int64>)
+            throws
+        {
             let query = StatisticsQuery(
                 of: project, in: span, at: world.time, members: [], onlineSince: [:])
             let numbers = try query.totals(in: files.store)

@@ -40,6 +40,7 @@ extension RandomWorld {
         commit(.updateProject(project, by: nil, settings))
         commit(world.foldCommand(in: project))
         guard let deleted = world.state.projectWithTotalsToDrop else { return }
-        commit(.totals(.dropTotals(deleted, world.keptTotals(of: deleted).map(\.minor), isLast: true)))
+        commit(
+            .totals(.dropTotals(deleted, world.keptTotals(of: deleted).map(\.minor), isLast: true)))
     }
 }

@@ -124,7 +124,9 @@ enum Samples {
 
     private static var retention: [Command] {
         var totals = KeptTotals(quarter: 0)
-        totals.add([Fact(.resolution, at: LogTime(milliseconds: 2), agent: AgentID(3), milliseconds: 4)])
+        totals.add([
+            Fact(.resolution, at: LogTime(milliseconds: 2), agent: AgentID(3), milliseconds: 4)
+        ])
         totals.add(.humanClicks, on: LinkID(5), clickedAt: LogTime(milliseconds: 1))
         let items = [HistoryItem.What.noted(by: AgentID(2))].map {
             HistoryItem(index: 41, at: time, what: $0, decision: nil)
@@ -138,7 +140,8 @@ enum Samples {
                     SessionExpiry(
                         sessions: [SessionID(40)], time: LogTime(milliseconds: 5), items: 3),
                     TotalsUpdate(ProjectID(8), revision: 7, rows: [.init(0, totals)]))),
-            .totals(.foldClicks([], TotalsUpdate(ProjectID(8), revision: 0, rows: [.init(1, nil)]))),
+            .totals(
+                .foldClicks([], TotalsUpdate(ProjectID(8), revision: 0, rows: [.init(1, nil)]))),
             .totals(.dropTotals(ProjectID(8), [1], isLast: true)),
         ]
     }

@@ -3,7 +3,8 @@ import Routing
 /// The link reports in reports.db: keeps the counters equal to the clicks and sessions of state.db.
 struct LinkTables: ReportAggregate {
     static let version = 2
-    static let schema = LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema + KeptLinks.schema
+    static let schema =
+        LinkCounters.schema + ClickRows.schema + OutcomeClaims.schema + KeptLinks.schema
 
     let sql: StatementCache
     let claims: OutcomeClaims

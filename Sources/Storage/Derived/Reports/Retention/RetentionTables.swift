@@ -16,7 +16,7 @@ struct RetentionTables: ReportAggregate {
             + " cutoff INTEGER, PRIMARY KEY(entry, subject)) WITHOUT ROWID",
     ]
     /// The settings, with the milliseconds of their unit.
-    private static let settings: [Text: (subject: CoverageQuery.Subject, unit: Int64)] = [
+    private static let settings: [Text: (subject: CoverageQuery.Subject, unit: Double)] = [
         "sessionRetentionSeconds": (.sessions, 1_000), "clickRetentionDays": (.links, 86_400_000),
     ]
 
@@ -46,9 +46,10 @@ struct RetentionTables: ReportAggregate {
             guard let line, let project = line.project else { return }
             for change in line.changes {
                 guard let (subject, unit) = Self.settings[change.field],
-                    let period = UInt32(change.before.string), period > 0
+                    let period = Double(change.before.string), period > 0,
+                    let milliseconds = Int64(exactly: (period * unit).rounded())
                 else { continue }
-                let cutoff = line.at.milliseconds - Int64(period) * unit
+                let cutoff = line.at.milliseconds - milliseconds
                 try sql.run(
                     "REPLACE INTO retention_changes VALUES(?, ?, ?, ?)",
                     [index, subject.rawValue, project.rawValue, cutoff])
