@@ -783,7 +783,8 @@ paths:
             - `waiting`: Unassigned sessions, in queue order.
             - `completed`: Completed sessions, newest first.
             - `all`: Sessions in any state, newest first.
-            - `alerted`: Open sessions with `isAlerted` set in projects that the caller manages, newest first.
+            - `alerted`: Open sessions with `isAlerted` or `isOverdue` set in projects that the caller manages, newest
+              first.
           schema: {type: string, enum: [mine, waiting, completed, all, alerted], default: mine}
         - name: project
           in: query
@@ -3724,8 +3725,8 @@ paths:
       tags: [administration]
       summary: Retrieve the live board
       description: >-
-        Returns each member's presence, load and place in the rotation, and the state of the queue. Requires the
-        `manage` permission.
+        Returns each member's presence, load and place in the rotation, the state of the queue, and the customers who
+        wait for an answer. Requires the `manage` permission.
       parameters:
         - name: agent
           in: query
@@ -4869,6 +4870,11 @@ components:
           items: {$ref: '#/components/schemas/Permission'}
           description: The caller's permissions in the project.
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
+        replyTargetRevision:
+          type: string
+          description: >-
+            Present if the project has a reply target. When the value changes, the `replyDueAt` of any session may have
+            changed without a `session` event.
         members:
           type: array
           items:
@@ -4945,6 +4951,9 @@ components:
           description: >-
             The time that determines the session's position in the queue. Null unless `state` is `unassigned`.
         lastMessage:
+          description: >-
+            The last message, with its edits from feature level 4. A customer's edit after the last reply takes that
+            reply's place.
           type: [object, 'null']
           required: [text, kind, at, from]
           properties:
@@ -4953,12 +4962,32 @@ components:
               type: string
               description: >-
                 The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
-                the action `confirm`, the type is `withheld` and `text` is empty.
+                the action `confirm`, the type is `withheld` and `text` is empty. For an agent's message that was
+                deleted or withdrawn, the type is `deleted`.
             at: {$ref: '#/components/schemas/Time'}
             from: {type: string, enum: [customer, agent]}
             summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
             forwarded: {type: boolean, description: True if the customer forwarded the message.}
-        unread: {type: integer, minimum: 0, description: The number of customer messages since an agent last replied.}
+        unread:
+          type: integer
+          minimum: 0
+          description: The number of unanswered customer messages. An edit in an answered session counts as one.
+        unansweredSince:
+          oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
+          description: When the oldest unanswered message arrived. Null if the session is answered, snoozed or completed.
+        replyDueAt:
+          $ref: '#/components/schemas/Time'
+          description: When the project's reply target runs out. Present only while it runs.
+        isOverdue: {type: boolean, description: Present and true if the customer still waits after the reply target ran out.}
+        overdueIndex:
+          $ref: '#/components/schemas/Index'
+          description: Present with `isOverdue`. The log index of the miss, which tells one miss from the next.
+        editedAt:
+          $ref: '#/components/schemas/Time'
+          description: When the customer last edited a message. Absent once an agent has answered.
+        lastOwner:
+          $ref: '#/components/schemas/Named'
+          description: The session's last agent. Present only if the customer edited a message after its completion.
         canClaim: {type: boolean, description: Whether the caller can claim the session now.}
         isAlerted:
           type: boolean
@@ -5205,6 +5234,7 @@ components:
               was routed again (`requeued`) or given to the successor in `to` (`handedOver`).
             - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered` or `gone`.
             - `alerted`: `agent` sent no first reply in time, and the session could not be reassigned.
+            - `replyTarget`: `agent` answered within the reply target, or had the session when the target ran out.
             - `autoCompleted`: The auto-complete timer completed the session.
             - `blocked`, `unblocked`: The customer blocked or unblocked the bot.
             - `unreachable`: Telegram cannot deliver messages to the customer. `text` is the failure code.
@@ -5217,7 +5247,7 @@ components:
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
-            noted, remarked, tagged, moderated, reaction]
+            noted, remarked, tagged, moderated, reaction, replyTarget]
         from:
           type: string
           enum: [customer, agent, system]
@@ -5354,6 +5384,13 @@ components:
           description: >-
             The moderation rule that matched the preceding item. If `action` is `block`, the matching message was not
             stored.
+        replyTarget:
+          description: The result of one wait. If several items have the same `since`, the last one counts.
+          type: object
+          required: [since, met]
+          properties:
+            since: {$ref: '#/components/schemas/Time', description: The start of the wait.}
+            met: {type: boolean}
         decision: {$ref: '#/components/schemas/Decision'}
     ModerationMatch:
       type: object
@@ -5588,7 +5625,7 @@ components:
           maxLength: 4096
           description: >-
             Sent instead of `nobodyAvailable` outside business hours. If this message is empty, `nobodyAvailable` is
-            sent.
+            sent. From feature level 4, it is also sent in open sessions, and only once per customer and closed period.
     Desk:
       description: >-
         A project's session tags, canned replies and automatic messages. See `DeskChange` for the writable fields.
@@ -5686,6 +5723,13 @@ components:
           description: >-
             How long an agent has to send the first reply before the session is reassigned. The timer runs only while
             the agent is `receiving`. The default of 0 disables the timer.
+        replyTargetSeconds:
+          type: integer
+          minimum: 0
+          maximum: 604800
+          description: >-
+            The time within which every customer message should be answered, counted in business hours. The default of
+            0 sets no target. Requires feature level 4.
         firstReplyMoves:
           type: integer
           minimum: 0
@@ -6120,6 +6164,7 @@ components:
         hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}
         reopenSeconds: {type: integer}
         firstReplySeconds: {type: [integer, 'null']}
+        replyTargetSeconds: {type: [integer, 'null']}
         firstReplyMoves: {type: integer}
         goneSeconds: {type: [integer, 'null']}
         autoCompleteSeconds: {type: [integer, 'null']}
@@ -6273,13 +6318,14 @@ components:
 
     HookEvent:
       type: string
-      enum: [session.assigned, session.completed, link.clicked]
+      enum: [session.assigned, session.completed, session.overdue, link.clicked]
       description: |
         An event type:
 
         - `session.assigned`: A session was assigned to an agent by routing, a claim, a transfer, a takeover or a
           reopening.
         - `session.completed`: A session was completed.
+        - `session.overdue`: A session missed the reply target. Requires feature level 4.
         - `link.clicked`: A person clicked one of the project's magic links. Bots and prefetches do not trigger this
           event.
     HookChange:
@@ -6370,7 +6416,7 @@ components:
         id:
           type: string
           description: The delivery ID. It is the same for every attempt, so use it to detect duplicates.
-        event: {type: string, enum: [session.assigned, session.completed, link.clicked, ping]}
+        event: {type: string, enum: [session.assigned, session.completed, session.overdue, link.clicked, ping]}
         at: {$ref: '#/components/schemas/Time'}
         project: {$ref: '#/components/schemas/Named'}
         data:
@@ -7107,7 +7153,13 @@ components:
           type: string
           enum: [inTurn, leastLoaded, random, offline, claimOnly, closed, nobody]
         waiting: {type: integer, description: The number of waiting sessions.}
-        waitingSince: {type: [string, 'null'], description: The start of the longest wait.}
+        waitingSince: {type: [string, 'null'], description: The start of the longest wait in the queue.}
+        unanswered: {type: integer, description: 'The number of customers who wait for an answer, in the queue or assigned.'}
+        unansweredSince: {type: [string, 'null'], description: When the oldest unanswered message arrived.}
+        unansweredSessions:
+          description: The assigned sessions among them, or those of `agent`, longest wait first and at most `limit`.
+          type: array
+          items: {$ref: '#/components/schemas/Session'}
         agents:
           description: The project's members in list order.
           type: array
@@ -7124,6 +7176,8 @@ components:
                   presence: {$ref: '#/components/schemas/PresenceWord'}
               reasons: {type: array, items: {$ref: '#/components/schemas/Reason'}}
               openSessions: {type: integer, description: The agent's open sessions in this project.}
+              unanswered: {type: integer, description: How many of them wait for an answer.}
+              unansweredSince: {type: [string, 'null'], description: When their oldest unanswered message arrived.}
               load:
                 type: integer
                 description: >-

@@ -152,6 +152,8 @@ package enum API {
         var replyDueAt: String?
         /// True if the customer still waits after the reply target ran out.
         var isOverdue: Bool?
+        /// With `isOverdue`, the log index of the miss.
+        var overdueIndex: String?
         /// When the customer last edited a message, until that is answered.
         var editedAt: String?
         /// Only for a session with an edit after its completion: the agent who had it last.

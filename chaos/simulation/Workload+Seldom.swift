@@ -78,6 +78,7 @@ extension Workload {
         let revision = isDeleted ? Revision.deletion : .text("other words", [])
         guard let (session, owner) = owned() else { return }
         let chat = Chat(project: session.project, user: session.user)
+        if cluster.chance.happens(permille: 300) { return try edit(in: chat) }
         let waiting = view.state.outbox(of: chat).filter { $0.text == Self.words }
         if let message = waiting.first {
             return try submit(.reviseQueued(message.id, by: message.agent, revision, nil))

@@ -211,6 +211,16 @@ final class Workload {
                     project: project, updateID: nextUpdate - 1, content: .message(message))))
     }
 
+    /// A customer edits a message, which makes an answered session unanswered.
+    func edit(in chat: Chat) throws {
+        let message = InboundMessage(user: chat.user, name: "", messageID: 1, text: "corrected")
+        nextUpdate += 1
+        try submit(
+            .update(
+                InboundUpdate(
+                    project: chat.project, updateID: nextUpdate - 1, content: .edit(message))))
+    }
+
     private func repeatMessage() throws {
         guard nextUpdate > 1_000 else { return }
         let id = cluster.chance.number(max(1_000, nextUpdate - 50)...nextUpdate - 1)

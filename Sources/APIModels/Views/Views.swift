@@ -96,7 +96,7 @@ extension RoutingState {
             previous: sessionBefore(session).map { "\($0.id)" },
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
-            editedAt: session.editedAt?.text,
+            overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,
             lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map(named) : nil)
     }
 

@@ -84,7 +84,9 @@ async function enter(luggage) {
     changed();
 }
 
-function unpack({ talks, project = state.project, actions = [] }) {
+function unpack({ talks, project = state.project, actions = [], lastMiss }) {
+    // A reply target may have run out between the two nodes.
+    if (lastMiss < state.missesAfter) state.missesAfter = lastMiss;
     resumeActions(actions);
     for (const [id, draft] of Object.entries(talks ?? {})) restoreDraft(id, draft);
     if (project !== state.project) chooseProject(project);

@@ -42,7 +42,7 @@ extension RoutingState {
         for id in ended {
             let session = sessions[id]!
             guard let last = session.last, last.from == .customer,
-                session.completedAt! < last.at
+                session.completedAt! < last.at, !session.isEditedAfterCompletion
             else { continue }
             findings.append(.writtenAfter(id, at: last.at))
         }

@@ -35,8 +35,10 @@ enum TargetTimer: Hashable, Sendable {
     case running(start: Int64)
     /// It stands, and goes on if the wait resumes.
     case paused(elapsed: Int64)
-    /// It ran out, which is recorded once.
-    case missed
+    /// It ran out, which the entry at this log index recorded.
+    case missed(index: Int64)
+
+    var isMissed: Bool { if case .missed = self { true } else { false } }
 }
 
 extension TargetTimer: Coded {
@@ -48,7 +50,9 @@ extension TargetTimer: Coded {
         case .paused(let elapsed):
             writer.u8(1)
             writer.put(elapsed)
-        case .missed: writer.u8(2)
+        case .missed(let index):
+            writer.u8(2)
+            writer.put(index)
         }
     }
     init(from reader: inout ByteReader) throws(WireError) {
@@ -57,7 +61,7 @@ extension TargetTimer: Coded {
         switch tag {
         case 0: self = .running(start: try reader.take())
         case 1: self = .paused(elapsed: try reader.take())
-        case 2: self = .missed
+        case 2: self = .missed(index: try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
     }
@@ -65,7 +69,13 @@ extension TargetTimer: Coded {
 
 extension Session {
     /// Whether the customer still waits after the reply target ran out.
-    public var isOverdue: Bool { targetTimer == .missed && unansweredSince != nil }
+    public var isOverdue: Bool { overdueIndex != nil }
+
+    /// The log index at which the reply target ran out, while the customer still waits.
+    public var overdueIndex: Int64? {
+        guard case .missed(let index) = targetTimer, unansweredSince != nil else { return nil }
+        return index
+    }
 
     /// Whether managers have it in their list of alerts.
     var needsManager: Bool { isAlerted && state != .completed || isOverdue }
@@ -103,7 +113,7 @@ extension RoutingState {
 
     /// Starts or pauses the timer of a session that is about to be stored.
     func runTargetTimer(of session: inout Session, in slot: Int) {
-        guard session.targetTimer != .missed else { return }
+        guard session.targetTimer?.isMissed != true else { return }
         guard rooms[slot].project.settings.replyTargetMilliseconds != nil else {
             return session.targetTimer = nil
         }
@@ -119,13 +129,13 @@ extension RoutingState {
 
     /// The business time that a wait has used; nil if its timer has not started or has run out.
     private func elapsedTarget(of session: Session, in slot: Int) -> Int64? {
-        let start: Int64? =
-            switch session.targetTimer {
-            case .running(let start): start
-            case nil: rooms[slot].unanswered[session.id]?.targetStart
-            case .paused, .missed: nil
-            }
-        if case .paused(let elapsed) = session.targetTimer { return elapsed }
+        let start: Int64?
+        switch session.targetTimer {
+        case .running(let reading): start = reading
+        case nil: start = rooms[slot].unanswered[session.id]?.targetStart
+        case .paused(let elapsed): return elapsed
+        case .missed: return nil
+        }
         let reading = rooms[slot].businessTime(at: now.time)
         return start.map { max(0, reading - max($0, rooms[slot].clock.targetFrom)) }
     }
@@ -134,7 +144,7 @@ extension RoutingState {
     mutating func judgeAnswer(_ session: inout Session, by agent: AgentID) {
         let slot = roomSlots[session.project]!
         guard let target = rooms[slot].project.settings.replyTargetMilliseconds,
-            session.targetTimer != .missed
+            session.targetTimer?.isMissed != true
         else { return }
         // One entry handles a limited number of deadlines, so this one may have passed unnoticed.
         guard elapsedTarget(of: session, in: slot) ?? 0 < target else { return miss(&session) }
@@ -159,7 +169,7 @@ extension RoutingState {
     }
 
     private mutating func miss(_ session: inout Session) {
-        session.targetTimer = .missed
+        session.targetTimer = .missed(index: now.index)
         let result = ReplyTargetResult(since: session.waitStart, isMet: false, agent: session.owner)
         record(.replyTarget(result), in: &session)
         tellHooks(overdue: session)

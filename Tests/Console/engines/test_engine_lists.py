@@ -8,3 +8,28 @@ def test_a_row_appears_live_and_opens_its_conversation(desk):
     for name, text in [("Omid Karimi", "an invoice"), ("Marta Kowalska", "my parcel")]:
         desk.tab.click(".session", name)
         desk.tab.wait("(text) => document.querySelector('.log')?.textContent.includes(text)", text)
+
+
+def test_the_longest_wait_stays_first_and_opens_after_an_answer(desk):
+    office = desk.office
+    marta = office.customer_writes("Marta", "Hello")
+    office.customer_writes("Omid", "Hello")
+    office.customer_writes("Marta", "hello??", user=marta)
+    desk.tab.expect(".session .unread", ["2", "1"])
+    desk.open("Marta")
+    desk.tab.type("Here I am")
+    desk.tab.press("Enter")
+    desk.tab.expect(".session strong", ["Omid", "Marta"])
+    desk.tab.press("Alt+j")
+    desk.tab.expect(".head h1", ["Omid"])
+
+
+def test_a_row_follows_an_edit_and_the_reply_target(desk):
+    first = desk.send(text="Main Street 1")
+    path = f"/api/v1/projects/{desk.office.project}"
+    desk.office.admin.put(path, {"replyTargetSeconds": 7200})
+    desk.tab.expect(".session .target", ["Due in 2 h"])
+    desk.act("edit", message_id=first, text="Main Street 7")
+    desk.tab.expect(".session .text", ["Main Street 7"])
+    desk.office.admin.put(path, {"replyTargetSeconds": 1})
+    desk.tab.expect(".session .target", ["Overdue"])

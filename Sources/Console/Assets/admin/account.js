@@ -10,7 +10,7 @@ import {
     askPermission, blockedChannels, ownEvents, permission, testNotifications,
 } from '../state/notifications.js';
 import { isLanguageStale } from '../state/preferences.js';
-import { state, watch } from '../state/store.js';
+import { hasTargets, state, watch } from '../state/store.js';
 import { card, pageHead } from './page.js';
 import { ownPasswordInput } from './security/enrolment.js';
 import { signInCard } from './security/signins.js';
@@ -82,7 +82,7 @@ function preferenceCard() {
 function notificationCard() {
     const channelName = (channel) => t(`notify.channel.${channel}`);
     const rows = ownEvents().map((code) => {
-        const event = t(`notify.event.${code}`);
+        const event = t(`notify.event.${code === 'alerted' && hasTargets() ? 'overdue' : code}`);
         return h('tr', h('th', { scope: 'row' }, event), CHANNELS.map((channel) => h('td',
             h('label', checkbox(`${code}-${channel}`,
                 t('notify.switch', { event, channel: channelName(channel) }))))));

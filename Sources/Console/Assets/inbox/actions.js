@@ -4,6 +4,7 @@ import { post } from '../lib/api.js';
 import { cancel, defer, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { t } from '../lib/i18n.js';
+import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { alertOf, inform, tell } from '../lib/notice.js';
 import {
@@ -122,7 +123,7 @@ async function transfer(session, title) {
     });
 }
 
-/** Notes the session's place in the list; returns a function that opens the next open session. */
+/** Notes the session's place in the list; returns a function that opens the next one to work on. */
 function moveOnFrom(session) {
     const { route } = state;
     const ids = LISTS.includes(route.area) ? listed(route.area).map(({ id }) => id) : [];
@@ -132,8 +133,9 @@ function moveOnFrom(session) {
         const open = new Set(listed(route.area)
             .filter((each) => each.state !== 'completed' && !deferred(each.id))
             .map(({ id }) => id));
-        const next = [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
-            .find((id) => id !== session.id && open.has(id));
+        const next = longestWait(route.area, session.id)
+            ?? [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
+                .find((id) => id !== session.id && open.has(id));
         if (next) show(route.area, next);
     };
 }
@@ -163,7 +165,8 @@ function actLater(session, verb) {
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
     // New messages do not change the version, and completing would bury them.
-    const isObsolete = () => verb === 'complete' && latest(id)?.unread > session.unread;
+    const isObsolete = () => verb === 'complete' && Boolean(latest(id))
+        && (latest(id).unread > session.unread || latest(id).editedAt > (session.editedAt ?? ''));
     let isKept = false;
     const undo = () => {
         isKept ||= deferred(id)?.undo === undo && Boolean(cancel(id));

@@ -1,6 +1,7 @@
 // The left column: the search box, the tabs with their counts, and the sessions.
 
 import { countOf, refreshCounts } from '../state/counts.js';
+import { deferred } from '../state/deferred.js';
 import { h, icon, reconcile } from '../lib/dom.js';
 import { number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
@@ -9,7 +10,8 @@ import { inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    LISTS, manages, may, orderOf, session, shownCount, state, unansweredCount,
+    BY_WAIT, LISTS, hasTargets, manages, may, orderOf, session, shownCount, state, unansweredCount,
+    waitOf,
 } from '../state/store.js';
 
 const ICONS = { mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn' };
@@ -51,6 +53,8 @@ export function openList({ onOpened }) {
     let frame = null;
     /** The open session as it was last seen in the list, to go on from there when it has left. */
     let lastOpen = null;
+    /** The open session's ID, if it has needed a reply since it was opened. */
+    let neededReply = null;
 
     async function withSearch(use) {
         const loaded = await queued(() => import('./search.js')).catch(() => null);
@@ -85,7 +89,9 @@ export function openList({ onOpened }) {
         const total = countOf(area) ?? 0;
         const isNearEnd = rows.draw(total) && !isSearching;
         if (orderOf(area).indexOf(session(id)) >= 0) lastOpen = session(id);
-        const isWanted = !list.isLoaded || (list.next && isNearEnd);
+        if (neededReply !== id) neededReply = null;
+        if (lastOpen?.id === id && waitOf(lastOpen)) neededReply = id;
+        const isWanted = !list.isLoaded || (list.next && (isNearEnd || area === 'alerted'));
         if (isWanted && !list.isLoading && !list.problem) loadMore(area);
         reconcile(foot, [footModel(area, total)], footer);
     }
@@ -102,11 +108,19 @@ export function openList({ onOpened }) {
             input.focus();
             input.select();
         },
-        /** The ID of the session after (1) or before (-1) the open one. */
+        /**
+         * The ID of the session after (1) or before (-1) the open one. After an answer, and at the
+         * end of the list, the next session is the one with the longest wait.
+         */
         neighbour(distance) {
             const { area, id } = state.route;
             const order = orderOf(area);
             let at = order.indexOf(session(id));
+            const isAnswered = at < 0 || state.talks.get(id)?.pending.length > 0
+                || (neededReply === id && !waitOf(session(id)));
+            const isLast = at === shownCount(area) - 1 && !waitOf(session(id) ?? {});
+            const longest = distance > 0 && (isAnswered || isLast) && longestWait(area, id);
+            if (longest) return longest;
             if (at >= 0) at += distance;
             else at = id && lastOpen?.id === id
                 ? order.placeOf(lastOpen) + Math.min(0, distance) : 0;
@@ -114,6 +128,16 @@ export function openList({ onOpened }) {
         },
     };
 }
+
+/** The ID of the session that has waited longest for a reply, except one; for lists by wait. */
+export function longestWait(area, except) {
+    if (!BY_WAIT.includes(area)) return undefined;
+    const first = orderOf(area).sessions.find(({ id }) => id !== except && !deferred(id));
+    return first && waitOf(first) ? first.id : undefined;
+}
+
+/** With a reply target, the list of alerts has more than the missing first replies. */
+const textOf = (name) => (name === 'alerted' && hasTargets() ? 'overdue' : name);
 
 async function loadMore(area) {
     await loadList(area, { more: state.lists[area].isLoaded });
@@ -125,7 +149,7 @@ function tabModel(name) {
     const isArchive = name === 'completed' || name === 'all';
     const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive;
     const isHere = name === state.route.area;
-    const stamp = `${count} ${isCalling} ${isHere}`;
+    const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;
     return { key: name, stamp, count, isArchive, isCalling, isHere };
 }
 
@@ -134,7 +158,7 @@ function tab({ key, count, isArchive, isCalling, isHere }) {
     const text = isLong ? count.toLocaleString(locale, { notation: 'compact' }) : number(count);
     return h(key === 'alerted' ? 'a.alerted' : 'a',
         { href: `#/${key}`, 'aria-current': isHere ? 'page' : null },
-        key === 'alerted' && icon('warn'), h('span', t(`list.tab.${key}`)),
+        key === 'alerted' && icon('warn'), h('span', t(`list.tab.${textOf(key)}`)),
         count > 0 && h(isCalling ? 'span.count.calling' : 'span.count',
             { title: isLong && number(count) }, text));
 }
@@ -155,5 +179,5 @@ function footer({ area, isLoaded, next, problem, shown, total }) {
     }
     if (shown) return h('div');
     return h('div.empty', icon(ICONS[area]),
-        h('p.title', t(`list.empty.${area}`)), h('p', t(`list.emptyHint.${area}`)));
+        h('p.title', t(`list.empty.${textOf(area)}`)), h('p', t(`list.emptyHint.${textOf(area)}`)));
 }

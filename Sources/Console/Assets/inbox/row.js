@@ -4,7 +4,10 @@ import { face, h, icon } from '../lib/dom.js';
 import { since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
-import { isAlerted, isMine, isUnanswered, project, state } from '../state/store.js';
+import {
+    isAlerted, isEdited, isEditedLate, isMine, isUnanswered, newsOf, project, state,
+} from '../state/store.js';
+import { targetMark } from './target.js';
 import { said } from '../lib/words.js';
 
 const MOST_ON_BADGE = 99;
@@ -15,12 +18,13 @@ const DAY = 86_400_000;
 export function rowModel(each, area) {
     const isOpen = each.id === state.route.id;
     const isForMe = isMine(each) || each.state === 'unassigned';
+    const needsMe = (isForMe && isUnanswered(each)) || isEditedLate(each);
     const hasProjects = state.me.projects.length > 1 && !state.project;
     return {
         each,
         area,
         isOpen,
-        isUnread: isForMe && isUnanswered(each) && state.seen.get(each.id) !== each.lastMessage?.at,
+        isUnread: needsMe && state.seen.get(each.id) !== newsOf(each),
         hasAlert: isAlerted(each),
         draft: isOpen ? '' : state.talks.get(each.id)?.draft.trim().slice(0, DRAFT_PREVIEW) ?? '',
         projectName: hasProjects ? project(each.project).name : '',
@@ -31,6 +35,7 @@ export function rowModel(each, area) {
 export function fillRow(link, model) {
     const { each, area, isOpen, isUnread } = model;
     const { customer, lastMessage } = each;
+    const waitsSince = each.waitingSince ?? each.unansweredSince;
     link.className = isUnread ? 'session fresh' : 'session';
     link.setAttribute('href', `#/${area}/${each.id}`);
     link.ariaCurrent = isOpen ? 'true' : null;
@@ -39,8 +44,7 @@ export function fillRow(link, model) {
         h('span.lines',
             h('span.top',
                 h('strong', { dir: 'auto' }, customer.name),
-                each.waitingSince ? waitingTime(each.waitingSince)
-                    : since(lastMessage?.at ?? each.openedAt)),
+                waitsSince ? waitingTime(waitsSince) : since(lastMessage?.at ?? each.openedAt)),
             h('span.preview-line', h('span.text', { dir: 'auto' }, preview(model)), badge(model)),
             labels(model)));
 }
@@ -62,7 +66,7 @@ function preview({ each: { lastMessage: last }, draft }) {
 }
 
 function badge({ each, isUnread }) {
-    if (!isUnanswered(each)) return null;
+    if (!isUnanswered(each) && !isUnread) return null;
     const count = each.unread;
     const shown = count > MOST_ON_BADGE ? `${MOST_ON_BADGE}+` : count;
     return [
@@ -78,10 +82,17 @@ export function standingOf(each) {
     return isMine(each) ? t('list.assignedToYou') : each.owner?.name;
 }
 
+/** Whether the customer waits again because the last reply failed or may not have arrived. */
+const isUndelivered = (each) => isUnanswered(each) && !isEdited(each)
+    && each.lastMessage.from === 'agent' && each.lastMessage.kind !== 'deleted';
+
 function labels({ each, area, hasAlert, projectName }) {
     const standing = (area === 'all' || area === 'alerted') && standingOf(each);
     const found = [
+        targetMark(each),
         hasAlert && h('span.alerted', t('list.tab.alerted')),
+        isUndelivered(each) && h('span.alerted', t('list.undelivered')),
+        isEdited(each) && (isUnanswered(each) || each.lastOwner) && h('span', t('list.edited')),
         standing && h('span', standing),
         projectName && h('span', projectName),
         each.source?.name && h('span', icon('link'), each.source.name),

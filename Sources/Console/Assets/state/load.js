@@ -8,8 +8,9 @@ import { alertOf } from '../lib/notice.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
-    clearSessions, dropSessionsBefore, forgetSession, isAlerted, isIdle, isMine, itemsOf, newer,
-    session, state, talk,
+    clearSessions, dropSessionsBefore, forgetSession, isAlerted, isEdited, isEditedLate, isIdle,
+    isMine, itemsOf, newer,
+    project, session, state, talk,
 } from './store.js';
 
 const PAGE = 50;
@@ -23,14 +24,14 @@ let detailTimer = null;
 let wasLost = false;
 let onArrival = () => {};
 
-/** Names who is told of news for this agent: ('assigned'|'message'|'alerted', session). */
+/** Names who is told of news for this agent: (kind of event, session). */
 export function whenArrived(callback) {
     onArrival = callback;
 }
 
 /** Loads the account, the first rows and the counts in one round trip, then follows the log. */
 export async function begin() {
-    const { project } = state;
+    const chosen = state.project;
     const names = LISTS.filter((name) => name === 'mine' || name === state.route.area);
     const [{ data, index }, ...indexes] = await Promise.all([
         get('/me'), ...names.map((name) => loadList(name)), loadCounts(),
@@ -40,9 +41,10 @@ export async function begin() {
     });
     absorbMe(data);
     // The remembered project is no longer one of this agent's.
-    if (state.project !== project) names.filter((name) => name !== 'mine').forEach(beginList);
+    if (state.project !== chosen) names.filter((name) => name !== 'mine').forEach(beginList);
+    state.missesAfter = Math.min(index, ...indexes.filter(Number.isFinite));
     live = new Live({ message: received, state: linked, probe: check });
-    live.start(Math.min(index, ...indexes.filter(Number.isFinite)));
+    live.start(state.missesAfter);
     loadRestOfMine();
     for (const name of watched()) if (!names.includes(name)) loadList(name);
 }
@@ -181,7 +183,7 @@ function received(message) {
         absorbItem(message.session, message.item, Number(message.index));
         break;
     case 'project':
-        absorbProject(message.project, Number(message.index));
+        projectChanged(message.project, Number(message.index));
         break;
     case 'agent':
         absorbAgent(message.agent);
@@ -196,16 +198,34 @@ function received(message) {
     }
 }
 
+function projectChanged(next, index) {
+    const revision = () => project(next.id).replyTargetRevision;
+    const before = revision();
+    absorbProject(next, index);
+    // No session event follows when the reply target or the business hours move the deadlines.
+    if (revision() !== before) refresh();
+}
+
+/** What the customer has just done: 'message', 'edited' or null. */
+function customerAction(before, after) {
+    if (isEdited(after)) return after.editedAt === before?.editedAt ? null : 'edited';
+    const last = after.lastMessage;
+    const isNew = last?.at !== before?.lastMessage?.at || after.unread > before?.unread;
+    return last?.from === 'customer' && isNew ? 'message' : null;
+}
+
 function sessionChanged(session, index) {
     const told = absorbSession(session, index);
     if (!told) return;
     const { before } = told;
     if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
+    const action = customerAction(before, session);
+    if (action === 'edited' && isEditedLate(session)) onArrival(action, session);
     if (isMine(session)) {
         // While pages of the agent's own list are missing, an unknown session need not be new.
         const isNew = before ? !isMine(before) : !state.lists.mine.next;
         if (isNew) onArrival('assigned', session);
-        else if (session.unread > (before?.unread ?? 0)) onArrival('message', session);
+        else if (action) onArrival(action, session);
     }
     const isTurned = before?.state !== session.state || before?.owner?.id !== session.owner?.id;
     if (session.id === state.route.id && isTurned) refreshBlockers();

@@ -139,6 +139,7 @@ export function leaveFor(url) {
     const hash = withLuggage(location.hash || '#/mine', {
         ticket, agent: state.me.agent.id, index: seenIndex(), talks, hidden: hiddenSeconds(),
         choices: choices(), unsaved: unsaved(), project: state.project, actions: unsentActions(),
+        lastMiss: Math.max(state.missesAfter, state.lastMiss),
     });
     // The agent may cancel the navigation, and a later reload must then keep the drafts.
     addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)),

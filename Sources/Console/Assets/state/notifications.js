@@ -1,12 +1,12 @@
-// Notifies the agent of new sessions, transfers and messages by sound, toast and desktop
-// notification.
+// Notifies the agent of new sessions, transfers, messages, edits and alerts by sound, toast and
+// desktop notification.
 
 import { get } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
 import { toast } from '../lib/notice.js';
 import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
 import { EVENTS, choice } from '../lib/theme.js';
-import { changed, manages, project, state, watch } from './store.js';
+import { changed, isMine, manages, project, state, watch } from './store.js';
 
 /** Events closer together than this many milliseconds share one notification. */
 const BURST = 3_000;
@@ -16,6 +16,12 @@ const MAX_LOOKUPS = 4;
 const LAST_SOUND = 'notifications.lastSound';
 const READING = 'notifications.reading';
 
+/** The kinds of notification that share the preference and the sound of another event. */
+const SHARED = { edited: 'message', overdue: 'alerted' };
+/** The most missed reply targets that are remembered as announced. */
+const KEPT_MISSES = 5000;
+
+const announcedMisses = new Set();
 /** The current notification of each visual channel: { events by session, at, close }. */
 const bursts = { toast: null, desktop: null };
 let lookups = 0;
@@ -45,14 +51,44 @@ export async function askPermission() {
 
 /** Handles an event from `whenArrived`. */
 export async function notify(kind, session) {
-    const isRead = () => [reading, localStorage.getItem(READING)].includes(session.id);
-    if (!state.me || isRead()) return;
-    const event = kind === 'assigned' ? await causeOf(session) : kind;
-    if (!state.me || !EVENTS.includes(event) || isRead()) return;
+    if (!state.me || isRead(session)) return;
+    const cause = kind === 'assigned' ? await causeOf(session) : kind;
+    if (!cause) return;
+    const title = t(`notify.title.${cause}`, { name: session.customer.name });
+    announce(SHARED[cause] ?? cause, session, title);
+}
+
+const isRead = ({ id }) => [reading, localStorage.getItem(READING)].includes(id);
+
+/** Notifies on the channels that the agent wants for an event, unless the session is being read. */
+export function announce(event, session, title) {
+    if (!state.me || isRead(session)) return;
     if (wants(event, 'sound')) soundOnce(event);
-    if (wants(event, 'toast') && !document.hidden) add('toast', event, session);
+    if (wants(event, 'toast') && !document.hidden) add('toast', event, session, title);
     const isElsewhere = reading === null && localStorage.getItem(READING) === null;
-    if (wants(event, 'desktop') && isElsewhere) add('desktop', event, session);
+    if (wants(event, 'desktop') && isElsewhere) add('desktop', event, session, title);
+}
+
+/** Tells a manager of each missed reply target once, whether an event or a list brought it. */
+function announceMisses() {
+    if (!state.me) return;
+    for (const session of state.misses.splice(0)) {
+        const miss = `${session.id} ${session.overdueIndex}`;
+        const isOld = Number(session.overdueIndex) <= state.missesAfter;
+        if (isOld || announcedMisses.has(miss) || !manages(session.project)) continue;
+        if (announcedMisses.size >= KEPT_MISSES) announcedMisses.delete([...announcedMisses][0]);
+        announcedMisses.add(miss);
+        state.lastMiss = Math.max(state.lastMiss, Number(session.overdueIndex));
+        notify('overdue', session);
+    }
+}
+
+/** The list in which the agent finds a session that a notification is about. */
+function areaOf(event, session) {
+    if (event === 'alerted') return 'alerted';
+    if (session.state === 'completed') return 'completed';
+    if (session.state === 'unassigned') return 'waiting';
+    return isMine(session) ? 'mine' : 'all';
 }
 
 /** The event behind an assignment, or null if the agent took the session themselves. */
@@ -79,22 +115,26 @@ async function soundOnce(event) {
 }
 
 /** Adds an event to a channel's current notification, or starts a new one. */
-function add(channel, event, session) {
+function add(channel, event, session, title) {
     const last = bursts[channel];
     const isBurst = last && Date.now() - last.at < BURST;
     const events = isBurst ? last.events : new Map();
     // A session's first message belongs to its assignment.
-    if (event !== 'message' || !events.has(session.id)) events.set(session.id, event);
+    const known = events.get(session.id);
+    if (event !== 'message' || !['assigned', 'transferred'].includes(known?.event)) {
+        events.set(session.id, { event, title, area: areaOf(event, session) });
+    }
     last?.close();
     const { name } = session.customer;
-    const area = [...events.values()].every((each) => each === 'alerted') ? 'alerted' : 'mine';
+    const areas = new Set([...events.values()].map((each) => each.area));
+    const [area] = areas.size > 1 ? ['mine'] : areas;
     const close = SHOW[channel](events.size > 1
         ? {
             title: t('notify.several', { count: events.size }),
             body: t('notify.latest', { name }), hash: `#/${area}`,
         }
         : {
-            title: t(`notify.title.${events.get(session.id)}`, { name }),
+            title: events.get(session.id).title,
             body: session.lastMessage?.text || project(session.project).name,
             hash: `#/${area}/${session.id}`,
         });
@@ -155,6 +195,7 @@ function noteReading({ type } = {}) {
 }
 
 watch(noteReading);
+watch(announceMisses);
 for (const type of ['focus', 'blur', 'pagehide']) addEventListener(type, noteReading);
 document.addEventListener('visibilitychange', noteReading);
 // The agent may return from the browser's site settings.

@@ -8,6 +8,9 @@ import { SortedSessions } from './sorted.js';
 /** The lists of sessions, in the order of their keys 1 to 5; the last is for managers. */
 export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted'];
 
+/** The lists that the console sorts by wait and the API does not, so all pages are loaded. */
+export const BY_WAIT = ['mine', 'alerted'];
+
 /** The state of the page; changed only through the functions below and then announced. */
 export const state = {
     me: null,
@@ -22,6 +25,12 @@ export const state = {
     link: 'connecting',
     isReadOnly: false,
     seen: new ReadMarks(listChanged),
+    /** Sessions whose missed reply target is new to this page, until notifications takes them. */
+    misses: [],
+    /** Misses up to this log index happened before the agent opened the console. */
+    missesAfter: Infinity,
+    /** The log index of the latest miss that was announced. */
+    lastMiss: 0,
 };
 
 /** The sorted lists by name and project. Each is built on first use and then kept current. */
@@ -53,6 +62,8 @@ export function reset() {
     const { agents, talks, seen } = state;
     for (const map of [agents, talks, seen]) map.clear();
     clearSessions();
+    state.misses = [];
+    state.missesAfter = Infinity;
     state.link = 'connecting';
     state.isReadOnly = false;
 }
@@ -149,6 +160,9 @@ export function absorbSession(session, index) {
     const before = known?.session ?? null;
     for (const order of orders.values()) order.replace(before, session);
     if (!before || standing(before) !== standing(session)) outdateCounts(index);
+    if (session.isOverdue && session.overdueIndex !== before?.overdueIndex) {
+        state.misses.push(session);
+    }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
     if (concernsOpenSession(session)) changed();
@@ -157,7 +171,7 @@ export function absorbSession(session, index) {
 }
 
 /** The fields that decide which lists include a session. */
-const standing = (each) => `${each.state} ${each.owner?.id} ${each.isAlerted}`;
+const standing = (each) => `${each.state} ${each.owner?.id} ${each.isAlerted || each.isOverdue}`;
 
 function outdateCounts(index) {
     if (index > state.counts.outdatedAt) state.counts.outdatedAt = index;
@@ -225,7 +239,24 @@ export const maySee = (each) => each.state !== 'assigned' || isMine(each)
     || may(each.project, 'view', 'manage') || state.me.agent.isAdmin;
 
 /** Whether the customer waits for words that nobody has answered. */
-export const isUnanswered = (each) => each.unread > 0 && each.state !== 'completed';
+export const isUnanswered = (each) => Boolean(each.unansweredSince);
+
+/** Since when a session needs its agent, for a reply or after a snooze; null if it does not. */
+export const waitOf = (each) => each.unansweredSince ?? each.wokeAt ?? null;
+
+/** The time of the last message or of a later edit by the customer, which read marks store. */
+export function newsOf({ lastMessage, editedAt }) {
+    return editedAt > lastMessage?.at ? editedAt : lastMessage?.at;
+}
+
+/** Whether the customer's latest action is an edit that nobody has answered. */
+export const isEdited = (each) => Boolean(each.editedAt) && newsOf(each) === each.editedAt;
+
+/** Whether the customer edited a message after this agent's session was completed. */
+export const isEditedLate = (each) => each.lastOwner?.id === state.me.agent.id;
+
+/** Whether any of this agent's projects has a reply target. */
+export const hasTargets = () => state.me.projects.some((each) => each.replyTargetRevision);
 
 /** Whether this agent manages a project; without one, any. */
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
@@ -240,7 +271,7 @@ const belongs = {
     waiting: (each) => each.state === 'unassigned',
     completed: (each) => each.state === 'completed',
     all: () => true,
-    alerted: isAlerted,
+    alerted: (each) => isAlerted(each) || (each.isOverdue && manages(each.project)),
 };
 
 const lastAt = (each) => Date.parse(each.lastMessage?.at ?? each.openedAt);
@@ -248,11 +279,11 @@ const activeAt = (each) => Math.max(lastAt(each), Date.parse(each.openedAt));
 const queueKey = (each) => [0, Date.parse(each.waitingSince ?? each.openedAt), Number(each.id)];
 const activityKey = (each) => [1, -activeAt(each), -Number(each.id)];
 const ownKey = (each) => (
-    isUnanswered(each) ? [0, lastAt(each), Number(each.id)] : activityKey(each));
+    waitOf(each) ? [0, Date.parse(waitOf(each)), Number(each.id)] : activityKey(each));
 
 /**
  * A list as `SortedSessions`, within the chosen project or `everywhere`. Sessions that wait, in the
- * queue or for this agent's reply, come first and longest wait first; the others by last activity.
+ * queue or for a reply, come first and longest wait first; the others by last activity.
  */
 export function orderOf(name, { everywhere = false } = {}) {
     const only = everywhere ? '' : state.project;
@@ -261,7 +292,7 @@ export function orderOf(name, { everywhere = false } = {}) {
         orders.set(id, new SortedSessions(
             Array.from(state.sessions.values(), (known) => known.session),
             (each) => (!only || each.project === only) && belongs[name](each),
-            { mine: ownKey, waiting: queueKey }[name] ?? activityKey));
+            { mine: ownKey, alerted: ownKey, waiting: queueKey }[name] ?? activityKey));
     }
     return orders.get(id);
 }
@@ -274,7 +305,7 @@ export const unansweredCount = (options) => orderOf('mine', options).countBefore
 
 /** The sort key just past a page of the API that ends with this session. */
 export function keyAfterPage(name, last) {
-    if (name === 'mine') return null;
+    if (BY_WAIT.includes(name)) return null;
     // The API returns the other lists by ID, which follows the time of opening.
     if (name !== 'waiting') return [1, -Date.parse(last.openedAt), Infinity];
     const [group, since, id] = queueKey(last);

@@ -2,7 +2,7 @@
 
 import { get } from '../../lib/api.js';
 import { h, loadStyles, setText } from '../../lib/dom.js';
-import { duration, number } from '../../lib/format.js';
+import { number } from '../../lib/format.js';
 import { has, t } from '../../lib/i18n.js';
 import {
     activeProjects, empty, pageHead, parameter, projectFilter, setParameters, tiles,
@@ -10,6 +10,7 @@ import {
 import { refreshing, updateChildren } from '../refresh.js';
 import { reassign } from './reassign.js';
 import { sessionPanel } from './sessions.js';
+import { age } from './status.js';
 import { teamList } from './team.js';
 
 await loadStyles('/assets/admin/board/board.css');
@@ -73,8 +74,8 @@ export function openBoard(page) {
         latest = board;
         updateChildren(figures, ...tiles(keyFigures(board)).children);
         setText(rule, has(`board.rule.${board.rule}`) ? t(`board.rule.${board.rule}`) : '');
-        team.update(board.agents, chosen, project.id());
-        panel.update(board, member, limit < MANY);
+        team.update(board, chosen, project.id());
+        panel.update(board, member, limit, limit < MANY);
     }
 
     const live = refreshing(content, load, show);
@@ -82,15 +83,16 @@ export function openBoard(page) {
     return live.stop;
 }
 
-function keyFigures({ agents, waiting, waitingSince, at, rule }) {
+function keyFigures({ agents, waiting, waitingSince, unanswered, unansweredSince, at, rule }) {
     const online = agents.filter(({ agent }) => agent.presence === 'receiving').length;
     const open = agents.reduce((sum, each) => sum + each.openSessions, 0);
     const next = agents.find((each) => each.place === 1)?.agent.name
         ?? t(rule === 'random' ? 'board.next.random' : 'board.next.nobody');
-    const waited = Math.max(0, Date.parse(at) - Date.parse(waitingSince)) / 1000;
+    const [oldest] = [waitingSince, unansweredSince].filter(Boolean).sort();
     return [
         [t('board.waiting'), number(waiting)],
-        [t('board.longestWait'), waitingSince ? duration(waited) : '—'],
+        [t('board.unanswered'), number(unanswered)],
+        [t('board.longestWait'), oldest ? age(oldest, at) : '—'],
         [t('board.openSessions'), number(open)],
         [t('board.online'), t('board.ofTotal', { count: online, total: agents.length })],
         [t('board.nextSession'), next],

@@ -1,16 +1,16 @@
-// The board's list of sessions: the queue, or the open sessions of one agent.
+// The board's list of sessions: everybody who waits, or the open sessions of one agent.
 
 import { h, set, setText } from '../../lib/dom.js';
-import { duration } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { said } from '../../lib/words.js';
 import { isWritable } from '../../state/store.js';
 import { empty, pill } from '../page.js';
 import { updateChildren, updateRows } from '../refresh.js';
+import { age } from './status.js';
 
 await loadTexts('board');
 
-/** Returns { node, focus(), update(board, chosen member, whether more can be loaded) }. */
+/** Returns { node, focus(), update(board, chosen member, limit, whether more can be loaded) }. */
 export function sessionPanel({ showQueue, showMore, reassign }) {
     const title = h('h2', { tabindex: '-1' });
     const back = h('button.quiet', { type: 'button', onclick: showQueue }, t('board.showQueue'));
@@ -21,14 +21,17 @@ export function sessionPanel({ showQueue, showMore, reassign }) {
     const footer = h('footer', shown, more);
     const node = h('section.card.boardpanel', h('header', title, back), list, nothing, footer);
 
-    function update({ sessions, waiting, at }, member, hasMore) {
+    function update(board, member, limit, hasMore) {
+        const { agents, waiting, at } = board;
+        const sessions = byWait(board).slice(0, limit);
         const focused = node.contains(document.activeElement) ? document.activeElement : null;
-        const total = member ? member.openSessions : waiting;
+        const total = member ? member.openSessions
+            : agents.reduce((sum, each) => sum + each.unanswered, waiting);
         setText(title, member ? t('board.sessionsOf', { name: member.agent.name })
             : t('board.waitingSessions'));
         back.hidden = !member;
-        updateRows(list, sessions.map((session) => ({ session, at })), (each) => each.session.id,
-            () => sessionRow(reassign));
+        updateRows(list, sessions.map((session) => ({ session, at, showsOwner: !member })),
+            (each) => each.session.id, () => sessionRow(reassign));
         updateChildren(nothing, !sessions.length && (member
             ? empty(t('board.noSessions'), t('board.noSessionsHint'))
             : empty(t('board.noQueue'), t('board.noQueueHint'))));
@@ -41,6 +44,15 @@ export function sessionPanel({ showQueue, showMore, reassign }) {
     return { node, update, focus: () => title.focus() };
 }
 
+const waitOf = (session) => session.waitingSince ?? session.unansweredSince;
+
+/** The sessions of both of the board's lists: longest wait first, and the answered ones last. */
+function byWait({ sessions, unansweredSessions }) {
+    const unique = new Map([...unansweredSessions, ...sessions].map((each) => [each.id, each]));
+    const time = (each) => (waitOf(each) ? Date.parse(waitOf(each)) : Number.MAX_SAFE_INTEGER);
+    return [...unique.values()].sort((a, b) => time(a) - time(b));
+}
+
 function sessionRow(reassign) {
     let current = null;
     const link = h('a.title');
@@ -48,15 +60,17 @@ function sessionRow(reassign) {
     const preview = h('p.hint');
     const button = h('button', { type: 'button', onclick: () => reassign(current) });
 
-    function update({ session, at }) {
+    function update({ session, at, showsOwner }) {
         current = session;
-        const { customer: { name }, lastMessage, owner, waitingSince } = session;
-        const age = (since) => duration(Math.max(0, Date.parse(at) - Date.parse(since)) / 1000);
+        const { customer: { name }, lastMessage, owner } = session;
+        const since = waitOf(session);
         setText(link, name);
         set(link, { href: `#/${owner ? 'all' : 'waiting'}/${session.id}` });
         updateChildren(marks,
-            h('span.hint', waitingSince ? t('board.waitingFor', { time: age(waitingSince) })
-                : t('board.openFor', { time: age(session.openedAt) })),
+            h('span.hint', since ? t('board.waitingFor', { time: age(since, at) })
+                : t('board.openFor', { time: age(session.openedAt, at) })),
+            showsOwner && owner && pill(owner.name),
+            session.isOverdue && pill(t('target.overdue'), 'bad'),
             session.isAlerted && pill(t('board.noFirstReply'), 'bad'),
             session.pool && pill(session.pool.name));
         setText(preview, lastMessage ? said(lastMessage) : '');

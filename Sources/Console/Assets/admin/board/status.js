@@ -1,5 +1,6 @@
 // A board member's status and load in words.
 
+import { duration } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { pill } from '../page.js';
 
@@ -13,6 +14,9 @@ export function statusPill({ agent, reasons }) {
     const isFull = reasons.some(({ code }) => ['atCapacity', 'rateLimited'].includes(code));
     return isFull ? pill(t('status.atCapacity'), 'bad') : pill(t('status.online'), 'good');
 }
+
+/** The time from one moment to another, such as "12 min". */
+export const age = (since, at) => duration(Math.max(0, Date.parse(at) - Date.parse(since)) / 1000);
 
 /** "3 of 6". */
 export const loadText = ({ load, limit }) => (limit

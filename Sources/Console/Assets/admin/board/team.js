@@ -5,19 +5,20 @@ import { t } from '../../lib/i18n.js';
 import { reasonTexts } from '../../lib/words.js';
 import { empty, pill } from '../page.js';
 import { updateChildren, updateRows } from '../refresh.js';
-import { loadText, statusPill } from './status.js';
+import { age, loadText, statusPill } from './status.js';
 
-/** Returns { node, update(members, chosen agent's ID, project ID) }. */
+/** Returns { node, update(board, chosen agent's ID, project ID) }. */
 export function teamList(choose) {
     const list = h('ul.boardteam');
     const settings = h('a.button', t('board.openProject'));
     const nobody = empty(t('board.noAgents'), t('board.noAgentsHint'), settings);
     return {
         node: h('div', list, nobody),
-        update(members, chosen, project) {
+        update({ agents: members, at }, chosen, project) {
             nobody.hidden = members.length > 0;
             set(settings, { href: `#/admin/projects/${project}` });
-            const rows = members.map((each) => ({ ...each, isChosen: each.agent.id === chosen }));
+            const rows = members
+                .map((each) => ({ ...each, at, isChosen: each.agent.id === chosen }));
             updateRows(list, rows, (each) => each.agent.id, () => memberRow(choose));
         },
     };
@@ -37,9 +38,11 @@ function memberRow(choose) {
         place, button);
 
     function update(member) {
-        const { agent, reasons, openSessions, limit } = member;
+        const { agent, reasons, openSessions, limit, unanswered, unansweredSince, at } = member;
         id = agent.id;
         updateChildren(who, face(agent.name, id), h('div', h('p.title', agent.name),
+            unanswered > 0 && h('p.boardunanswered',
+                t('board.unansweredOf', { count: unanswered, time: age(unansweredSince, at) })),
             reasonTexts(reasons).map((text) => h('p.hint', text))));
         updateChildren(status, statusPill(member));
         setText(load, loadText(member));

@@ -1,4 +1,4 @@
-// The Automation tab: the timers that reassign, complete and reopen sessions.
+// The Automation tab: the reply target, and the timers that reassign, complete and reopen sessions.
 
 import { t } from '../../lib/i18n.js';
 import { DAY, count, period } from './controls.js';
@@ -12,6 +12,9 @@ export function automationTab(view) {
         const timer = (name) => fields.row(name,
             period(project[name] || null, { max, off: [0, t('projects.never')] }));
         return [
+            section(t('projects.section.replyTarget'), null,
+                fields.row('replyTargetSeconds', period(project.replyTargetSeconds || null,
+                    { max: 7 * DAY, off: [0, t('projects.noTarget')] }))),
             section(t('projects.section.reassignment'), null,
                 timer('firstReplySeconds'),
                 fields.row('firstReplyMoves', count(project.firstReplyMoves, 100, false),

@@ -9,7 +9,9 @@ import { line, urlError } from './controls.js';
 import { settingsDialog } from './form.js';
 import { checked, reject } from './validation.js';
 
-const EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
+const EVENTS = ['session.assigned', 'session.completed', 'session.overdue', 'link.clicked'];
+/** A new webhook starts with the events that every feature level has. */
+const DEFAULT_EVENTS = EVENTS.filter((each) => each !== 'session.overdue');
 
 function showSecret({ secret }) {
     secretDialog(t('projects.hooks.secretTitle'), t('projects.hooks.secretText'),
@@ -19,8 +21,8 @@ function showSecret({ secret }) {
 /** Edits a webhook of the project with this ID, or creates one if `hook` is null. */
 export function editHook(project, hook, refresh) {
     const url = line(hook?.url ?? '', urlError, { inputmode: 'url' });
-    const boxes = EVENTS.map((value) =>
-        h('input', { type: 'checkbox', value, checked: hook?.events.includes(value) ?? true }));
+    const boxes = EVENTS.map((value) => h('input',
+        { type: 'checkbox', value, checked: (hook?.events ?? DEFAULT_EVENTS).includes(value) }));
     const events = () => boxes.filter((box) => box.checked).map((box) => box.value);
     checked(boxes[0], () => !events().length && t('projects.error.noEvents'));
     settingsDialog(hook ? t('projects.hooks.edit') : t('projects.hooks.new'), (fields) => [

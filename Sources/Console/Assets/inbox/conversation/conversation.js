@@ -13,8 +13,9 @@ import { explain, trouble } from '../../lib/notice.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, isAlerted, isMine, isWritable, project, session, state, talk,
+    changed, isAlerted, isMine, isWritable, newsOf, project, session, state, talk,
 } from '../../state/store.js';
+import { targetMark } from '../target.js';
 import { timelineRow, timelineRows } from './timeline.js';
 import { fitAboveKeyboard } from './viewport.js';
 
@@ -134,7 +135,7 @@ export function openConversation({ togglePanel }) {
         missed = position.missed(one);
         drawToEnd();
         if (each && !document.hidden && !position.isOpening && !missed) {
-            const at = each.lastMessage?.at;
+            const at = newsOf(each);
             if (at && state.seen.get(id) !== at && one.isLoaded) {
                 state.seen.set(id, at);
                 changed();
@@ -167,6 +168,7 @@ export function openConversation({ togglePanel }) {
         const stamp = each ? JSON.stringify([
             each.customer, each.state, each.owner, project(each.project).name, each.waitingSince,
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
+            each.replyDueAt, each.isOverdue,
         ]) : 'unknown';
         const actions = each ? actionsFor(each) : [];
         reconcile(head, [
@@ -243,6 +245,7 @@ function title(each) {
 function standing(each) {
     return [
         statusOf(each),
+        (each.replyDueAt || each.isOverdue) && [' · ', targetMark(each)],
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];

@@ -34,6 +34,7 @@ const RENDERERS = {
     reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
     remarked: line('people', null, note('p.remark')),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
+    replyTarget: line('clock'),
     requeued: line('back'),
     rerouted: line('transfer', (item) => item.text === 'gone' && 'reroutedOffline'),
     revised: line('reopen'),

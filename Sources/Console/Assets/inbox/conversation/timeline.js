@@ -32,6 +32,7 @@ export function timelineRows(one, names, unread = null) {
     const albums = albumsOf(itemsOf(one), revisions);
     const quoted = quoter(itemsOf(one), hidden);
     for (const item of itemsOf(one)) {
+        if (item.replyTarget?.met) continue; // Only reports show the targets that were met.
         const parts = albums.get(item.ordinal);
         if (parts === null) continue; // It is in the bubble of its album's first part.
         const today = day(item.at);
