@@ -34,9 +34,11 @@ def test_the_position_stays_when_content_arrives(desk):
     tab = desk.tab
     for number in range(60):
         desk.send(text=f"message {number}")
+    tab.wait("() => document.querySelector('.session')?.textContent.includes('message 59')")
     session = desk.office.session_of(desk.user)["id"]
     desk.office.api_of("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Answered"})
     desk.open()
+    tab.wait(IS_AT_END)
     for _ in range(5):
         desk.send(**photo(300, 900))
     tab.wait("() => document.querySelectorAll('.thumbnail').length === 5")
@@ -56,4 +58,4 @@ def test_the_position_stays_when_content_arrives(desk):
 def test_each_line_has_its_own_direction(desk):
     desk.office.customer_writes("Marta", **MIXED)
     desk.open()
-    assert desk.tab.evaluate(DIRECTIONS, ".log .text") == MIXED_DIRECTIONS
+    assert desk.tab.evaluate(DIRECTIONS, ".log .text:has(pre)") == MIXED_DIRECTIONS

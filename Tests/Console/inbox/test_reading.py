@@ -25,7 +25,7 @@ def search(office, page, text):
 
 def leave(page):
     page.evaluate("location.hash = '#/mine'")
-    expect(page.locator(".blank")).to_be_visible()
+    expect(page.locator(".talk > .blank")).to_be_visible()
 
 
 def test_a_conversation_opens_at_the_first_unread_message_or_at_the_end(office):
@@ -121,6 +121,8 @@ def test_each_line_has_its_own_direction(office):
     assert page.evaluate(DIRECTIONS, ".preview-line") == ["ltr", "rtl"]
     quoted = chat.send(text="سلام دنیا!\nZanzibar!")
     chat.send(text="This one", reply_to=quoted)
+    expect(page.locator(".log .quote")).to_be_visible()
+    office.chats.add((office.project, chat.user))
     office.customer_writes("Marta Kowalska", user=chat.user, **MIXED)
     expect(page.locator(".log pre")).to_be_visible()
     assert page.evaluate(DIRECTIONS, ".log .text") == MIXED_DIRECTIONS

@@ -4,13 +4,15 @@ import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 
 const SPEEDS = [0.5, 0.75, 1, 1.25, 1.5, 1.75, 2];
+/** Shorter sounds are loaded whole: WebKitGTK otherwise misjudges an Ogg file's length. */
+const WHOLE_BYTES = 4 << 20;
 
 // Reading a length makes the node fetch the file, so only players in view do it.
 const inView = new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries) {
         if (!isIntersecting) continue;
         inView.unobserve(target);
-        target.preload = 'metadata';
+        target.preload = target.dataset.preload;
         target.src = target.dataset.address;
     }
 });
@@ -30,8 +32,8 @@ export function release(media) {
     media.load();
 }
 
-/** A player for `{ kind, name, address, thumbnail }`. `save` is the link that saves the file. */
-export function player({ kind, name, address, thumbnail }, save) {
+/** A player for a file of `fileOf`. `save` is the link that saves the file. */
+export function player({ kind, name, size, address, thumbnail }, save) {
     const isAudio = kind === 'voice' || kind === 'audio';
     const isRound = kind === 'video_note';
     const length = h('span.length');
@@ -53,6 +55,7 @@ export function player({ kind, name, address, thumbnail }, save) {
     };
     const media = h(isAudio ? 'audio' : 'video', {
         controls: !isRound, preload: 'none', 'data-address': address, 'aria-label': name,
+        'data-preload': isAudio && (size ?? 0) <= WHOLE_BYTES ? 'auto' : 'metadata',
         playsinline: !isAudio, loop: kind === 'animation', poster: !isAudio && thumbnail,
         onloadstart: () => showFailure(false),
         onerror: () => showFailure(true),
