@@ -41,10 +41,10 @@ def stored(desk, data):
     return f"{path(session, shown['ordinal'])}/file"
 
 
-def download(desk, file):
+def download(desk, file, **headers):
     """A response whose body has not been read."""
     connection = http.client.HTTPConnection(desk.cluster[1].public, timeout=20)
-    connection.request("GET", file, headers=headers_of(desk))
+    connection.request("GET", file, headers=headers_of(desk, **headers))
     return connection.getresponse()
 
 
@@ -96,6 +96,19 @@ def test_a_stalled_download_is_visibly_incomplete(desk, link):
     assert download(desk, file).read() == bytes(1 << 20)
 
 
+def test_seeking_beyond_what_has_arrived_uses_up_no_quota(desk, link):
+    whole = os.urandom(4 << 20)
+    file = stored(desk, whole)
+    link.rate = 50_000
+    for step in range(1, 80):
+        player = http.client.HTTPConnection(desk.cluster[1].public)
+        player.request("GET", file, headers=headers_of(desk, Range=f"bytes=-{step}"))
+        assert download(desk, file, Range="bytes=0-1").read() == whole[:2]
+        player.close()
+    link.rate = float("inf")
+    assert download(desk, file, Range="bytes=-9").read() == whole[-9:]
+
+
 def test_a_stalled_upload_ends(desk, link):
     _, session = begin(desk)
     link.budget = 300_000
@@ -125,14 +138,14 @@ class UnsizedFiles(http.server.BaseHTTPRequestHandler):
 
 
 def test_files_of_unknown_length_are_streamed_and_bounded(new_cluster):
-    def fetch(file_id):
+    def fetch(file_id, **headers):
         user = new_user()
         desk.post_update(json.dumps({"update_id": new_update_id(), "message": {
             "message_id": 1, "date": int(time.time()), "chat": {"id": user, "type": "private"},
             "from": {"id": user, "first_name": "Kim"}, "document": {"file_id": file_id}}}).encode())
         session = desk.session_of(user)
         [item] = [i for i in desk.browser("Ana").history(session["id"]) if "file" in i]
-        return download(desk, f"{path(session, item['ordinal'])}/file").read()
+        return download(desk, f"{path(session, item['ordinal'])}/file", **headers).read()
 
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), UnsizedFiles) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -141,6 +154,7 @@ def test_files_of_unknown_length_are_streamed_and_bounded(new_cluster):
         for framing in ("chunked", "closed"):
             for count in (0, 1, 900):
                 assert fetch(f"{framing}-{count}") == UnsizedFiles.BLOCK * count
+            assert fetch(f"{framing}-900", Range="bytes=-3") == UnsizedFiles.BLOCK[-3:]
             with pytest.raises((http.client.IncompleteRead, ConnectionResetError)):
                 fetch(f"{framing}-{21 << 10}")
         server.shutdown()

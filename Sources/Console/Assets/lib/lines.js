@@ -13,5 +13,5 @@ export function inlineLines(content) {
         lines.at(-1).push(first);
         lines.push(...rest.map((text) => [text]));
     }
-    return lines.map((line, at) => (at ? [' ', h('bdi', line)] : line));
+    return lines.flatMap((line, at) => (at ? [' ', h('bdi', line)] : line));
 }

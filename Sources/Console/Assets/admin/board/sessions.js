@@ -2,6 +2,7 @@
 
 import { h, set, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { inlineLines } from '../../lib/lines.js';
 import { said } from '../../lib/words.js';
 import { isWritable } from '../../state/store.js';
 import { empty, pill } from '../page.js';
@@ -57,7 +58,7 @@ function sessionRow(reassign) {
     let current = null;
     const link = h('a.title');
     const marks = h('span.boardmarks');
-    const preview = h('p.hint');
+    const preview = h('p.hint', { dir: 'auto' });
     const button = h('button', { type: 'button', onclick: () => reassign(current) });
 
     function update({ session, at, showsOwner }) {
@@ -73,7 +74,7 @@ function sessionRow(reassign) {
             session.isOverdue && pill(t('target.overdue'), 'bad'),
             session.isAlerted && pill(t('board.noFirstReply'), 'bad'),
             session.pool && pill(session.pool.name));
-        setText(preview, lastMessage ? said(lastMessage) : '');
+        updateChildren(preview, ...inlineLines(lastMessage ? said(lastMessage) : ''));
         setText(button, t(owner ? 'board.transfer' : 'board.assign'));
         set(button, {
             disabled: !isWritable(),

@@ -3,6 +3,7 @@
 import { get } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { inlineLines } from '../../lib/lines.js';
 
 /** A slash that starts a word. Chinese input methods type `、` or `／` for the slash key. */
 const TRIGGER = /(^|\s)[/／、]$/;
@@ -91,7 +92,8 @@ export function openCanned(field, sessionID, insert) {
         list.replaceChildren(...found.map((each, at) => h('li', {
             id: `canned-${at}`, role: 'option', onclick: () => choose(each),
             onpointermove: () => (active < 0 ? setText(preview, each.text) : highlight(at)),
-        }, h('strong', { dir: 'auto' }, each.name), h('span', { dir: 'auto' }, each.text))));
+        }, h('strong', { dir: 'auto' }, each.name),
+        h('span', { dir: 'auto' }, inlineLines(each.text)))));
         node.hidden = false;
         results.hidden = !found.length;
         setText(status, found.length ? '' : emptyText());

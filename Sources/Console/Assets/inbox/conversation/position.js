@@ -11,7 +11,8 @@ const UNREAD_ITEMS = 1000;
 /** The pixels of earlier content that stay visible above the unread messages. */
 const UNREAD_MARGIN = 48;
 
-const isFromCustomer = (item) => item.kind === 'edited'
+/** A live location reports each of its moves as an edit. */
+const isFromCustomer = (item) => (item.kind === 'edited' && !item.location)
     || (item.kind === 'message' && item.from === 'customer');
 
 /**
