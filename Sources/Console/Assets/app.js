@@ -15,7 +15,7 @@ import { alertOf, clearNotices, tell, trouble } from './lib/notice.js';
 import { adoptPreferences, isLanguageStale } from './state/preferences.js';
 import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
-import { LISTS, changed, reset, state } from './state/store.js';
+import { LISTS, changed, reset, state, watch } from './state/store.js';
 import { settleCarried } from './lib/theme.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
 
@@ -31,6 +31,12 @@ guardComposition();
 whenSignedOut((mustEnrol) => leave(t('signin.expired'), mustEnrol));
 addEventListener('signedout', () => leave(t('signin.ended')));
 addEventListener('hashchange', route);
+const stopAwaitingMentions = watch(() => {
+    if (!state.me?.agent.mentions) return;
+    stopAwaitingMentions();
+    queued(() => import('./inbox/mentions.js'))
+        .catch(() => alertOf(new Problem(0, { code: 'module' })));
+});
 addEventListener('hashchange', () => PASSWORD_LINK.test(location.hash) && location.reload());
 if (PASSWORD_LINK.test(location.hash)) {
     queued(() => import('./passwordlink.js'))

@@ -1,11 +1,13 @@
-// The actions on a session: claim, take over, transfer, unassign, complete and reopen, with Undo.
+// The actions on a session: claim, take over, transfer, unassign, snooze, complete and reopen.
 
 import { post } from '../lib/api.js';
 import { cancel, defer, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
+import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
+import { queued } from '../lib/modules.js';
 import { alertOf, inform, tell } from '../lib/notice.js';
 import {
     absorbSession, forgetSession, isErased, isInUse, isMine, isWritable, listed, LISTS, may, maySee,
@@ -14,7 +16,7 @@ import {
 
 const ICONS = {
     claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
-    complete: 'check', reopen: 'reopen',
+    complete: 'check', reopen: 'reopen', snooze: 'snooze', wake: 'bell',
 };
 /** Routing accepts no session whose customer is unreachable for one of these reasons. */
 const OUT_OF_REACH = ['blockedBot', 'deactivated'];
@@ -47,6 +49,7 @@ export function actionsFor(session) {
     return [
         (manages || (mine && may(session.project, 'transfer'))) && action('transfer'),
         mine && !OUT_OF_REACH.includes(session.customer.unreachable) && action('give-back'),
+        session.snoozedUntil ? (mine || manages) && action('wake') : mine && action('snooze'),
         (mine || manages) && action('complete', { isMain: mine }),
         !mine && manages && replies && action('take-over', { isMain: !isOnline(session.owner) }),
     ].filter(Boolean);
@@ -58,6 +61,8 @@ export async function act(session, verb) {
     if (!action || action.isOff || !isWritable()) return;
     try {
         if (verb === 'transfer') await transfer(session, action.name);
+        else if (verb === 'snooze') await snooze(session);
+        else if (verb === 'wake') await wake(session);
         else if (verb === 'complete' && isMine(session)) await complete(session);
         else if (verb === 'complete' || verb === 'give-back') actLater(session, verb);
         else await take(session, verb);
@@ -141,6 +146,38 @@ function moveOnFrom(session) {
 }
 
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
+
+async function snooze(session) {
+    const { openSnooze } = await queued(() => import('./conversation/snooze.js'));
+    if (document.querySelector('dialog[open]')) return;
+    const { name } = session.customer;
+    openSnooze(session, async (until) => {
+        const moveOn = moveOnFrom(session);
+        const snoozed = await carryOut(session, 'snooze', { until }).catch((problem) => {
+            if (problem.code !== 'version_conflict') throw problem;
+            refused(problem, 'snooze', session);
+        });
+        if (!snoozed) return;
+        const undo = () => wake(snoozed).catch((problem) => refused(problem, 'wake', session));
+        // A message that arrived while the dialog was open has not been read.
+        const { from, at } = snoozed.lastMessage ?? {};
+        if (from === 'customer' && at !== session.lastMessage?.at) {
+            inform(t('action.failed.snooze'), { detail: t('action.newMessage', { name }) });
+            return undo();
+        }
+        moveOn();
+        offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), undo);
+    });
+}
+
+async function wake(session) {
+    const { route } = state;
+    await carryOut(session, 'wake').catch((problem) => {
+        // It has woken by itself.
+        if (problem.code !== 'wrong_state') throw problem;
+    });
+    if (isMine(session) && state.route === route) show('mine', session.id);
+}
 
 /** Completes the agent's own session at once, because reopening restores it. */
 async function complete(session) {

@@ -7,7 +7,9 @@ import { choice } from '../lib/theme.js';
 
 /** On Apple keyboards Option alone types letters and accents, so shortcuts also need Control. */
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
-const ACTIONS = { c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen' };
+const ACTIONS = {
+    c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen', z: 'snooze', w: 'wake',
+};
 const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
 const FIELDS = 'input, textarea, rich-text, select';
 

@@ -1,12 +1,13 @@
 // The left column: the search box, the tabs with their counts, and the sessions.
 
+import { Problem } from '../lib/api.js';
 import { countOf, refreshCounts } from '../state/counts.js';
 import { deferred } from '../state/deferred.js';
 import { h, icon, reconcile } from '../lib/dom.js';
 import { number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
-import { inform, trouble } from '../lib/notice.js';
+import { alertOf, inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
@@ -14,7 +15,10 @@ import {
     waitOf,
 } from '../state/store.js';
 
-const ICONS = { mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn' };
+const ICONS = {
+    mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn',
+    snoozed: 'snooze',
+};
 /** From this number on, the counts of Completed and All are abbreviated. */
 const LONG_COUNT = 10_000;
 /** UTF-16 units, so that the text stays within the API's 200 bytes. */
@@ -27,6 +31,7 @@ export function offeredLists() {
         || state.me.projects.some((each) => may(each.id, 'view', 'manage'));
     const isOffered = {
         all: seesAll, alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
+        snoozed: area === 'snoozed' || countOf('snoozed') > 0,
     };
     return LISTS.filter((name) => isOffered[name] ?? true);
 }
@@ -43,13 +48,26 @@ export function openList({ onOpened }) {
         type: 'button', 'aria-label': t('search.filters'), title: t('search.filters'),
         'aria-expanded': 'false', onclick: () => withSearch(() => search.toggleFilters()),
     }, icon('tools'));
+    const select = h('button.bare', {
+        type: 'button', 'aria-label': t('list.select'), title: t('list.select'),
+        'aria-pressed': 'false', onclick: () => withSelection(() => selection.toggle()),
+    }, icon('select'));
     const heading = h('h1.unseen', t('list.sessions'));
     const foot = h('div.foot');
     const rows = openRows(foot, redraw);
     const node = h('section.list', { 'aria-label': t('list.sessions'), onclick: clicked }, heading,
-        h('div.finding', { role: 'search' }, h('label.filter', icon('search'), input), filters),
+        h('div.finding', { role: 'search' }, h('label.filter', icon('search'), input), filters,
+            select),
         tabs, rows.node);
     let search = null;
+    let selection = null;
+    state.selection = null;
+    rows.node.addEventListener('keydown', (event) => {
+        const { id } = event.target.dataset;
+        if (event.key !== ' ' || !id || !manages()) return;
+        event.preventDefault();
+        withSelection(() => selection.pick(id, event.shiftKey));
+    });
     let frame = null;
     /** The open session as it was last seen in the list, to go on from there when it has left. */
     let lastOpen = null;
@@ -64,6 +82,18 @@ export function openList({ onOpened }) {
             node.append(search.node);
         }
         use();
+    }
+
+    async function withSelection(use) {
+        const loaded = await load(() => import('./bulk/selection.js'));
+        if (!loaded) return;
+        if (!selection) {
+            selection = loaded.openSelection(rows.node, select);
+            tabs.after(selection.node);
+        }
+        search?.clear();
+        use();
+        draw();
     }
 
     function clicked(event) {
@@ -83,9 +113,12 @@ export function openList({ onOpened }) {
         if (!state.me || !node.isConnected || !LISTS.includes(area)) return;
         const list = state.lists[area];
         refreshCounts();
-        reconcile(tabs, offeredLists().map(tabModel), tab);
+        reconcile(tabs, [...offeredLists().map(tabModel), ...mentionsModel()], tab);
+        if (select.hidden === manages()) select.hidden = !manages();
         const isSearching = Boolean(search?.draw());
         if (rows.node.hidden !== isSearching) rows.node.hidden = isSearching;
+        if (isSearching) state.selection = null;
+        selection?.draw();
         const total = countOf(area) ?? 0;
         const isNearEnd = rows.draw(total) && !isSearching;
         if (orderOf(area).indexOf(session(id)) >= 0) lastOpen = session(id);
@@ -139,6 +172,9 @@ export function longestWait(area, except) {
 /** With a reply target, the list of alerts has more than the missing first replies. */
 const textOf = (name) => (name === 'alerted' && hasTargets() ? 'overdue' : name);
 
+/** Imports a module on first use; returns nothing after a failure. */
+const load = (module) => queued(module).catch(() => alertOf(new Problem(0, { code: 'module' })));
+
 async function loadMore(area) {
     await loadList(area, { more: state.lists[area].isLoaded });
     if (area === 'mine' && !state.lists.mine.problem) loadRestOfMine();
@@ -147,18 +183,32 @@ async function loadMore(area) {
 function tabModel(name) {
     const count = countOf(name);
     const isArchive = name === 'completed' || name === 'all';
-    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive;
+    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive && name !== 'snoozed';
     const isHere = name === state.route.area;
     const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;
     return { key: name, stamp, count, isArchive, isCalling, isHere };
 }
 
+function mentionsModel() {
+    const count = state.me.agent.mentions?.length;
+    return count ? [{ key: 'mentions', stamp: count, count }] : [];
+}
+
+function mentionsButton(count) {
+    return h('button.wide', {
+        type: 'button', 'aria-haspopup': 'dialog',
+        onclick: async () => (await load(() => import('./mentions.js')))?.showMentions(),
+    }, icon('at'), h('span', t('list.mentions')), h('span.count.calling', number(count)));
+}
+
 function tab({ key, count, isArchive, isCalling, isHere }) {
+    if (key === 'mentions') return mentionsButton(count);
+    const isWide = key === 'alerted' || key === 'snoozed';
     const isLong = isArchive && count >= LONG_COUNT;
     const text = isLong ? count.toLocaleString(locale, { notation: 'compact' }) : number(count);
-    return h(key === 'alerted' ? 'a.alerted' : 'a',
+    return h(isWide ? `a.wide.${key}` : 'a',
         { href: `#/${key}`, 'aria-current': isHere ? 'page' : null },
-        key === 'alerted' && icon('warn'), h('span', t(`list.tab.${textOf(key)}`)),
+        isWide && icon(ICONS[key]), h('span', t(`list.tab.${textOf(key)}`)),
         count > 0 && h(isCalling ? 'span.count.calling' : 'span.count',
             { title: isLong && number(count) }, text));
 }

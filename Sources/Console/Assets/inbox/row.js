@@ -1,7 +1,7 @@
 // The content of one row of the session list.
 
-import { face, h, icon } from '../lib/dom.js';
-import { since } from '../lib/format.js';
+import { face, h, icon, set } from '../lib/dom.js';
+import { dayAndTime, since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import {
@@ -24,6 +24,7 @@ export function rowModel(each, area) {
         each,
         area,
         isOpen,
+        isSelected: state.selection?.has(each.id),
         isUnread: needsMe && state.seen.get(each.id) !== newsOf(each),
         hasAlert: isAlerted(each),
         draft: isOpen ? '' : state.talks.get(each.id)?.draft.trim().slice(0, DRAFT_PREVIEW) ?? '',
@@ -38,6 +39,7 @@ export function fillRow(link, model) {
     const waitsSince = each.waitingSince ?? each.unansweredSince;
     link.className = isUnread ? 'session fresh' : 'session';
     link.setAttribute('href', `#/${area}/${each.id}`);
+    set(link, { role: state.selection && 'checkbox', 'aria-checked': model.isSelected?.toString() });
     link.ariaCurrent = isOpen ? 'true' : null;
     link.replaceChildren(
         face(customer.name, customer.id),
@@ -93,6 +95,9 @@ function labels({ each, area, hasAlert, projectName }) {
         hasAlert && h('span.alerted', t('list.tab.alerted')),
         isUndelivered(each) && h('span.alerted', t('list.undelivered')),
         isEdited(each) && (isUnanswered(each) || each.lastOwner) && h('span', t('list.edited')),
+        each.snoozedUntil && h('span', icon('snooze'),
+            t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })),
+        each.wokeAt && h('span.woke', icon('snooze'), t('list.woke')),
         standing && h('span', standing),
         projectName && h('span', projectName),
         each.source?.name && h('span', icon('link'), each.source.name),

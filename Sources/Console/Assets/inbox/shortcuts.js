@@ -20,7 +20,7 @@ export function showShortcuts(alt) {
     dialog(t('keys.title'), h('div.shortcut-groups',
         group(t('keys.navigation'), [
             [alt('j'), t('keys.next')], [alt('k'), t('keys.previous')],
-            [alt('1…5'), t('keys.tabs')], [alt('s'), t('search.label')],
+            [alt('1…6'), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
         ]),
@@ -34,11 +34,13 @@ export function showShortcuts(alt) {
         group(t('keys.session'), [
             [alt('c'), t('keys.claim')], [alt('t'), t('keys.transfer')],
             [alt('b'), t('keys.unassign')], [alt('e'), t('keys.complete')],
-            [alt('o'), t('keys.reopen')],
+            [alt('o'), t('keys.reopen')], [alt('z'), t('action.name.snooze')],
+            [alt('w'), t('action.name.wake')],
         ]),
         group(t('keys.list'), [
             ['Esc', t('keys.toList')], [['↓', 'J'], t('keys.down')], [['↑', 'K'], t('keys.up')],
             [['Home', 'End'], t('keys.ends')], ['Enter', t('keys.open')],
+            ['Space', t('keys.select')],
         ])),
     h('label.check', single, t('keys.single'))).classList.add('shortcuts');
 }

@@ -25,6 +25,11 @@ export const clock = dateFormat({ hour: '2-digit', minute: '2-digit' });
 /** Date and time in full, for tooltips and details. */
 export const full = dateFormat({ dateStyle: 'medium', timeStyle: 'medium' });
 
+/** "Mon 28 Dec, 09:00". */
+export const dayAndTime = dateFormat({
+    weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit',
+});
+
 /** "12,345" or "1.5". */
 export const number = (value) => NUMBER.format(value);
 

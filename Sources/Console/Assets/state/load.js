@@ -186,7 +186,8 @@ function received(message) {
         projectChanged(message.project, Number(message.index));
         break;
     case 'agent':
-        absorbAgent(message.agent);
+        // The field is absent once the last mention has been read.
+        absorbAgent({ mentions: undefined, ...message.agent });
         if (state.talks.get(state.route.id)?.blockers) refreshBlockers();
         break;
     case 'refresh':
@@ -221,11 +222,12 @@ function sessionChanged(session, index) {
     if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
     const action = customerAction(before, session);
     if (action === 'edited' && isEditedLate(session)) onArrival(action, session);
-    if (isMine(session)) {
+    if (isMine(session) && !session.snoozedUntil) {
         // While pages of the agent's own list are missing, an unknown session need not be new.
         const isNew = before ? !isMine(before) : !state.lists.mine.next;
         if (isNew) onArrival('assigned', session);
         else if (action) onArrival(action, session);
+        else if (before?.snoozedUntil && session.wokeAt) onArrival('woke', session);
     }
     const isTurned = before?.state !== session.state || before?.owner?.id !== session.owner?.id;
     if (session.id === state.route.id && isTurned) refreshBlockers();

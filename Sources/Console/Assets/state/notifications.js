@@ -136,7 +136,7 @@ function add(channel, event, session, title) {
         : {
             title: events.get(session.id).title,
             body: session.lastMessage?.text || project(session.project).name,
-            hash: `#/${area}/${session.id}`,
+            hash: session.address ?? `#/${area}/${session.id}`,
         });
     bursts[channel] = { events, at: Date.now(), close };
 }

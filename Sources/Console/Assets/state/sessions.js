@@ -10,7 +10,9 @@ const FIRST_PAGE = 50;
 const NEXT_PAGE = 200;
 
 /** The lists that are loaded even while hidden, to tell new sessions and alerts from known ones. */
-export const watched = () => (manages() ? ['mine', 'alerted'] : ['mine']);
+export const watched = () => [
+    'mine', manages() && 'alerted', state.counts.items?.some((each) => each.snoozed) && 'snoozed',
+].filter(Boolean);
 
 /** Narrows the lists to a project; an empty id is all of them. */
 export function chooseProject(id) {

@@ -5,8 +5,8 @@ import { t } from '../lib/i18n.js';
 import { ReadMarks } from './seen.js';
 import { SortedSessions } from './sorted.js';
 
-/** The lists of sessions, in the order of their keys 1 to 5; the last is for managers. */
-export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted'];
+/** The lists of sessions, in the order of their keys 1 to 6; `alerted` is for managers. */
+export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted', 'snoozed'];
 
 /** The lists that the console sorts by wait and the API does not, so all pages are loaded. */
 export const BY_WAIT = ['mine', 'alerted'];
@@ -31,6 +31,8 @@ export const state = {
     missesAfter: Infinity,
     /** The log index of the latest miss that was announced. */
     lastMiss: 0,
+    /** The selected sessions by ID, while several are being selected; otherwise null. */
+    selection: null,
 };
 
 /** The sorted lists by name and project. Each is built on first use and then kept current. */
@@ -171,7 +173,8 @@ export function absorbSession(session, index) {
 }
 
 /** The fields that decide which lists include a session. */
-const standing = (each) => `${each.state} ${each.owner?.id} ${each.isAlerted || each.isOverdue}`;
+const standing = (each) => (
+    `${each.state} ${each.owner?.id} ${each.isAlerted || each.isOverdue} ${!each.snoozedUntil}`);
 
 function outdateCounts(index) {
     if (index > state.counts.outdatedAt) state.counts.outdatedAt = index;
@@ -267,7 +270,8 @@ export const isAlerted = (each) => Boolean(each.isAlerted) && each.state !== 'co
     && manages(each.project);
 
 const belongs = {
-    mine: isMine,
+    mine: (each) => isMine(each) && !each.snoozedUntil,
+    snoozed: (each) => isMine(each) && Boolean(each.snoozedUntil),
     waiting: (each) => each.state === 'unassigned',
     completed: (each) => each.state === 'completed',
     all: () => true,
@@ -277,6 +281,7 @@ const belongs = {
 const lastAt = (each) => Date.parse(each.lastMessage?.at ?? each.openedAt);
 const activeAt = (each) => Math.max(lastAt(each), Date.parse(each.openedAt));
 const queueKey = (each) => [0, Date.parse(each.waitingSince ?? each.openedAt), Number(each.id)];
+const wakeKey = (each) => [0, Date.parse(each.snoozedUntil), Number(each.id)];
 const activityKey = (each) => [1, -activeAt(each), -Number(each.id)];
 const ownKey = (each) => (
     waitOf(each) ? [0, Date.parse(waitOf(each)), Number(each.id)] : activityKey(each));
@@ -292,7 +297,8 @@ export function orderOf(name, { everywhere = false } = {}) {
         orders.set(id, new SortedSessions(
             Array.from(state.sessions.values(), (known) => known.session),
             (each) => (!only || each.project === only) && belongs[name](each),
-            { mine: ownKey, alerted: ownKey, waiting: queueKey }[name] ?? activityKey));
+            { mine: ownKey, alerted: ownKey, waiting: queueKey, snoozed: wakeKey }[name]
+                ?? activityKey));
     }
     return orders.get(id);
 }
@@ -306,6 +312,7 @@ export const unansweredCount = (options) => orderOf('mine', options).countBefore
 /** The sort key just past a page of the API that ends with this session. */
 export function keyAfterPage(name, last) {
     if (BY_WAIT.includes(name)) return null;
+    if (name === 'snoozed') return [0, Date.parse(last.snoozedUntil), Number(last.id) + 1];
     // The API returns the other lists by ID, which follows the time of opening.
     if (name !== 'waiting') return [1, -Date.parse(last.openedAt), Infinity];
     const [group, since, id] = queueKey(last);

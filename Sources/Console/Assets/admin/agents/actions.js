@@ -98,7 +98,9 @@ function deactivate(agent, done, agents) {
         ...others.map((each) => [each.id, `${each.name} (${each.login})`]),
     ], '');
     formDialog(t('agents.deactivate.title', { name }), [
-        h('p', t('agents.deactivate.text', { count: agent.openSessions })),
+        h('p', t('agents.deactivate.text', {
+            count: agent.openSessions + agent.snoozedSessions,
+        })),
         field(t('agents.deactivate.successor'), successor, t('agents.deactivate.hint')),
     ], {
         verb: t('agents.deactivate.action'),

@@ -4,7 +4,7 @@ import { act, actionsFor } from '../actions.js';
 import { openComposer } from './composer.js';
 import { face, h, icon, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
-import { labelled, since } from '../../lib/format.js';
+import { dayAndTime, labelled, since } from '../../lib/format.js';
 import { earlierRows, hasEarlier, loadEarlier, showEarlier } from './earlier.js';
 import { nameOf } from './events.js';
 import { releaseFiles } from './files.js';
@@ -168,7 +168,7 @@ export function openConversation({ togglePanel }) {
         const stamp = each ? JSON.stringify([
             each.customer, each.state, each.owner, project(each.project).name, each.waitingSince,
             isMine(each), isAlerted(each), state.me.projects.length, state.route.area,
-            each.replyDueAt, each.isOverdue,
+            each.replyDueAt, each.isOverdue, each.snoozedUntil,
         ]) : 'unknown';
         const actions = each ? actionsFor(each) : [];
         reconcile(head, [
@@ -246,6 +246,8 @@ function standing(each) {
     return [
         statusOf(each),
         (each.replyDueAt || each.isOverdue) && [' · ', targetMark(each)],
+        each.snoozedUntil
+            && [' · ', t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })],
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];

@@ -1,6 +1,7 @@
 // The renderer of each kind of history item.
 
 import { h } from '../../lib/dom.js';
+import { dayAndTime } from '../../lib/format.js';
 import { parts, t } from '../../lib/i18n.js';
 import { kindName, reachOf } from '../../lib/words.js';
 import { bubble, messageContent } from './bubble.js';
@@ -32,18 +33,21 @@ const RENDERERS = {
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
     opened: line('inbox', (item) => item.source && 'openedByLink'),
     reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
-    remarked: line('people', null, note('p.remark')),
+    remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
     replyTarget: line('clock'),
     requeued: line('back'),
     rerouted: line('transfer', (item) => item.text === 'gone' && 'reroutedOffline'),
     revised: line('reopen'),
+    snoozed: line('snooze'),
     tagged: (row) => eventLine(row, 'list', tagged(row.item)),
     tookOver: line('person', (item) => item.text && 'tookOverFrom'),
     transferred: line('transfer', (item) => nameOf(item.to) && 'transferredTo'),
     unbarred: line('info'),
     unblocked: line('info'),
     unreachable: (row) => eventLine(row, 'warn', reachOf(row.item.text || 'notAllowed').event),
+    woke: line('bell', (item) => ({ agent: 'wokenBy', customer: 'wokenByCustomer' })[
+        item.snooze.wokenBy]),
 };
 
 /** The element of a row that has an item. A newer node may send kinds that have no renderer. */
@@ -65,7 +69,11 @@ function line(mark, variant, below) {
 const actor = (item) => nameOf(item.agent) || t('event.someone');
 
 function sentence(name, item, to = nameOf(item.to)) {
-    return t(`event.kind.${name}`, { agent: actor(item), to, text: item.text, link: item.source });
+    return t(`event.kind.${name}`, {
+        agent: actor(item), to, text: item.text, link: item.source,
+        time: item.snooze?.until && dayAndTime(item.snooze.until),
+        mentions: item.mentions?.map(nameOf).join(', '),
+    });
 }
 
 function message(row) {

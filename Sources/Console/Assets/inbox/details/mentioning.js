@@ -1,0 +1,142 @@
+// Mentions in the field for notes: the picker that "@" opens, and the colleagues that a text names.
+// Mentions are derived from the text, so they survive undo, a reload and a move to another node.
+
+import { get } from '../../lib/api.js';
+import { h, set, setText } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { project, state } from '../../state/store.js';
+
+/** An @ that is not part of an email address. Chinese input methods may type the wide form. */
+const AT = /(?<![a-z\d._-])[@＠]/gi;
+/** The longest query, in UTF-16 units. */
+const MAX_QUERY = 64;
+const MAX_OPTIONS = 30;
+/** Han and kana need no space between a name and the next word. */
+const CONTINUES_WORD = /^(?![\p{sc=Han}\p{sc=Hira}\p{sc=Kana}])[\p{L}\p{N}]/u;
+
+/** The ID last chosen for each name, which tells colleagues with the same name apart. */
+const chosen = new Map();
+
+const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** Those who may see a session, then the project's other members: [{ id, name, canSee }]. */
+async function colleaguesOf(session) {
+    const { data } = await get(`/sessions/${session.id}/viewers`);
+    const viewers = new Set(data.items.map(({ id }) => id));
+    return [...data.items, ...project(session.project).members.filter(({ id }) => !viewers.has(id))]
+        .filter(({ id }) => id !== state.me?.agent.id)
+        .map(({ id, name }) => ({ id, name, canSee: viewers.has(id) }));
+}
+
+/** The colleagues that a note mentions. */
+export async function mentionsIn(text, session) {
+    const starts = [...text.matchAll(AT)].map(({ index }) => index + 1);
+    if (!starts.length) return [];
+    const colleagues = await colleaguesOf(session);
+    return [...new Set(starts.flatMap((start) => namedAt(folded(text.slice(start)), colleagues)))];
+}
+
+/** The colleagues with the longest name that starts the text. */
+function namedAt(text, colleagues) {
+    const named = colleagues.filter((each) => {
+        const name = folded(each.name);
+        return name && text.startsWith(name) && !CONTINUES_WORD.test(text.slice(name.length));
+    });
+    const longest = Math.max(...named.map(({ name }) => folded(name).length));
+    const equals = named.filter(({ name }) => folded(name).length === longest);
+    return [
+        equals.filter(({ id, name }) => chosen.get(folded(name)) === id),
+        equals.filter(({ canSee }) => canSee),
+    ].find((some) => some.length) ?? equals;
+}
+
+/** Adds the picker to a text area, which keeps the focus. Returns the picker's element. */
+export function mentionPicker(field, session) {
+    /** While open: { start, colleagues }, where `start` is the position of the @. */
+    let search = null;
+    let found = [];
+    let active = 0;
+    const list = h('ul', {
+        id: 'mention-list', role: 'listbox', 'aria-label': t('notes.mention.list'), tabindex: '0',
+    });
+    const status = h('p.hint', { role: 'status' });
+    const node = h('div.mention-picker',
+        { hidden: true, onmousedown: (event) => event.preventDefault() }, list, status);
+    field.setAttribute('aria-autocomplete', 'list');
+    field.addEventListener('input', typed);
+    field.addEventListener('keydown', keyed);
+    field.addEventListener('blur', close);
+    field.addEventListener('pointerdown', close);
+
+    async function typed({ inputType = '' }) {
+        const caret = field.selectionEnd;
+        const start = [...field.value.slice(0, caret).matchAll(AT)].at(-1)?.index;
+        if (start === undefined) return close();
+        if (start === search?.start) return filter();
+        if (start !== caret - 1 || !inputType.startsWith('insert')) return close();
+        const opened = { start, colleagues: null };
+        search = opened;
+        filter();
+        opened.colleagues = await colleaguesOf(session).catch(() => []);
+        if (search === opened) filter();
+    }
+
+    function close() {
+        search = null;
+        node.hidden = true;
+        set(field, { 'aria-controls': null, 'aria-activedescendant': null });
+    }
+
+    function filter() {
+        const query = folded(field.value.slice(search.start + 1, field.selectionEnd));
+        found = (search.colleagues ?? [])
+            .filter(({ name }) => folded(name).includes(query)).slice(0, MAX_OPTIONS);
+        const isProse = /^\s|\n/.test(query) || query.length > MAX_QUERY
+            || (search.colleagues && !found.length && /\s/.test(query));
+        if (isProse) return close();
+        list.replaceChildren(...found.map((each, at) => h('li', {
+            id: `mention-${at}`, role: 'option', 'aria-disabled': !each.canSee && 'true',
+            onclick: () => choose(each),
+        }, h('bdi', each.name), !each.canSee && [' ', h('span', t('notes.mention.noAccess'))])));
+        list.hidden = !found.length;
+        node.hidden = false;
+        if (!search.colleagues) setText(status, t('common.loading'));
+        else setText(status, t(found.length ? 'notes.mention.hint' : 'notes.mention.noMatch'));
+        highlight(0);
+    }
+
+    function highlight(at) {
+        active = at;
+        const current = list.children[at];
+        for (const option of list.children) {
+            set(option, { 'aria-selected': String(option === current) });
+        }
+        set(field, { 'aria-controls': current && list.id, 'aria-activedescendant': current?.id });
+        (current ?? node).scrollIntoView({ block: 'nearest' });
+    }
+
+    function choose({ id, name, canSee }) {
+        if (!canSee) return setText(status, t('notes.mention.cannotSee', { name }));
+        chosen.set(folded(name), id);
+        field.setSelectionRange(search.start, field.selectionEnd);
+        close();
+        // Unlike a change of the value, this can be undone.
+        document.execCommand('insertText', false, `@${name} `);
+    }
+
+    function keyed(event) {
+        if (!search || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+        const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+        if (event.key === 'Escape') close();
+        else if (step && found.length) highlight((active + step + found.length) % found.length);
+        else if (['Enter', 'Tab'].includes(event.key) && found.length) choose(found[active]);
+        else {
+            if (/^(Arrow|Home|End|Page)/.test(event.key)) close();
+            return;
+        }
+        event.preventDefault();
+        event.stopPropagation();
+    }
+
+    return node;
+}
