@@ -563,7 +563,8 @@ paths:
         - `gone` (`index`, `session`): The session was deleted or is no longer visible to the caller. Ignore unknown IDs.
         - `item` (`index`, `session`, `item`): A `HistoryItem` was added to the session with this ID, or its delivery
           state changed.
-        - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`.
+        - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`. The
+          caller's own also has `mentions`, as in `GET /api/v1/me`, and is sent when one is added or read.
         - `project` (`index`, `project`): A project's name, members or tags changed. `project` is an `OwnProject`
           object.
         - `refresh`: The client must reload `/api/v1/me` and its lists. The node sends `refresh` when the caller's
@@ -780,12 +781,13 @@ paths:
             The list to return:
 
             - `mine`: Open sessions assigned to the caller, most recent message first.
+            - `snoozed`: The caller's snoozed sessions, the next to wake first. They are not in `mine`.
             - `waiting`: Unassigned sessions, in queue order.
             - `completed`: Completed sessions, newest first.
             - `all`: Sessions in any state, newest first.
             - `alerted`: Open sessions with `isAlerted` or `isOverdue` set in projects that the caller manages, newest
               first.
-          schema: {type: string, enum: [mine, waiting, completed, all, alerted], default: mine}
+          schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted], default: mine}
         - name: project
           in: query
           description: Only return sessions of this project.
@@ -838,6 +840,7 @@ paths:
                       properties:
                         project: {$ref: '#/components/schemas/ID'}
                         mine: {type: integer, minimum: 0}
+                        snoozed: {type: integer, minimum: 0}
                         waiting: {type: integer, minimum: 0}
                         completed: {type: integer, minimum: 0}
                         all: {type: integer, minimum: 0}
@@ -1261,12 +1264,100 @@ paths:
         - {$ref: '#/components/parameters/Key'}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/About'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/TeamNote'}}}
       responses:
         '201':
           description: The team note was added.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/viewers:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listViewers
+      tags: [sessions]
+      summary: List who can see a session
+      description: Returns the members and administrators that a team note in this session can mention.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The accounts, in one page.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [index, items, next]
+                properties:
+                  index: {$ref: '#/components/schemas/Index'}
+                  next: {$ref: '#/components/schemas/Next'}
+                  items: {type: array, items: {$ref: '#/components/schemas/Named'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/me/mentions:
+    get:
+      operationId: listMentions
+      tags: [sessions]
+      summary: List your unread mentions
+      description: Only the newest 50 are kept. Mentions in sessions that the caller can no longer see are left out.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The mentions, newest first, in one page.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [index, items, next]
+                properties:
+                  index: {$ref: '#/components/schemas/Index'}
+                  next: {$ref: '#/components/schemas/Next'}
+                  items: {type: array, items: {$ref: '#/components/schemas/Mention'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/me/mentions/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: readMention
+      tags: [sessions]
+      summary: Mark a mention as read
+      description: Also succeeds if the caller has no such unread mention. Requires feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The mention is no longer in the list.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1569,6 +1660,88 @@ paths:
         Routes the session to another agent, or returns it to its original position in the queue. Only the assigned
         agent can unassign a session. Routing then skips that agent for this session for up to 15 minutes. Fails with
         409 `wrong_state` if the customer has blocked the bot or deleted their Telegram account.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
+      responses:
+        '200':
+          description: The updated session.
+          headers:
+            Roundhouse-Index: {$ref: '#/components/headers/Index'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        '204':
+          description: The request succeeded, and the session is no longer visible to the caller.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/snooze:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: snooze
+      tags: [sessions]
+      summary: Snooze a session
+      description: >-
+        Snoozes an assigned session, or changes the time of its snooze. Only its agent or a manager can. The session
+        keeps its `state` and `version`, takes up no capacity and runs no timer until it wakes. Requires feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Snooze'}}}
+      responses:
+        '200':
+          description: The updated session.
+          headers:
+            Roundhouse-Index: {$ref: '#/components/headers/Index'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        '204':
+          description: The request succeeded, and the session is no longer visible to the caller.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/wake:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: wake
+      tags: [sessions]
+      summary: Wake a snoozed session
+      description: >-
+        Only its agent or a manager can wake a session. Fails with 409 `wrong_state` if it is not snoozed. Requires
+        feature level 4.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4803,6 +4976,10 @@ components:
             isAdmin: {type: boolean}
             away: {type: boolean}
             presence: {$ref: '#/components/schemas/PresenceWord'}
+            mentions:
+              type: array
+              items: {$ref: '#/components/schemas/ID'}
+              description: The IDs of the caller's unread mentions, newest first. Absent if there are none.
         projects: {type: array, items: {$ref: '#/components/schemas/OwnProject'}}
         nodes:
           type: array
@@ -5004,6 +5181,12 @@ components:
             characters of the click's `lang` parameter, the link's `language`, or Telegram. Later changes to the
             customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
+        snoozedUntil: {type: string, format: date-time, description: Present while the session is snoozed.}
+        wokeAt:
+          type: string
+          format: date-time
+          description: >-
+            When the session woke, unless its own agent woke it. Absent again after a reply, a snooze or completion.
         previous:
           description: >-
             The ID of the customer's previous session. Null if there is none, if it was erased, or if this session was
@@ -5242,12 +5425,13 @@ components:
             - `flooded`: The customer exceeded `messagesPerMinute`, and the excess messages were dropped.
             - `noted`: `agent` added a private note. `text` is present only for the author, and never for an API token.
             - `remarked`: `agent` added a team note.
+            - `snoozed`, `woke`: `agent` snoozed the session, or the snooze ended. See `snooze`.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
-            noted, remarked, tagged, moderated, reaction, replyTarget]
+            noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget]
         from:
           type: string
           enum: [customer, agent, system]
@@ -5377,6 +5561,15 @@ components:
           type: boolean
           description: True if a manual assignment overrode the agent's presence or session limits.
         remark: {type: string, description: The team note attached to a transfer.}
+        mentions:
+          type: array
+          items: {$ref: '#/components/schemas/Named'}
+          description: The agents that a team note mentions.
+        snooze:
+          type: object
+          properties:
+            until: {type: string, format: date-time, description: Present in `snoozed`.}
+            wokenBy: {type: string, enum: [time, customer, agent], description: Present in `woke`.}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
@@ -5474,6 +5667,37 @@ components:
       required: [text]
       properties:
         text: {type: string, minLength: 1, maxLength: 4096, description: 'The text of the note, up to 4,096 bytes.'}
+    TeamNote:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 4096, description: 'The text of the note, up to 4,096 bytes.'}
+        mentions:
+          type: array
+          maxItems: 20
+          items: {$ref: '#/components/schemas/ID'}
+          description: >-
+            The agents to notify. The text is not searched for names. The request fails with 422 `invalid` if one of
+            them cannot see the session. Requires feature level 4.
+    Mention:
+      type: object
+      required: [id, project, session, ordinal, customer, at, agent, text]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        project: {$ref: '#/components/schemas/ID'}
+        session: {$ref: '#/components/schemas/ID'}
+        ordinal: {type: string, description: The position of the team note in the session's history.}
+        customer: {type: string, description: The customer's name.}
+        at: {type: string, format: date-time}
+        agent: {$ref: '#/components/schemas/Named', description: The author of the note.}
+        text: {type: string}
+    Snooze:
+      description: Send either the `version` field or an `If-Match` header.
+      type: object
+      required: [until]
+      properties:
+        version: {$ref: '#/components/schemas/Version'}
+        until: {type: string, format: date-time, description: 'When the session wakes, at most 366 days from now.'}
     Written:
       type: object
       required: [index]
@@ -6250,7 +6474,8 @@ components:
         openSessions:
           type: integer
           minimum: 0
-          description: The number of the agent's open sessions that are visible to the caller.
+          description: The number of the agent's open sessions that are visible to the caller and not snoozed.
+        snoozedSessions: {type: integer, minimum: 0, description: The same for snoozed sessions.}
         openLimit:
           type: integer
           minimum: 0
@@ -7175,9 +7400,10 @@ components:
                   name: {type: string}
                   presence: {$ref: '#/components/schemas/PresenceWord'}
               reasons: {type: array, items: {$ref: '#/components/schemas/Reason'}}
-              openSessions: {type: integer, description: The agent's open sessions in this project.}
+              openSessions: {type: integer, description: The agent's open sessions in this project that are not snoozed.}
               unanswered: {type: integer, description: How many of them wait for an answer.}
               unansweredSince: {type: [string, 'null'], description: When their oldest unanswered message arrived.}
+              snoozedSessions: {type: integer, description: The agent's snoozed sessions in this project.}
               load:
                 type: integer
                 description: >-

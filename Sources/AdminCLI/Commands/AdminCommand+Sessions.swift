@@ -19,9 +19,10 @@ extension AdminCommand {
                     .init("QUOTE", "quote"),
                 ])
         case (let verb, 2)
-        where ["claim", "take-over", "give-back", "complete", "reopen"]
+        where ["claim", "take-over", "give-back", "complete", "reopen", "wake"]
             .contains(verb):
             try change(words[1], verb, [])
+        case ("snooze", 3): try change(words[1], "snooze", [.init("until", .text(Text(words[2])))])
         case ("transfer", 3):
             var fields: [JSONValue.Member] = []
             let to = words[2] == "any" ? "any" : try receiver(words[2])
@@ -65,7 +66,7 @@ extension AdminCommand {
     }
 
     private func listSessions() throws {
-        let lists = ["all", "waiting", "completed", "mine", "alerted"]
+        let lists = ["all", "waiting", "completed", "mine", "snoozed", "alerted"]
         let path = "/api/v1/sessions?list=\(try word("list", lists))" + (try projectParameter())
         output.list(
             try client.items(path, limit: limit),

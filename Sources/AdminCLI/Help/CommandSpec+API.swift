@@ -152,7 +152,10 @@ extension CommandSpec {
     private static let sessions: [CommandSpec] = [
         .init(
             "session list", "List sessions",
-            [Option("--list LIST", "all, waiting, completed, mine or alerted"), inProject, limit],
+            [
+                Option("--list LIST", "all, waiting, completed, mine, snoozed or alerted"),
+                inProject, limit,
+            ],
             example: "session list --list waiting"),
         .init(
             "session search WORD...", "Find messages and customers", [inProject, limit],
@@ -172,6 +175,10 @@ extension CommandSpec {
             "session take-over SESSION", "Assign another agent's session to yourself",
             example: "session take-over 42"),
         .init("session give-back SESSION", "Unassign a session", example: "session give-back 42"),
+        .init(
+            "session snooze SESSION TIME", "Snooze a session until a time",
+            example: "session snooze 42 2027-03-01T09:00:00+01:00"),
+        .init("session wake SESSION", "Wake a snoozed session", example: "session wake 42"),
         .init("session complete SESSION", "Complete a session", example: "session complete 42"),
         .init("session reopen SESSION", "Reopen a session", example: "session reopen 42"),
         .init(

@@ -2,6 +2,7 @@
 
 import base64
 import select
+from datetime import UTC, datetime, timedelta
 
 from driver.api import Api
 from driver.waiting import wait_until
@@ -91,7 +92,7 @@ def me(world: World, op: Operation) -> None:
 @case("listSessions")
 def list_sessions(world: World, op: Operation) -> None:
     world.prepare("sessions")
-    for which in ("mine", "waiting", "completed", "all", "alerted"):
+    for which in ("mine", "snoozed", "waiting", "completed", "all", "alerted"):
         op.worst(f"200 of the list {which}", query={"list": which, "limit": 200})
     op.over("201 sessions", query={"limit": 201})
 
@@ -207,6 +208,38 @@ def add_note(world: World, op: Operation) -> None:
     session = world.own_session()["id"]
     op.worst("4,096 bytes", session, body={"text": "a" + ESCAPED * 4095})
     op.over("4,097 bytes", session, body={"text": "a" * 4097})
+
+
+@case("listViewers")
+def list_viewers(world: World, op: Operation) -> None:
+    op.worst("1,000 members", world.waiting_session()["id"])
+
+
+@case("listMentions", "readMention")
+def mentions(world: World, op: Operation) -> None:
+    session, colleague = world.own_session()["id"], world.new_agent()
+    world.call("PUT", f"/agents/{colleague['id']}", {"isAdmin": True})
+    note = {"text": "a" + ESCAPED * 4095, "mentions": [colleague["id"]]}
+    notes = [world.call("POST", f"/sessions/{session}/remarks", note) for _ in range(50)]
+    reader = Api(world.node.url)
+    reader.sign_in(colleague["login"], PASSWORD)
+    ids = [notes[0]["index"]] if op.name == "readMention" else []
+    op.worst("50 of the longest notes", *ids, caller=reader)
+
+
+@case("snooze", "wake")
+def snooze(world: World, op: Operation) -> None:
+    session = world.own_session()
+    now = datetime.now(UTC).replace(microsecond=0)
+    body = {"version": session["version"]}
+    until = (now + timedelta(days=365)).isoformat()
+    if op.name == "wake":
+        world.act("snooze", session, until=until)
+    else:
+        op.over("367 days", session["id"],
+                body={**body, "until": (now + timedelta(days=367)).isoformat()})
+        body["until"] = until
+    op.worst("among 1,000 members", session["id"], body=body)
 
 
 @case("listNotes")

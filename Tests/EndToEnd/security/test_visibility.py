@@ -101,7 +101,8 @@ def variants(world, method, path, start):
     known = {
         "GET /sessions": [
             {"list": name, "limit": limit, **project} for limit in (1, 2, 50)
-            for name in ("mine", "waiting", "completed", "all", "alerted") for project in projects],
+            for name in ("mine", "snoozed", "waiting", "completed", "all", "alerted")
+            for project in projects],
         "GET /search": [
             {"limit": limit, **query, **project} for limit in (1, 50)
             for query in texts + filters for project in projects],

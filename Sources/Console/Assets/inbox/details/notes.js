@@ -1,8 +1,9 @@
 // The card for a session's tags, private notes and team notes.
 
-import { call, newKey, post } from '../../lib/api.js';
+import { Problem, call, newKey, post } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { mentionPicker, mentionsIn } from './mentioning.js';
 import { alertOf } from '../../lib/notice.js';
 import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
 
@@ -65,10 +66,10 @@ function writing(each) {
         }
         // What is written from now on is another note.
         redraft(one, '');
-        send(one, kind, words);
+        send(one, kind, words, each);
     };
     const isOff = !isWritable();
-    return h('div.about', text, h('footer',
+    return h('div.about', text, mentionPicker(text, each), h('footer',
         h('button', {
             type: 'button', disabled: isOff, onclick: write('notes'),
             title: t('notes.privateHint'),
@@ -84,14 +85,23 @@ function redraft(one, words) {
     if (field.one === one) field.text.value = words;
 }
 
+const cannotMention = ({ name }) => new Problem(422, {
+    title: t('notes.mention.cannotSee', { name }), hint: t('notes.mention.remove'),
+});
+
 /** Sends a note or remark; words that may have arrived are sent again under their old key. */
-async function send(one, kind, words) {
+async function send(one, kind, words, each) {
     const stamp = `${kind} ${words}`;
     const key = one.unsure?.stamp === stamp ? one.unsure.key : newKey();
     one.unsure = null;
     one.notes.push(words);
     try {
-        await call('POST', `/sessions/${one.id}/${kind}`, { text: words }, { key });
+        const mentioned = kind === 'remarks' ? await mentionsIn(words, each) : [];
+        const barred = mentioned.find(({ canSee }) => !canSee);
+        if (barred) throw cannotMention(barred);
+        const body = { text: words };
+        if (mentioned.length) body.mentions = mentioned.map(({ id }) => id);
+        await call('POST', `/sessions/${one.id}/${kind}`, body, { key });
     } catch (problem) {
         if (problem.isUncertain) one.unsure = { stamp, key };
         redraft(one, [words, one.about].filter(Boolean).join('\n'));

@@ -1,0 +1,72 @@
+"""Snoozing and waking sessions in the console."""
+
+from datetime import UTC, datetime, timedelta
+
+from accessibility import violations
+from playwright.sync_api import expect
+from steps import open_session, send
+
+
+def snooze_dialog(page):
+    page.get_by_role("button", name="Snooze", exact=True).click()
+    return page.get_by_role("dialog")
+
+
+def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=1280, timezone_id="Asia/Tokyo")
+    marta = office.customer_writes("Marta Kowalska", "Hello")
+    office.customer_writes("Li Wei", "Hi")
+    open_session(page, "Marta Kowalska")
+    send(page, "I will ask the warehouse")
+    for name in ("Transfer", "Unassign"):
+        expect(page.get_by_role("button", name=name).locator("span")).to_be_visible()
+    dialog = snooze_dialog(page)
+    time = dialog.get_by_label("Or choose a date and time")
+    time.fill("2020-01-01T09:00")
+    time.press("Enter")
+    expect(dialog.get_by_role("alert")).to_contain_text("Choose a time in the future")
+    assert violations(page) == []
+    day = (datetime.now(UTC) + timedelta(days=30)).date()
+    time.fill(f"{day}T18:30")
+    time.press("Enter")
+    expect(page.get_by_role("heading", name="Li Wei", level=1)).to_be_visible()
+    expect(page.locator(".session")).to_have_count(1)
+    session = office.session_of(marta)
+    assert session["snoozedUntil"].startswith(f"{day}T09:30:00")
+
+    page.reload()
+    page.get_by_role("link", name="Snoozed 1").click()
+    expect(page.locator(".session")).to_contain_text("Snoozed until")
+    page.get_by_role("link", name="Mine").click()
+    soon = (datetime.now(UTC) + timedelta(seconds=2)).isoformat(timespec="milliseconds")
+    office.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
+                      {"version": session["version"], "until": soon})
+    expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska", timeout=15_000)
+    expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended")
+    expect(page.get_by_role("heading", name="Answered")).to_have_count(0)
+    open_session(page, "Marta Kowalska")
+    expect(page.locator(".log")).to_contain_text("Snoozed by you until")
+    expect(page.locator(".log")).to_contain_text("Snooze ended")
+
+
+def test_a_snooze_buries_no_message_and_ends_by_hand(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    marta = office.customer_writes("Marta Kowalska", "Hello")
+    open_session(page, "Marta Kowalska")
+    dialog = snooze_dialog(page)
+    expect(dialog).to_be_visible()
+    office.customer_writes("Marta Kowalska", "It is urgent", user=marta)
+    dialog.get_by_role("button", name="Tomorrow").click()
+    expect(page.locator(".notice")).to_contain_text("Session not snoozed")
+    expect(page.locator(".log")).to_contain_text("Woken by you")
+    expect(dialog).to_have_count(0)
+
+    page.keyboard.press("Alt+z")
+    expect(dialog.get_by_role("button", name="In 1 hour")).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(page.locator(".head")).to_contain_text("Snoozed until")
+    page.get_by_role("button", name="Wake").click()
+    expect(page.locator(".session")).to_contain_text("Marta Kowalska")
+    expect(page.get_by_role("link", name="Snoozed")).to_have_count(0)

@@ -1,0 +1,112 @@
+"""Snoozed sessions and mentions, through the API."""
+
+from datetime import UTC, datetime, timedelta
+
+from desk import Desk, new_user
+from driver.waiting import wait_until
+from held_levels import outcome, start_at
+
+
+def after(**delta):
+    return (datetime.now(UTC) + timedelta(**delta)).isoformat(timespec="milliseconds")
+
+
+def snooze(api, session, **delta):
+    return api.post(f"/api/v1/sessions/{session['id']}/snooze",
+                    {"version": session["version"], "until": after(**delta)})
+
+
+def own_session(desk, name):
+    user = new_user()
+    desk.write(user, "Hello")
+    return user, desk.session_of(user, name=name)
+
+
+def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
+    desk = new_desk("Ana", project={"openLimit": 1})
+    desk.open_console("Ana")
+    ana = desk.browser("Ana", 2)
+    user, first = own_session(desk, "Ana")
+    _, second = own_session(desk, "Ana")
+    assert second["state"] == "unassigned"
+    path = f"/sessions/{first['id']}"
+    for until in ("tomorrow", after(seconds=-5), after(days=367)):
+        refusal = ana.attempt("POST", f"/api/v1{path}/snooze",
+                              {"version": first["version"], "until": until})
+        assert (refusal.status, refusal.json()["field"]) == (422, "until")
+    assert outcome(ana, "POST", f"{path}/wake", {"version": first["version"]}) == "wrong_state"
+
+    snoozed = snooze(ana, first, days=1)
+    assert snoozed["state"] == "assigned" and snoozed["unansweredSince"] is None
+    assert [each["id"] for each in ana.sessions("mine")] == [second["id"]]
+    assert [each["id"] for each in ana.sessions("snoozed")] == [first["id"]]
+    [counts] = ana.get("/api/v1/session-counts")["items"]
+    assert (counts["mine"], counts["snoozed"], counts["all"]) == (1, 1, 2)
+    [member] = desk.admin.get(f"/api/v1/projects/{desk.id}/board")["agents"]
+    assert (member["load"], member["snoozedSessions"]) == (1, 1)
+
+    desk.write(user, "One more thing")
+    assert len(ana.sessions("mine", fresh=1)) == 2, "waking may exceed the limit"
+    assert [each["snooze"] for each in ana.history(first["id"]) if "snooze" in each] == [
+        {"until": snoozed["snoozedUntil"]}, {"wokenBy": "customer"}]
+
+
+def test_a_snooze_and_a_mention_survive_the_leader(new_cluster, standin):
+    cluster = new_cluster(telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana", "Wei"], permissions=("view", "reply"))
+    leader = cluster.wait_leader()
+    other = next(number for number in (1, 2, 3) if cluster[number] is not leader)
+    desk.open_console("Ana", other)
+    _, session = own_session(desk, "Ana")
+    ana, wei = desk.browser("Ana", other), desk.browser("Wei", other)
+    ana.post(f"/api/v1/sessions/{session['id']}/remarks",
+             {"text": "@Wei please look", "mentions": [desk.ids["Wei"]]})
+    desk.open_console("Wei", other)
+    snooze(ana, session, hours=1)
+    desk.close_console("Ana")
+    snooze(ana, session, seconds=3)
+    leader.kill()
+    [woken] = wait_until("Wei has the session", lambda: wei.sessions("mine"), 30)
+    assert woken["id"] == session["id"] and "wokeAt" in woken
+    assert [each["kind"] for each in wei.history(session["id"])][-2:] == ["woke", "rerouted"]
+    assert len(wei.get("/api/v1/me/mentions")["items"]) == 1
+    desk.close()
+
+
+def test_a_mention_needs_access_and_goes_when_read_or_erased(new_desk):
+    desk = new_desk("Ana", "Wei")
+    feed = desk.open_console("Ana")
+    ana = desk.browser("Ana")
+    user, session = own_session(desk, "Ana")
+    remarks = f"/api/v1/sessions/{session['id']}/remarks"
+    viewers = {each["id"] for each in ana.get(f"/api/v1/sessions/{session['id']}/viewers")["items"]}
+    assert desk.ids["Ana"] in viewers and desk.ids["Wei"] not in viewers
+    refusal = ana.attempt("POST", remarks, {"text": "@Wei", "mentions": [desk.ids["Wei"]]}).json()
+    assert refusal["field"] == "mentions" and "Wei cannot see this session" in refusal["detail"]
+
+    first, second = (
+        desk.admin.post(remarks, {"text": text, "mentions": [desk.ids["Ana"]]})["index"]
+        for text in ("one", "two"))
+    feed.wait_for("both mentions", lambda event: event["type"] == "agent"
+                  and event["agent"].get("mentions") == [second, first])
+    assert outcome(ana, "DELETE", f"/me/mentions/{first}") == 204
+    [mention] = ana.get("/api/v1/me/mentions")["items"]
+    note = ana.history(session["id"])[int(mention["ordinal"])]
+    assert mention["text"] == note["text"] == "two"
+    assert note["mentions"] == [{"id": desk.ids["Ana"], "name": "Ana"}]
+
+    desk.admin.post(f"/api/v1/projects/{desk.id}/customers/{user}/erase", {"confirm": True})
+    assert ana.get("/api/v1/me/mentions")["items"] == []
+    assert "mentions" not in ana.get("/api/v1/me")["agent"]
+
+
+def test_snoozes_and_mentions_need_level_4(new_cluster):
+    cluster, _ = start_at(3, new_cluster)
+    desk = Desk(cluster, None, ["Ana"])
+    _, session = own_session(desk, "Ana")
+    ana, path = desk.browser("Ana"), f"/sessions/{session['id']}"
+    until = {"version": session["version"], "until": after(hours=1)}
+    assert outcome(ana, "POST", f"{path}/snooze", until) == "needs_level"
+    note = {"text": "@Ana", "mentions": [desk.ids["Ana"]]}
+    assert outcome(ana, "POST", f"{path}/remarks", note) == "needs_level"
+    assert outcome(ana, "POST", f"{path}/remarks", {**note, "mentions": []}) == 201
