@@ -85,7 +85,7 @@ export function openList({ onOpened }) {
     }
 
     async function withSelection(use) {
-        const loaded = await load(() => import('./bulk/selection.js'));
+        const loaded = await queued(() => import('./bulk/selection.js')).catch(notLoaded);
         if (!loaded) return;
         if (!selection) {
             selection = loaded.openSelection(rows.node, select);
@@ -172,8 +172,7 @@ export function longestWait(area, except) {
 /** With a reply target, the list of alerts has more than the missing first replies. */
 const textOf = (name) => (name === 'alerted' && hasTargets() ? 'overdue' : name);
 
-/** Imports a module on first use; returns nothing after a failure. */
-const load = (module) => queued(module).catch(() => alertOf(new Problem(0, { code: 'module' })));
+const notLoaded = () => alertOf(new Problem(0, { code: 'module' }));
 
 async function loadMore(area) {
     await loadList(area, { more: state.lists[area].isLoaded });
@@ -197,7 +196,8 @@ function mentionsModel() {
 function mentionsButton(count) {
     return h('button.wide', {
         type: 'button', 'aria-haspopup': 'dialog',
-        onclick: async () => (await load(() => import('./mentions.js')))?.showMentions(),
+        onclick: () => queued(() => import('./mentions.js'))
+            .then(({ showMentions }) => showMentions(), notLoaded),
     }, icon('at'), h('span', t('list.mentions')), h('span.count.calling', number(count)));
 }
 

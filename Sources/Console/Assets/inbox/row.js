@@ -39,7 +39,8 @@ export function fillRow(link, model) {
     const waitsSince = each.waitingSince ?? each.unansweredSince;
     link.className = isUnread ? 'session fresh' : 'session';
     link.setAttribute('href', `#/${area}/${each.id}`);
-    set(link, { role: state.selection && 'checkbox', 'aria-checked': model.isSelected?.toString() });
+    const checked = model.isSelected?.toString();
+    set(link, { role: checked && 'checkbox', 'aria-checked': checked });
     link.ariaCurrent = isOpen ? 'true' : null;
     link.replaceChildren(
         face(customer.name, customer.id),
