@@ -95,7 +95,7 @@ def test_a_mention_needs_access_and_goes_when_read_or_erased(new_desk):
     assert mention["text"] == note["text"] == "two"
     assert note["mentions"] == [{"id": desk.ids["Ana"], "name": "Ana"}]
 
-    desk.admin.post(f"/api/v1/projects/{desk.id}/customers/{user}/erase", {"confirm": True})
+    desk.admin.send("DELETE", f"/api/v1/projects/{desk.id}/customers/{user}")
     assert ana.get("/api/v1/me/mentions")["items"] == []
     assert "mentions" not in ana.get("/api/v1/me")["agent"]
 

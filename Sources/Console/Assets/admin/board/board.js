@@ -85,7 +85,7 @@ export function openBoard(page) {
 
 function keyFigures({ agents, waiting, waitingSince, unanswered, unansweredSince, at, rule }) {
     const online = agents.filter(({ agent }) => agent.presence === 'receiving').length;
-    const open = agents.reduce((sum, each) => sum + each.openSessions, 0);
+    const open = agents.reduce((sum, each) => sum + each.openSessions + each.snoozedSessions, 0);
     const next = agents.find((each) => each.place === 1)?.agent.name
         ?? t(rule === 'random' ? 'board.next.random' : 'board.next.nobody');
     const [oldest] = [waitingSince, unansweredSince].filter(Boolean).sort();

@@ -26,7 +26,7 @@ export function sessionPanel({ showQueue, showMore, reassign }) {
         const { agents, waiting, at } = board;
         const sessions = byWait(board).slice(0, limit);
         const focused = node.contains(document.activeElement) ? document.activeElement : null;
-        const total = member ? member.openSessions
+        const total = member ? member.openSessions + member.snoozedSessions
             : agents.reduce((sum, each) => sum + each.unanswered, waiting);
         setText(title, member ? t('board.sessionsOf', { name: member.agent.name })
             : t('board.waitingSessions'));
@@ -71,6 +71,7 @@ function sessionRow(reassign) {
             h('span.hint', since ? t('board.waitingFor', { time: age(since, at) })
                 : t('board.openFor', { time: age(session.openedAt, at) })),
             showsOwner && owner && pill(owner.name),
+            session.snoozedUntil && pill(t('list.tab.snoozed')),
             session.isOverdue && pill(t('target.overdue'), 'bad'),
             session.isAlerted && pill(t('board.noFirstReply'), 'bad'),
             session.pool && pill(session.pool.name));

@@ -38,11 +38,13 @@ function memberRow(choose) {
         place, button);
 
     function update(member) {
-        const { agent, reasons, openSessions, limit, unanswered, unansweredSince, at } = member;
+        const { agent, reasons, snoozedSessions, limit, unanswered, unansweredSince, at } = member;
+        const openSessions = member.openSessions + snoozedSessions;
         id = agent.id;
         updateChildren(who, face(agent.name, id), h('div', h('p.title', agent.name),
             unanswered > 0 && h('p.boardunanswered',
                 t('board.unansweredOf', { count: unanswered, time: age(unansweredSince, at) })),
+            snoozedSessions > 0 && h('p.hint', t('board.snoozedCount', { count: snoozedSessions })),
             reasonTexts(reasons).map((text) => h('p.hint', text))));
         updateChildren(status, statusPill(member));
         setText(load, loadText(member));
