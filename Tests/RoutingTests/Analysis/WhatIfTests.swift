@@ -124,6 +124,21 @@ import Wire
         #expect(report.changed == 1)
     }
 
+    @Test func `A snooze frees the capacity of whoever has the session in the replay`() throws {
+        var desk = try Story(agents: 2) { $0.openLimit = 1 }
+        desk.comes(1, at: 0)
+        desk.snoozes(0, at: 10)
+        desk.comes(2, at: 30)
+        let tape = try desk.tape()
+        let start = tape.entries[0].time
+        let members = desk.members
+        let report = tape.report(
+            desk.project, from: start, until: start.adding(milliseconds: 60_000)
+        ) { $0.members = [members[1]] }
+        #expect(report.asAsked.perAgent == [.init(agent: members[1].agent, assigned: 2)])
+        #expect(report.asAsked.waiting == 0 && report.notRepeated == 0)
+    }
+
     @Test func `Nobody in scope: everybody waits to the end`() throws {
         let (tape, project, sessions) = try threeAgents()
         let start = tape.entries[0].time
@@ -342,6 +357,15 @@ private struct Story {
         let session = sessions[place]
         let outcome = commit(
             .reply(session, by: world.owner(session)!, text: "yes"), at: seconds)
+        if !outcome.isDone { Issue.record("\(outcome)") }
+    }
+
+    mutating func snoozes(_ place: Int, at seconds: Int) {
+        let session = sessions[place]
+        let snooze = SnoozeCommand.snooze(
+            session, by: world.owner(session)!, version: world.version(session),
+            until: start.adding(milliseconds: 3_600_000))
+        let outcome = commit(.snoozing(snooze), at: seconds)
         if !outcome.isDone { Issue.record("\(outcome)") }
     }
 
