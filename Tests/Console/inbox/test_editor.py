@@ -100,30 +100,30 @@ def test_the_link_dialog_refuses_what_telegram_would_and_a_misleading_label(offi
 
 
 PAGES = [
-    (f'<h2>Refunds</h2>\n<p>Read  <a href="{NEW}"><b>the</b> rules</a>.<br>Then:</p>'
-     "<ol><li>ask<li><code>pay</code></ol>",
+    ((f'<h2>Refunds</h2>\n<p>Read  <a href="{NEW}"><b>the</b> rules</a>.<br>Then:</p>'
+     "<ol><li>ask<li><code>pay</code></ol>"),
      "Refunds\n\nRead the rules.\nThen:\n\n1. ask\n2. pay",
      [("bold", "Refunds"), ("bold", "the"), ("code", "pay"), (NEW, "the rules")]),
     # Google Docs
-    ('<meta charset="utf-8"><b style="font-weight:normal;" id="docs-internal-guid-1">'
+    (('<meta charset="utf-8"><b style="font-weight:normal;" id="docs-internal-guid-1">'
      '<p style="margin-bottom:0pt"><span style="font-weight:700;white-space:pre-wrap">a  😀</span>'
      f'</p><br><ul><li><p style="margin-bottom:0pt"><a href="{NEW}"><span style="font-weight:400;'
-     'font-style:italic;text-decoration:underline">b</span></a></p></li></ul></b>',
+     'font-style:italic;text-decoration:underline">b</span></a></p></li></ul></b>'),
      "a  😀\n\n• b", [("bold", "a  😀"), (NEW, "b"), ("italic", "b")]),
     # Word
-    ("<html><head><style><!-- p.MsoNormal {margin:0} --></style><link rel=File-List href=x></head>"
+    (("<html><head><style><!-- p.MsoNormal {margin:0} --></style><link rel=File-List href=x></head>"
      "<body><p class=MsoNormal><u>one\r\ntwo</u><o:p></o:p></p><p class=MsoListParagraph>"
      "<![if !supportLists]><span style='mso-list:Ignore'>·<span>&nbsp; </span></span><![endif]>"
-     "<s>three</s></p></body></html>",
+     "<s>three</s></p></body></html>"),
      "one two\n• three", [("strikethrough", "three"), ("underline", "one two")]),
     ("<table><tr><td><p><b>a</b></p><td><td>c<tr><td>d<td>e<td>f</table><pre>if a:\n  b</pre>",
      "a\t\tc\nd\te\tf\nif a:\n  b", [("bold", "a"), ("pre", "if a:\n  b")]),
-    ('<a href="http://wiki/refunds">wiki</a> <a href="mailto:a@b.example">mail</a> '
-     f'<a href="{OLD}">new.example</a> <a href="{NEW}">new.example</a>',
+    (('<a href="http://wiki/refunds">wiki</a> <a href="mailto:a@b.example">mail</a> '
+     f'<a href="{OLD}">new.example</a> <a href="{NEW}">new.example</a>'),
      "wiki (http://wiki/refunds) mail (a@b.example) new.example new.example",
      [(NEW, "new.example")]),
-    ('<script>window.ran = 1</script><img src="/pasted.png" onerror="window.ran = 1"><base href=/a>'
-     '<a href="javascript:window.ran=1"><i>&lt;b&gt;</i></a><p style="display: none">hidden</p>',
+    (('<script>window.ran = 1</script><img src="/pasted.png" onerror="window.ran = 1"><base href=/a>'
+     '<a href="javascript:window.ran=1"><i>&lt;b&gt;</i></a><p style="display: none">hidden</p>'),
      "<b>", [("italic", "<b>")]),
     ("<p>nothing but text</p>", "plain", []),
 ]

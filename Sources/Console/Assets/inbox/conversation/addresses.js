@@ -17,7 +17,7 @@ const FILE_NAME =
 
 // Telegram's rule for a link. It is stricter than `URL`, which also repairs what it parses.
 const NAME = String.raw`(?:[\w.!$,~*'();&+=-]|%[\da-f]{2}|\P{ASCII})`;
-const LINK = new RegExp(String.raw`^https?://(?<user>(?:${NAME}|:)*@)?`
+const LINK = new RegExp(`^https?://(?<user>(?:${NAME}|:)*@)?`
     + String.raw`(?<host>${NAME}+|\[[\da-f:.]+\])(?::0*[1-9]\d*)?(?:[/?#]|$)`, 'iu');
 
 /** The address as typed, with a scheme added if it has none; null if Telegram would refuse it. */
