@@ -636,8 +636,8 @@ paths:
       description: >-
         Returns a ticket that lets the console continue the current sign-in on another node. The ticket is valid for 15
         minutes, and only for the origin that requested it. The `Origin` header must be the public URL of a node. Not
-        available to API tokens. A page of that origin may also call the other nodes with `Authorization: Ticket <ticket>`,
-        and can renew the ticket that way while its own node is not ready.
+        available to API tokens. A page of that origin may also call the other nodes with
+        `Authorization: Ticket <ticket>`, and renew the ticket that way while its own node is not ready.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -4509,8 +4509,8 @@ components:
             - already_exists
             - archived
             - behind
-            - code_required
             - cancelled
+            - code_required
             - confirm_text
             - cross_site
             - current_password_required

@@ -9,15 +9,18 @@ import { t } from './lib/i18n.js';
 import { guardComposition } from './lib/ime.js';
 import { begin, end, whenArrived } from './state/load.js';
 import { dropLuggage, readLuggage } from './lib/luggage.js';
-import { arrive, isOwn, standBy } from './state/move.js';
+import { arrive, isOwn, leaveFor, returnToOwnNode, standBy } from './state/move.js';
 import { queued } from './lib/modules.js';
-import { alertOf, clearNotices, tell, trouble } from './lib/notice.js';
+import { guestAt, useNode } from './lib/node.js';
+import { alertOf, clearNotices, tell, trouble, warn } from './lib/notice.js';
+import { resumeUnsettled } from './state/outcome.js';
 import { adoptPreferences, isLanguageStale } from './state/preferences.js';
 import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
 import { LISTS, changed, reset, state, watch } from './state/store.js';
 import { settleCarried } from './lib/theme.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
+import { describeLosses } from './state/unsent.js';
 
 const PASSWORD_LINK = /^#\/(welcome|invite)\//;
 const page = document.getElementById('page');
@@ -28,7 +31,10 @@ let isSigningOut = false;
 let notifications = null;
 
 guardComposition();
-whenSignedOut((mustEnrol) => leave(t('signin.expired'), mustEnrol));
+whenSignedOut(async (mustEnrol) => {
+    // A guest's ticket expires while its computer sleeps, but its cookie does not.
+    if (!guestAt() || !await returnToOwnNode()) leave(t('signin.expired'), mustEnrol);
+});
 addEventListener('signedout', () => leave(t('signin.ended')));
 addEventListener('hashchange', route);
 const stopAwaitingMentions = watch(() => {
@@ -72,6 +78,7 @@ async function enter(luggage) {
     adoptPreferences(isMoved ? luggage.unsaved : null);
     openDrafts();
     if (isMoved) unpack(luggage);
+    resumeUnsettled(isMoved ? luggage.unsettled : []);
     if (isLanguageStale()) return location.reload();
     if (!location.hash && state.me.agent.isAdmin && !state.me.projects.length) {
         history.replaceState(null, '', '#/admin/setup');
@@ -90,17 +97,23 @@ async function enter(luggage) {
     changed();
 }
 
-function unpack({ talks, project = state.project, actions = [], lastMiss }) {
+function unpack({ talks, project = state.project, actions = [], losses = [], lastMiss }) {
     // A reply target may have run out between the two nodes.
     if (lastMiss < state.missesAfter) state.missesAfter = lastMiss;
     resumeActions(actions);
     for (const [id, draft] of Object.entries(talks ?? {})) restoreDraft(id, draft);
     if (project !== state.project) chooseProject(project);
-    tell(t('outage.reconnected', { host: location.host }));
+    const title = t('outage.reconnected', { host: location.host });
+    if (losses.length) warn(title, describeLosses(losses));
+    else tell(title);
 }
 
 function leave(message, mustEnrol = false) {
     if (!state.me) return;
+    // Signing in needs a cookie, which only a node's own page can get.
+    if (guestAt() && isSigningOut) location.assign(guestAt());
+    else if (guestAt()) leaveFor(guestAt());
+    useNode(null);
     end();
     if (isSigningOut) deleteDrafts();
     else closeDrafts();

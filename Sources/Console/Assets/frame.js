@@ -6,6 +6,8 @@ import { face, h, icon, set, setText } from './lib/dom.js';
 import { number } from './lib/format.js';
 import { t } from './lib/i18n.js';
 import { inform } from './lib/notice.js';
+import { hasRelay } from './state/guest.js';
+import { guestAt } from './lib/node.js';
 import { leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
 import { isInUse, state, unansweredCount, watch } from './state/store.js';
@@ -159,11 +161,15 @@ function menu(signOut) {
     return { node: [who, list], draw };
 }
 
+function outage() {
+    if (state.link === 'lost') return 'lost';
+    if (state.isReadOnly) return 'readOnly';
+    return guestAt() && (hasRelay() ? 'guest' : 'limitedGuest');
+}
+
 function banner() {
     const node = h('div.banner', { role: 'status' });
-    const draw = whenDifferent(() => [
-        state.link === 'lost' ? 'lost' : state.isReadOnly && 'readOnly', state.me.nodes,
-    ], (kind, nodes) => {
+    const draw = whenDifferent(() => [outage(), state.me.nodes], (kind, nodes) => {
         node.hidden = !kind;
         if (!kind) return;
         const links = otherNodes(nodes).map(nodeLink);

@@ -9,6 +9,7 @@ import { CHANNELS, choice, choose } from '../lib/theme.js';
 import {
     askPermission, blockedChannels, ownEvents, permission, testNotifications,
 } from '../state/notifications.js';
+import { reloadPage } from '../state/move.js';
 import { isLanguageStale } from '../state/preferences.js';
 import { hasTargets, state, watch } from '../state/store.js';
 import { card, pageHead } from './page.js';
@@ -53,7 +54,7 @@ function menuOf(name, options) {
         'data-choice': name,
         onchange: (event) => {
             choose(name, event.target.value);
-            if (name === 'language' && isLanguageStale()) location.reload();
+            if (name === 'language' && isLanguageStale()) reloadPage();
         },
     });
 }

@@ -1,7 +1,7 @@
-// Calls to the node that served the page. Every failure becomes a Problem that says what happened
-// and what to do.
+// Calls to the node in use. Every failure becomes a Problem that says what happened and what to do.
 
 import { has, language, t } from './i18n.js';
+import { credentials, guestAt, nodeURL, whenNodeLeft } from './node.js';
 import { shortened } from './text.js';
 
 /** The codes whose English `detail` has specifics that the catalogue cannot give. */
@@ -40,7 +40,9 @@ export class Problem extends Error {
     }
     /** Whether the node may have done it all the same: nobody can tell from here. */
     get isUncertain() {
-        return this.status === 504 || (this.status === 0 && this.code === 'unreachable');
+        if (this.status === 0) return ['unreachable', 'mayArrive'].includes(this.code);
+        // An error without a code comes from a proxy, which may have passed the request on.
+        return this.status === 504 || (this.status >= 500 && !this.code);
     }
 }
 
@@ -67,12 +69,13 @@ export function whenSignedOut(callback) {
  * once, however often it is asked for.
  */
 export async function call(method, path, body, { timeout = 20_000, etag, key } = {}) {
+    const [host, control] = [guestAt(), new AbortController()];
     const options = {
         method,
         credentials: 'same-origin',
         cache: 'no-store',
-        headers: { Accept: 'application/json' },
-        signal: AbortSignal.timeout(timeout),
+        headers: { Accept: 'application/json', ...credentials() },
+        signal: control.signal,
     };
     // A sign-in waits for nothing.
     if (seen > 0 && path !== '/sign-in') options.headers['Roundhouse-At-Least'] = String(seen);
@@ -84,18 +87,25 @@ export async function call(method, path, body, { timeout = 20_000, etag, key } =
     }
     let response;
     let text;
+    const timer = setTimeout(() => control.abort(), timeout);
+    const forget = whenNodeLeft(() => control.abort());
     try {
-        response = await fetch(`/api/v1${path}`, options);
+        response = await fetch(nodeURL(`/api/v1${path}`), options);
         text = await response.text();
     } catch {
         throw new Problem(0, { code: 'unreachable' });
+    } finally {
+        clearTimeout(timer);
+        forget();
     }
     const data = parse(text);
     seen = Math.max(seen, Number(response.headers.get('Roundhouse-Index') ?? 0));
     if (!response.ok) {
         // A node that can't get there in time may still be read, and the next call has no demand.
         if (data?.code === 'behind') seen = 0;
-        if (response.status === 401 && !path.startsWith('/sign-in')) onSignedOut();
+        // An expired ticket says nothing about the cookie of a page that has returned since.
+        const isCurrent = host === guestAt() && !path.startsWith('/sign-in');
+        if (response.status === 401 && isCurrent) onSignedOut();
         if (data?.code === 'enrolment_required') onSignedOut(true);
         throw new Problem(response.status, data ?? {});
     }
@@ -131,9 +141,15 @@ export const itemsIn = (data) => (Array.isArray(data) ? data : data?.items ?? []
 
 /** Whether the node has a leader and is caught up: 'ready', 'readOnly' or 'unreachable'. */
 export async function probe() {
+    const url = nodeURL('/readyz');
+    const answer = await probeAt(url);
+    return url === nodeURL('/readyz') ? answer : probe();
+}
+
+async function probeAt(url) {
     try {
         const options = { cache: 'no-store', signal: AbortSignal.timeout(6_000) };
-        const response = await fetch('/readyz', options);
+        const response = await fetch(url, options);
         // A draining node is not ready for load balancers, but still accepts changes.
         const isReadOnly = response.status === 503 && await response.text() !== 'draining\n';
         return isReadOnly ? 'readOnly' : 'ready';

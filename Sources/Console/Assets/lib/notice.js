@@ -5,10 +5,10 @@ import { t } from './i18n.js';
 
 const STAYS = 6_000;
 const MOST = 4;
-const ICONS = { good: 'check', info: 'info', bad: 'warn', toast: 'bell' };
+const ICONS = { good: 'check', info: 'info', bad: 'warn', lasting: 'warn', toast: 'bell' };
 
 function show(kind, title, detail, action) {
-    const host = document.getElementById(kind === 'bad' ? 'alerts' : 'notices');
+    const host = document.getElementById(ICONS[kind] === 'warn' ? 'alerts' : 'notices');
     const close = () => node.remove();
     const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
         h('div.words', h('p.title', title), detail && h('p', detail)),
@@ -18,12 +18,14 @@ function show(kind, title, detail, action) {
         h('button.bare', { type: 'button', 'aria-label': t('common.dismiss'), onclick: close },
             icon('close')));
     host.append(node);
-    while (host.children.length > MOST) host.firstChild.remove();
+    while (host.children.length > MOST) {
+        (host.querySelector(':scope > :not(.lasting, :last-child)') ?? host.firstChild).remove();
+    }
     const leave = () => setTimeout(() => {
         if (node.matches(':hover, :focus-within')) leave();
         else close();
     }, kind === 'bad' ? STAYS * 2 : STAYS);
-    leave();
+    if (kind !== 'lasting') leave();
     return close;
 }
 
@@ -43,6 +45,11 @@ export function tell(title, { detail, action } = {}) {
 /** Something to know. */
 export function inform(title, { detail, action } = {}) {
     show('info', title, detail, action);
+}
+
+/** Something that the agent must not miss. It stays until it is dismissed. */
+export function warn(title, detail) {
+    show('lasting', title, detail);
 }
 
 /** Something failed: `what` was wanted, the problem says why and what to do. */

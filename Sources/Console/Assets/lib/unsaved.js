@@ -9,6 +9,9 @@ let isAsking = false;
 
 const edited = () => [...forms].filter(([node, isEdited]) => node.isConnected && isEdited());
 
+/** Whether a form has edits that leaving would lose. */
+export const hasUnsavedEdits = () => edited().length > 0;
+
 addEventListener('beforeunload', (event) => {
     if (edited().length) event.preventDefault();
 });

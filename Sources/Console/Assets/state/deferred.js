@@ -1,6 +1,7 @@
 // Session actions that the API cannot reverse. They are sent after a delay, so that Undo works.
 
 import { post } from '../lib/api.js';
+import { credentials, nodeURL } from '../lib/node.js';
 import { alertOf } from '../lib/notice.js';
 import { changed, isWritable, state, watch } from './store.js';
 
@@ -70,8 +71,9 @@ function flushOnExit() {
         const action = cancel(id);
         if (!action || action.isObsolete()) continue;
         // After a failure the session stays as it is, and no page is left to report that.
-        fetch(`/api/v1/sessions/${id}/${action.verb}`, {
-            method: 'POST', keepalive: true, headers: { 'Content-Type': 'application/json' },
+        fetch(nodeURL(`/api/v1/sessions/${id}/${action.verb}`), {
+            method: 'POST', keepalive: true,
+            headers: { 'Content-Type': 'application/json', ...credentials() },
             body: JSON.stringify({ version: action.version }),
         }).catch(() => {});
     }

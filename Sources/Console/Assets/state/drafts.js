@@ -25,7 +25,7 @@ function draftOf(one) {
     const pending = one.pending.filter((each) => each.state !== 'accepted').map((each) => {
         const { text, entities, confirm, at, after } = each;
         // The cluster remembers a refusal under its key, so a retry needs another.
-        if (each.state === 'refused') each.retryKey ??= newKey();
+        if (each.state === 'refused' && !each.isInDoubt) each.retryKey ??= newKey();
         const key = each.retryKey ?? each.key;
         return { key, text, entities, replyTo: each.replyTo, confirm, at, after };
     });
@@ -47,7 +47,7 @@ export function restoreDraft(id, { draft, draftEntities, about, replyTo, pending
         replyTo: replyTo ?? null,
     });
     if (!pending?.length) return;
-    one.pending = pending.map((each) => ({ ...each, state: 'unknown' }));
+    one.pending = pending.map((each) => ({ ...each, state: 'unknown', isInDoubt: true }));
     settle(one);
 }
 

@@ -1,6 +1,7 @@
 // The WebSocket: what happens in the cluster, from the log index last seen. It reconnects with
 // growing, random pauses and asks for what it missed.
 
+import { currentTicket, guestAt, nodeURL } from '../lib/node.js';
 import { state } from './store.js';
 
 const FIRST_PAUSE = 400;
@@ -38,7 +39,7 @@ export function wasHidden(seconds) {
 
 let leavesNode = async () => false;
 
-/** Names who is asked when the node drains; it resolves to true if the page leaves this origin. */
+/** Names who is asked when the node drains; it resolves to true if it finds another node. */
 export function whenDraining(callback) {
     leavesNode = callback;
 }
@@ -146,10 +147,10 @@ export class Live {
         this.timer = null;
         // The newest batch may have been cut short, so the replay must not confirm it.
         this.newest = this.after;
-        const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
         const hidden = hiddenSeconds() === null ? '' : `&hidden=${hiddenSeconds()}`;
-        const socket = new WebSocket(
-            `${scheme}://${location.host}/api/v1/live?after=${this.after}${hidden}`);
+        const url = nodeURL(`/api/v1/live?after=${this.after}${hidden}`).replace('http', 'ws');
+        // A WebSocket takes no Authorization header, and a URL would put the ticket into logs.
+        const socket = new WebSocket(url, guestAt() ? ['roundhouse-ticket', currentTicket()] : []);
         this.socket = socket;
         this.deadline = setTimeout(() => this.fail(), 10_000);
         socket.addEventListener('message', (event) => {
@@ -184,10 +185,14 @@ export class Live {
         const { socket } = this;
         if (await leavesNode()) return;
         setTimeout(() => {
-            if (this.socket !== socket) return;
-            this.drop();
-            this.open();
+            if (this.socket === socket) this.reopen();
         }, RECONNECT_WITHIN * Math.random());
+    }
+
+    /** Replaces the connection without showing an outage. */
+    reopen() {
+        this.drop();
+        this.open();
     }
 
     retry() {

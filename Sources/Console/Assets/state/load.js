@@ -1,10 +1,11 @@
 // Brings what the page shows: lists, conversations, and the live events that keep them current.
 
-import { call, get, newKey, post, probe } from '../lib/api.js';
+import { call, get, newKey, probe } from '../lib/api.js';
 import { loadCounts } from './counts.js';
 import { t } from '../lib/i18n.js';
 import { Live } from './live.js';
 import { alertOf } from '../lib/notice.js';
+import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
@@ -55,6 +56,12 @@ export function end() {
     live = null;
     clearTimeout(detailTimer);
     detailTimer = null;
+}
+
+/** Follows the log at the node that the page has switched to. */
+export function reconnect() {
+    wasLost = true;
+    live?.reopen();
 }
 
 /** Reads anew who we are and what we may do; gives the log index of it, NaN where it failed. */
@@ -308,11 +315,12 @@ async function check() {
  * Sends an answer, which shows at once; `more`: { entities, replyTo, confirm: although a rule
  * speaks }. One that may have arrived is sent again under its old `key`, so that it comes once.
  */
-export async function reply(id, text, { key = newKey(), ...more } = {}) {
+export async function reply(id, text, { key: oldKey, ...more } = {}) {
+    const key = oldKey ?? newKey();
     const one = talk(id);
     const newest = itemsOf(one).at(-1);
     const pending = {
-        key, text, state: 'posting', ...more,
+        key, text, state: 'posting', isInDoubt: Boolean(oldKey), ...more,
         at: new Date().toISOString(), after: Number(newest?.ordinal ?? -1),
     };
     one.pending.push(pending);
@@ -329,6 +337,7 @@ export async function reply(id, text, { key = newKey(), ...more } = {}) {
     } catch (problem) {
         pending.state = problem.isUncertain ? 'unknown' : 'refused';
         pending.problem = problem;
+        pending.isInDoubt ||= problem.isUncertain;
         if (problem.isUncertain && state.link === 'live') settle(one);
     }
     changed();
@@ -336,4 +345,5 @@ export async function reply(id, text, { key = newKey(), ...more } = {}) {
 }
 
 /** Asks for a message to be sent again; its new state comes with the events. */
-export const resend = (item) => post(`/outbox/${item.outbox}/resend`);
+export const resend = ({ outbox, text }) => conclusively({ kind: 'resend', text },
+    (key) => call('POST', `/outbox/${outbox}/resend`, {}, { key }));

@@ -1,15 +1,21 @@
-// Failover to another node. Another address shares no cookie or storage with this one, so the page
-// keeps a sign-in ticket and takes its drafts and preferences along.
+// Failover to another node. If the node drains, or the agent is busy, the page stays loaded and
+// becomes another node's guest. Otherwise it opens that node's console. Another address shares no
+// cookie or storage with this one, so the page takes a sign-in ticket and its drafts along.
 
 import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
 import { withLuggage } from '../lib/luggage.js';
+import { abortRequests, currentTicket, guestAt, setTicket, useNode } from '../lib/node.js';
 import { choices } from '../lib/theme.js';
 import { unsentActions } from './deferred.js';
-import { drafts, releaseDrafts } from './drafts.js';
+import { releaseDrafts } from './drafts.js';
+import { acceptsGuest, startRelay } from './guest.js';
 import { hiddenSeconds, isSilent, wasHidden, whenDraining } from './live.js';
+import { reconnect } from './load.js';
+import { takeUnsettled } from './outcome.js';
 import { unsaved } from './preferences.js';
-import { isWritable, state, watch } from './store.js';
+import { changed, isWritable, state, watch } from './store.js';
+import { draftsToTake, isBusy, losses } from './unsent.js';
 
 // Times are in milliseconds.
 const CHECK_EVERY = 200;
@@ -26,34 +32,47 @@ const PROBE_PAUSE = 400;
 /** A ticket is valid for 15 minutes. */
 const TICKET_EVERY = 240_000;
 const TICKET_RETRY = 5_000;
+/** A guest renews its ticket this often, and so notices a node that no longer accepts it. */
+const GUEST_TICKET_EVERY = 10_000;
+const GUEST_RENEWAL_ATTEMPTS = 6;
+/** How often a guest asks whether its own node is back. */
+const RETURN_EVERY = 1_000;
 const ARRIVAL_ATTEMPTS = 4;
 const ARRIVAL_PAUSE = 300;
-/** The most characters of drafts in a URL. Further drafts stay in this node's storage. */
-const MAX_DRAFTS_LENGTH = 60_000;
 
-let ticket = null;
 let ticketDueAt = 0;
 /** The nodes that accept the ticket. There are none behind a load balancer. */
 let nodes = [];
 let lostAt = null;
 let isChecking = false;
 let timer = null;
+/** Whether the page's own node announced its stop. The page then never leaves by itself. */
+let isPlanned = false;
+let failedRenewals = 0;
+let returnDueAt = 0;
 
 const pause = (time) => new Promise((done) => { setTimeout(done, time); });
 const isTroubled = () => Boolean(state.me) && (!isWritable() || isSilent());
+const nodeInUse = () => guestAt() ?? location.origin;
 
 /** From now on the page moves to another node if this one fails. */
 export function standBy() {
-    [ticket, ticketDueAt, nodes, lostAt] = [null, 0, [], null];
+    [ticketDueAt, nodes, lostAt, isPlanned] = [0, [], null, false];
+    setTicket(null);
     timer ??= setInterval(check, CHECK_EVERY);
 }
 
 async function renewTicket() {
     if (!timer || !state.me || !isWritable() || performance.now() < ticketDueAt) return;
-    ticketDueAt = performance.now() + TICKET_EVERY;
+    const isGuest = Boolean(guestAt());
+    ticketDueAt = performance.now() + (isGuest ? GUEST_TICKET_EVERY : TICKET_EVERY);
     try {
-        ({ ticket, nodes } = (await post('/me/move')).data);
+        const { data } = await post('/me/move');
+        setTicket(data.ticket);
+        if (!isGuest) nodes = data.nodes;
+        failedRenewals = 0;
     } catch (problem) {
+        if (isGuest) failedRenewals += 1;
         if (isTemporary(problem)) ticketDueAt = performance.now() + TICKET_RETRY;
     }
 }
@@ -65,37 +84,85 @@ async function check() {
     renewTicket();
     if (!isTroubled()) {
         lostAt = null;
+        if (guestAt() && performance.now() >= returnDueAt) endVisit();
         return;
     }
     lostAt ??= performance.now();
     if (isChecking || (!isSilent() && performance.now() - lostAt < DEAD_AFTER)) return;
     isChecking = true;
-    const url = await destination();
-    if (url) leaveFor(url);
-    await pause(url ? UNUSABLE_AFTER : PROBE_PAUSE);
+    const isLeaving = await failOver();
+    await pause(isLeaving ? UNUSABLE_AFTER : PROBE_PAUSE);
     isChecking = false;
 }
 
-/** Whether a reply or a file is on its way. Leaving the page would abort it. */
-const isSending = () => [...state.talks.values()].some(({ files, pending }) => (
-    files.some((file) => file.isSending) || pending.some((each) => each.state === 'posting')));
+/** Gives up a failed node if another is ready. True if the page is being replaced. */
+async function failOver() {
+    const from = nodeInUse();
+    const url = await destination();
+    if (!url) return false;
+    const mayStay = (isPlanned || isBusy() || url === location.origin) && await serves(url);
+    if (!state.me || nodeInUse() !== from) return false;
+    if (mayStay) {
+        abortRequests();
+        switchTo(url);
+    } else leaveFor(url);
+    return !mayStay;
+}
 
-/** Moves to another node before this one stops. False behind a load balancer. */
+/** Switches to another node before this one stops. False behind a load balancer. */
 async function leaveDrainingNode() {
+    const from = nodeInUse();
     ticketDueAt = 0;
     await renewTicket();
-    if (!otherNodes(nodes).length) return false;
-    while (state.me && state.link === 'live') {
-        const url = isSending() ? null : await firstReady();
-        if (url && state.me && !isSending()) {
-            leaveFor(url);
-            break;
-        }
-        await pause(PROBE_PAUSE);
+    if (!alternatives().length) return false;
+    if (from === location.origin) {
+        isPlanned = true;
+        await startRelay();
+    }
+    const isStillThere = () => state.me && nodeInUse() === from;
+    while (isStillThere() && state.link === 'live') {
+        const url = await firstReady();
+        // The draining node finishes the requests and uploads that it has begun.
+        if (url && await serves(url) && isStillThere()) switchTo(url);
+        else await pause(PROBE_PAUSE);
     }
     return true;
 }
 whenDraining(leaveDrainingNode);
+
+const serves = (url) => url === location.origin || acceptsGuest(url);
+
+/** Uses another node from now on, without replacing the page. */
+function switchTo(url) {
+    const isOwnNode = url === location.origin;
+    useNode(isOwnNode ? null : url);
+    if (isOwnNode) isPlanned = false;
+    [lostAt, failedRenewals, ticketDueAt] = [null, 0, performance.now() + TICKET_RETRY];
+    reconnect();
+    changed();
+}
+
+/** Returns a guest to its own node if that is ready. True if it is no guest afterwards. */
+export async function returnToOwnNode() {
+    const isReady = await readiness(location.origin, RETURN_EVERY) === 200;
+    if (isReady && guestAt()) switchTo(location.origin);
+    return !guestAt();
+}
+
+/** A guest returns when it can. After a failure it opens its host's console at the first pause. */
+async function endVisit() {
+    returnDueAt = Infinity;
+    const isLeaving = !await returnToOwnNode() && Boolean(state.me)
+        && (failedRenewals >= GUEST_RENEWAL_ATTEMPTS || (!isPlanned && !isBusy()));
+    if (isLeaving) leaveFor(guestAt());
+    returnDueAt = performance.now() + (isLeaving ? UNUSABLE_AFTER : RETURN_EVERY);
+}
+
+/** Loads the page again, from the node in use. */
+export function reloadPage() {
+    if (guestAt()) leaveFor(guestAt());
+    else location.reload();
+}
 
 /** The node to move to now, or null to stay. */
 async function destination() {
@@ -104,7 +171,7 @@ async function destination() {
     if (!url) return null;
     // This node is asked last: after a gap in the agent's own network it responds, too.
     const timeout = Math.max(LAST_CHANCE, Math.round(2 * (performance.now() - began)));
-    const status = await readiness(location.origin, timeout);
+    const status = await readiness(nodeInUse(), timeout);
     if (!isTroubled() || lostAt === null) return null;
     if (!status || status === 502 || status === 504) return url;
     const hasRecovered = status === 200 && state.link === 'live';
@@ -115,10 +182,14 @@ async function destination() {
 export const otherNodes = (urls) => urls.map((url) => url.replace(/\/$/, ''))
     .filter((url) => /^https?:/.test(url) && new URL(url).origin !== location.origin);
 
+/** The nodes that the page could use instead of the present one. */
+const alternatives = () => [location.origin, ...otherNodes(nodes)]
+    .filter((url) => url !== nodeInUse());
+
 /** Each agent starts at a different node, to spread the load. */
 function firstReady() {
-    const list = otherNodes(nodes);
-    const first = Number(state.me.agent.id) % (list.length || 1);
+    const list = alternatives();
+    const first = Number(state.me?.agent.id ?? 0) % (list.length || 1);
     return Promise.any([...list.slice(first), ...list.slice(0, first)].map(async (url, place) => {
         await pause(place * PROBE_STAGGER);
         if (await readiness(url) !== 200) throw new Error('not ready');
@@ -137,8 +208,9 @@ export function readiness(url, timeout = PROBE_TIMEOUT) {
 export function leaveFor(url) {
     const talks = draftsToTake();
     const hash = withLuggage(location.hash || '#/mine', {
-        ticket, agent: state.me.agent.id, index: seenIndex(), talks, hidden: hiddenSeconds(),
-        choices: choices(), unsaved: unsaved(), project: state.project, actions: unsentActions(),
+        ticket: currentTicket(), agent: state.me.agent.id, index: seenIndex(), talks,
+        hidden: hiddenSeconds(), choices: choices(), unsaved: unsaved(), project: state.project,
+        actions: unsentActions(), unsettled: takeUnsettled(), losses: losses(),
         lastMiss: Math.max(state.missesAfter, state.lastMiss),
     });
     // The agent may cancel the navigation, and a later reload must then keep the drafts.
@@ -146,18 +218,6 @@ export function leaveFor(url) {
         { once: true, signal: AbortSignal.timeout(UNUSABLE_AFTER) });
     // The referrer proves to the next node that the luggage comes from a console.
     h('a', { href: `${url}/${hash}`, referrerpolicy: 'origin' }).click();
-}
-
-/** The drafts that fit into a URL, the open conversation's first. */
-function draftsToTake() {
-    const isOpen = ([id]) => id === state.route.id;
-    let left = MAX_DRAFTS_LENGTH;
-    return Object.fromEntries(drafts().sort((a, b) => isOpen(b) - isOpen(a)).filter(([, draft]) => {
-        const { length } = JSON.stringify(draft);
-        if (length > left) return false;
-        left -= length;
-        return true;
-    }));
 }
 
 const referrer = () => document.referrer && new URL(document.referrer).origin;

@@ -356,10 +356,15 @@ export function absorbItem(id, item, index) {
     changed();
 }
 
+/** A longer reply may arrive as several messages. */
+const UNSPLIT_LENGTH = 4_096;
+
 /** Our message reached the log, perhaps before the answer to the call that brought it there. */
 function settlePending(one, item) {
+    const isItsText = ({ text }) => text === item.text
+        || (text.length > UNSPLIT_LENGTH && text.startsWith(item.text));
     const says = (each) => item.text && item.agent?.id === state.me.agent.id
-        && each.text.startsWith(item.text) && Number(item.ordinal) > each.after;
+        && isItsText(each) && Number(item.ordinal) > each.after;
     const isSame = [
         (each) => each.outbox === item.outbox,
         (each) => each.state === 'posting' && says(each),

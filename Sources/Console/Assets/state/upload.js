@@ -2,21 +2,28 @@
 
 import { shortenedFileName } from '../lib/text.js';
 import { hasSeen, Problem, seenIndex, signedOut } from '../lib/api.js';
+import { credentials, nodeURL, whenNodeLeft } from '../lib/node.js';
+import { conclusively } from './outcome.js';
 
 /** An upload fails after this many milliseconds without progress or a response. */
 const STALL_TIMEOUT = 120_000;
 
 /**
  * Sends a file for a session's customer: { kind, caption, entities, confirm, key, etag }.
- * `onProgress` gets the part that has left, from 0 to 1. Gives the outbox id, or throws a Problem.
+ * `onProgress` gets the part that has left, from 0 to 1. Throws a Problem if the file is not sent.
  */
-export function sendFile(session, file, wanted, onProgress) {
+export const sendFile = (session, file, wanted, onProgress) => conclusively(
+    { key: wanted.key, session, kind: 'file', text: wanted.caption },
+    (key) => upload(session, file, { ...wanted, key }, onProgress));
+
+function upload(session, file, wanted, onProgress) {
     const query = new URLSearchParams({ kind: wanted.kind, name: plainName(file.name) });
     if (wanted.caption) query.set('caption', wanted.caption);
     if (wanted.entities?.length) query.set('entities', JSON.stringify(wanted.entities));
     if (wanted.confirm) query.set('confirm', 'true');
     const request = new XMLHttpRequest();
-    request.open('POST', `/api/v1/sessions/${session}/files?${query}`);
+    request.open('POST', nodeURL(`/api/v1/sessions/${session}/files?${query}`));
+    for (const header of Object.entries(credentials())) request.setRequestHeader(...header);
     request.setRequestHeader('Accept', 'application/json');
     request.setRequestHeader('Content-Type', file.type || 'application/octet-stream');
     request.setRequestHeader('Idempotency-Key', wanted.key);
@@ -31,7 +38,11 @@ export function sendFile(session, file, wanted, onProgress) {
         restartTimer();
         onProgress(total ? loaded / total : 0);
     };
-    request.onloadend = () => clearTimeout(stallTimer);
+    const forget = whenNodeLeft(() => request.abort());
+    request.onloadend = () => {
+        clearTimeout(stallTimer);
+        forget();
+    };
     return new Promise((resolve, reject) => {
         const broken = () => reject(new Problem(0, { code: 'unreachable' }));
         request.onerror = broken;

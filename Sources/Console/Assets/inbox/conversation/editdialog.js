@@ -1,13 +1,12 @@
 // The dialog that edits one of the agent's messages.
 
-import { put } from '../../lib/api.js';
 import { field, formDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { openEditor } from './editor.js';
 import { trimmed } from './entities.js';
 import { linkError } from './formatdialogs.js';
 import { t } from '../../lib/i18n.js';
-import { ruleWarning } from './sending.js';
+import { revise, ruleWarning } from './sending.js';
 import { isSendKey } from './sendkey.js';
 
 /** Edits the message at an API path, starting from its current { text, entities }. */
@@ -29,7 +28,7 @@ export function editMessage(path, current) {
             said.textContent = linkError({ text, entities }) ?? '';
             if (said.textContent) return false;
             try {
-                await put(path, {
+                await revise(path, {
                     text, entities: entities.length ? entities : undefined,
                     confirm: isConfirmed || undefined,
                 });

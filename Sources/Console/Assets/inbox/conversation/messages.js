@@ -1,12 +1,12 @@
 // What an agent does with a message of theirs: changes it, deletes it, takes it back. The way to
 // Telegram is that of every message; the old words stay in the conversation for the desk.
 
-import { remove } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { paragraph } from './format.js';
 import { alertOf } from '../../lib/notice.js';
+import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state } from '../../state/store.js';
 
@@ -87,7 +87,7 @@ async function deleteMessage(album, session, isSent) {
         : ask(t('message.withdraw.title'), t('message.withdraw.text'), t('message.withdraw')));
     if (!isSure) return;
     try {
-        for (const item of album) await remove(address(item, session));
+        for (const item of album) await revise(address(item, session));
     } catch (problem) {
         alertOf(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
     }

@@ -1,8 +1,12 @@
-// Sends a reply, with the confirmation that a moderation rule may require.
+// Sends a reply, with the confirmation that a moderation rule may require, and sends again or
+// discards one that failed.
 
+import { call } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
-import { reply } from '../../state/load.js';
+import { loadTalk, reply } from '../../state/load.js';
+import { alertOf, warn } from '../../lib/notice.js';
+import { cancelRequest, conclusively } from '../../state/outcome.js';
 import { changed, talk } from '../../state/store.js';
 
 /** Describes a `confirm_text` problem. */
@@ -27,4 +31,59 @@ export function takeOff(id, problem) {
     const one = talk(id);
     one.pending = one.pending.filter((each) => each.problem !== problem);
     changed();
+}
+
+/** Edits the message at an API path, or without a body deletes it. */
+export const revise = (path, body) => conclusively(
+    { kind: body ? 'edit' : 'deletion', text: body?.text },
+    (key) => call(body ? 'PUT' : 'DELETE', path, body, { key }));
+
+function drop(id, pending) {
+    const one = talk(id);
+    one.pending = one.pending.filter((each) => each !== pending);
+    changed();
+}
+
+/** Removes a failed reply. True if it was not sent, and the agent may write it anew. */
+export async function discard(id, pending) {
+    const outcome = pending.isInDoubt ? await cancel(id, pending) : 'cancelled';
+    const isGivenUp = outcome === 'cancelled' || (outcome === 'unsupported' && await ask(
+        t('delivery.mayArrive.title'), t('delivery.mayArrive.text'), t('delivery.mayArrive.verb')));
+    if (isGivenUp) drop(id, pending);
+    return isGivenUp;
+}
+
+/** Sends a failed reply again, under a new key only if the old one can no longer take effect. */
+export async function sendAgain(id, pending) {
+    const { text, entities, replyTo, confirm, problem } = pending;
+    let key = pending.isInDoubt ? pending.key : undefined;
+    // The cluster may remember a rejection under the old key.
+    if (key && pending.state === 'refused' && problem.status < 500) {
+        const outcome = await cancel(id, pending);
+        if (outcome === 'sent' || outcome === 'failed') return;
+        if (outcome === 'cancelled' || problem.status !== 429) key = undefined;
+    }
+    drop(id, pending);
+    await answer(id, text, { entities, replyTo, confirm, key });
+}
+
+/** Cancels a reply that a node may still hold: 'cancelled', 'sent', 'unsupported' or 'failed'. */
+async function cancel(id, pending) {
+    pending.isCancelling = true;
+    changed();
+    try {
+        const outcome = await cancelRequest(pending.key);
+        if (!outcome) return 'unsupported';
+        if (outcome.isCancelled) return 'cancelled';
+        drop(id, pending);
+        loadTalk(id);
+        warn(t('delivery.alreadySent.title'), t('delivery.alreadySent.text'));
+        return 'sent';
+    } catch (problem) {
+        alertOf(problem, t('delivery.notCancelled'));
+        return 'failed';
+    } finally {
+        pending.isCancelling = false;
+        changed();
+    }
 }

@@ -9,7 +9,7 @@ import { renderItem } from './kinds.js';
 import { revisionsOf } from './messages.js';
 import { explain } from '../../lib/notice.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
-import { answer } from './sending.js';
+import { discard, sendAgain } from './sending.js';
 import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
 
 /** Messages of one side within this time are drawn as one group. */
@@ -82,7 +82,8 @@ export function timelineRows(one, names, unread = null) {
     }
     for (const each of one.pending) {
         rows.push({
-            key: each.key, pending: each, id: one.id, stamp: `${each.state} ${isWritable()}`,
+            key: each.key, pending: each, id: one.id,
+            stamp: `${each.state} ${each.isCancelling} ${isWritable()}`,
         });
     }
     return rows;
@@ -100,17 +101,15 @@ function pendingBubble({ pending, id }) {
     const words = pending.state === 'refused'
         ? pending.problem && explain(pending.problem) : t(`delivery.pending.${pending.state}`);
     const isOver = pending.state === 'lost' || pending.state === 'refused';
-    const drop = () => {
-        const one = talk(id);
-        one.pending = one.pending.filter((each) => each !== pending);
-        changed();
-    };
-    const edit = () => {
+    // A reply that may still arrive can only be given up through the log.
+    const isLocked = pending.isCancelling || (pending.isInDoubt && !isWritable());
+    const edit = async () => {
+        if (!await discard(id, pending)) return;
         const one = talk(id);
         const draft = joined({ text: pending.text, entities: pending.entities ?? [] },
             { text: one.draft, entities: one.draftEntities });
         Object.assign(one, { draft: draft.text, draftEntities: draft.entities });
-        drop();
+        changed();
         dispatchEvent(new CustomEvent('compose'));
     };
     return h(`li.message.ours.pending.${pending.state}`,
@@ -119,18 +118,13 @@ function pendingBubble({ pending, id }) {
             h('span.when', h('time', { datetime: pending.at }, clock(pending.at)))),
         h('p.aftermath', { role: isOver ? 'alert' : null }, words, ' ',
             isOver && h('button.quiet', {
-                type: 'button', disabled: !isWritable(),
-                onclick: () => {
-                    drop();
-                    const { entities, replyTo, confirm, key } = pending;
-                    // What a node refused is a new intention; what got lost is the same one.
-                    answer(id, pending.text, {
-                        entities, replyTo, confirm, key: pending.state === 'lost' ? key : undefined,
-                    });
-                },
+                type: 'button', disabled: isLocked || !isWritable(),
+                onclick: () => sendAgain(id, pending),
             }, t('delivery.resend')), ' ',
-            pending.state === 'refused' && h('button.quiet', {
-                type: 'button', onclick: edit,
+            isOver && h('button.quiet', {
+                type: 'button', disabled: isLocked, onclick: edit,
             }, t('common.edit')), ' ',
-            isOver && h('button.quiet', { type: 'button', onclick: drop }, t('delivery.discard'))));
+            isOver && h('button.quiet', {
+                type: 'button', disabled: isLocked, onclick: () => discard(id, pending),
+            }, t('delivery.discard'))));
 }

@@ -5,16 +5,30 @@ import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { mentionPicker, mentionsIn } from './mentioning.js';
 import { alertOf } from '../../lib/notice.js';
+import { conclusively } from '../../state/outcome.js';
 import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
 
 /** The card's row in the panel; it is kept while one types. */
 export function aboutRow(each) {
     const tags = each.tags ?? [];
+    if (field?.one.id === each.id) refreshCard(each);
     return {
         key: 'about', each, part: aboutPart,
         stamp: JSON.stringify([each.id, tags, project(each.project).tags,
-            project(each.project).permissions, isWritable()]),
+            project(each.project).permissions]),
     };
+}
+
+/** Follows a failover in place. A new text field would lose the caret and a composition. */
+function refreshCard(each) {
+    const { one, text } = field;
+    if (text.value !== one.about) text.value = one.about;
+    if (field.isOn === isWritable()) return;
+    field.isOn = isWritable();
+    const mayTag = may(each.project, 'reply', 'manage');
+    for (const button of text.closest('.card').querySelectorAll('.tag, footer button')) {
+        button.disabled = !field.isOn || (button.matches('.tag') && !mayTag);
+    }
 }
 
 function aboutPart({ each }) {
@@ -46,7 +60,7 @@ function tagList(each) {
         set.map((tag) => toggle(tag, true)), others.map((tag) => toggle(tag, false)));
 }
 
-/** Where one writes about the session that is shown: { one, text }. */
+/** Where one writes about the session that is shown: { one, text, isOn }. */
 let field = null;
 
 function writing(each) {
@@ -57,7 +71,7 @@ function writing(each) {
         oninput: () => { one.about = text.value; },
     });
     text.value = one.about;
-    field = { one, text };
+    field = { one, text, isOn: isWritable() };
     const write = (kind) => () => {
         const words = text.value.trim();
         if (!words) {
@@ -101,7 +115,8 @@ async function send(one, kind, words, each) {
         if (barred) throw cannotMention(barred);
         const body = { text: words };
         if (mentioned.length) body.mentions = mentioned.map(({ id }) => id);
-        await call('POST', `/sessions/${one.id}/${kind}`, body, { key });
+        await conclusively({ key, session: one.id, kind: 'note', text: words },
+            (used) => call('POST', `/sessions/${one.id}/${kind}`, body, { key: used }));
     } catch (problem) {
         if (problem.isUncertain) one.unsure = { stamp, key };
         redraft(one, [words, one.about].filter(Boolean).join('\n'));

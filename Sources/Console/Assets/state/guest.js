@@ -1,0 +1,62 @@
+// What a page needs to stay loaded while it uses another node: that node's consent, and a way to
+// load the URLs that still name the page's own node.
+
+import { Problem } from '../lib/api.js';
+import { h } from '../lib/dom.js';
+import { credentials, currentTicket, guestAt, nodeURL } from '../lib/node.js';
+import { alertOf } from '../lib/notice.js';
+
+// Times are in milliseconds.
+const CONSENT_TIMEOUT = 3_000;
+/** A draining node waits 3 seconds for its consoles. */
+const RELAY_TIMEOUT = 2_000;
+const DOWNLOAD_START = 60_000;
+
+/** Browsers offer service workers only over HTTPS and on localhost. */
+const workers = navigator.serviceWorker;
+
+/** Whether a node serves this page as its guest. Releases before 0.3.0 do not. */
+export const acceptsGuest = (url) => fetch(`${url}/api/v1/me`, {
+    cache: 'no-store', credentials: 'omit', signal: AbortSignal.timeout(CONSENT_TIMEOUT),
+    headers: { Authorization: `Ticket ${currentTicket()}` },
+}).then(({ ok }) => ok, () => false);
+
+/** Whether modules and media load while the page's own node is away. */
+export const hasRelay = () => Boolean(workers?.controller);
+
+/** Installs relay.js while the page's own node can still serve it. */
+export function startRelay() {
+    if (!workers || hasRelay()) return Promise.resolve();
+    return new Promise((done) => {
+        setTimeout(done, RELAY_TIMEOUT);
+        workers.addEventListener('controllerchange', done, { once: true });
+        workers.register('/assets/relay.js', { scope: '/' }).catch(done);
+    });
+}
+
+// An unregistered worker goes on serving the open pages, and no later ones.
+workers?.addEventListener('controllerchange', async () => {
+    (await workers.getRegistration())?.unregister();
+});
+workers?.addEventListener('message', ({ ports }) => {
+    ports[0].postMessage({ host: guestAt(), headers: credentials() });
+});
+
+/** Browsers follow a link without asking the relay, so a guest downloads its target itself. */
+async function download(event) {
+    const link = guestAt() && event.target.closest?.('a[href^="/api/"]');
+    if (!link || event.defaultPrevented) return;
+    event.preventDefault();
+    try {
+        const response = await fetch(nodeURL(link.getAttribute('href')), {
+            headers: credentials(),
+        });
+        if (!response.ok) throw new Problem(response.status, await response.json());
+        const href = URL.createObjectURL(await response.blob());
+        h('a', { href, download: link.download || 'file' }).click();
+        setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_START);
+    } catch (problem) {
+        alertOf(problem instanceof Problem ? problem : new Problem(0, { code: 'unreachable' }));
+    }
+}
+addEventListener('click', download);

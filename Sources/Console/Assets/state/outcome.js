@@ -1,0 +1,116 @@
+// Settles a change whose response was lost. A frozen node may still hold the request, so the page
+// cancels its idempotency key through the log, or learns that it has taken effect.
+
+import { newKey, post, Problem } from '../lib/api.js';
+import { t } from '../lib/i18n.js';
+import { warn } from '../lib/notice.js';
+import { shortened } from '../lib/text.js';
+import { changed, state, talk } from './store.js';
+
+const STORED = 'unsettled';
+// Times are in milliseconds.
+const RETRY_PAUSE = 500;
+/** How long a sender waits for the outcome. After that, a notice reports it. */
+const PATIENCE = 10_000;
+const QUOTED_LENGTH = 80;
+
+/** The changes whose outcome is not known yet: { key, session, kind, text }. */
+const unsettled = new Set();
+const cancelledKeys = new Set();
+
+const pause = (time) => new Promise((done) => { setTimeout(done, time); });
+
+/** Cancels a request. Returns { isCancelled, id }, or null below feature level 4. */
+export async function cancelRequest(key) {
+    try {
+        return (await post('/me/requests/cancel', { key })).data;
+    } catch (problem) {
+        // Release 0.2.0 does not have the route.
+        if (problem.code === 'needs_level' || problem.status === 404) return null;
+        throw problem;
+    }
+}
+
+/** Repeats the cancellation until a node answers, or the agent is signed out. */
+async function settle(change) {
+    const agent = state.me?.agent.id;
+    let outcome = null;
+    unsettled.add(change);
+    while (agent && state.me?.agent.id === agent) {
+        try {
+            outcome = await cancelRequest(change.key);
+            break;
+        } catch ({ status }) {
+            if (status > 0 && status < 500 && status !== 429) break;
+            await pause(RETRY_PAUSE);
+        }
+    }
+    unsettled.delete(change);
+    if (outcome?.isCancelled) cancelledKeys.add(change.key);
+    return outcome;
+}
+
+/**
+ * Makes a change with `request(key)` and returns its result. If the response is lost, this returns
+ * { id } for a change that took effect, and otherwise throws a problem. Unless that `isUncertain`,
+ * the change will never take effect.
+ */
+export async function conclusively({ key = newKey(), ...about }, request) {
+    const change = { key, ...about };
+    // A sender repeats its key after an uncertain result, which may have been cancelled since.
+    while (cancelledKeys.has(change.key)) change.key += '+';
+    unsettled.add(change);
+    try {
+        return await request(change.key);
+    } catch (problem) {
+        if (!problem.isUncertain) throw problem;
+    } finally {
+        unsettled.delete(change);
+    }
+    const settling = settle(change);
+    const outcome = await Promise.race([settling, pause(PATIENCE)]);
+    if (outcome === undefined) settling.then((late) => late && report(change, late));
+    if (!outcome) throw new Problem(0, { code: 'mayArrive' });
+    if (outcome.isCancelled) throw new Problem(0, { code: 'notArrived' });
+    return { id: outcome.id };
+}
+
+/** Reports an outcome that no sender waits for. Text that was sent is no longer a draft. */
+function report({ key, session, kind, text = '' }, outcome) {
+    const detail = shortened(text, QUOTED_LENGTH);
+    if (!outcome) return warn(t(`outcome.mayArrive.${kind}`), detail);
+    if (outcome.isCancelled) return warn(t(`outcome.notSent.${kind}`), detail);
+    const one = session && talk(session);
+    if (kind === 'note' && one.about.startsWith(text)) {
+        one.about = one.about.slice(text.length).trimStart();
+    } else if (kind === 'file') {
+        one.files = one.files.filter((each) => !each.request || !key.startsWith(each.request.key));
+        if (one.draft === text) Object.assign(one, { draft: '', draftEntities: [] });
+    }
+    changed();
+    return warn(t(`outcome.sent.${kind}`), detail);
+}
+
+/** Hands the unsettled changes over to the page that replaces this one. */
+export function takeUnsettled() {
+    const changes = [...unsettled];
+    unsettled.clear();
+    return changes;
+}
+
+/** Settles the changes of the previous page: those from another node, and those before a reload. */
+export function resumeUnsettled(carried = []) {
+    const stored = JSON.parse(sessionStorage.getItem(STORED)) ?? {};
+    sessionStorage.removeItem(STORED);
+    const own = stored.agent === state.me.agent.id ? stored.changes : [];
+    for (const change of [...carried, ...own]) {
+        settle(change).then((outcome) => state.me && report(change, outcome));
+    }
+}
+
+// Not in localStorage: a second tab must not cancel what this one is still sending.
+addEventListener('pagehide', () => {
+    if (!unsettled.size || !state.me) return;
+    const stored = { agent: state.me.agent.id, changes: takeUnsettled() };
+    sessionStorage.setItem(STORED, JSON.stringify(stored));
+});

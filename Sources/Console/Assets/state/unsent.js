@@ -1,0 +1,57 @@
+// What would be lost if the page were replaced now.
+
+import { t } from '../lib/i18n.js';
+import { hasUnsavedEdits } from '../lib/unsaved.js';
+import { drafts } from './drafts.js';
+import { state } from './store.js';
+
+/** An agent counts as typing for this many milliseconds after a key. */
+const TYPING_PAUSE = 3_000;
+/** The most characters of drafts in a URL. Further drafts stay in this node's storage. */
+const MAX_DRAFTS_LENGTH = 60_000;
+const FIELDS = 'input, textarea, rich-text';
+
+let typedAt = -Infinity;
+/** The field in which an input method is composing. */
+let composing = null;
+
+for (const type of ['keydown', 'input']) {
+    addEventListener(type, () => { typedAt = performance.now(); }, true);
+}
+addEventListener('compositionstart', ({ target }) => { composing = target; }, true);
+addEventListener('compositionend', () => { composing = null; }, true);
+
+/** The drafts that fit into a URL, the open conversation's first. */
+export function draftsToTake() {
+    const isOpen = ([id]) => id === state.route.id;
+    let left = MAX_DRAFTS_LENGTH;
+    return Object.fromEntries(drafts().sort((a, b) => isOpen(b) - isOpen(a)).filter(([, draft]) => {
+        const { length } = JSON.stringify(draft);
+        if (length > left) return false;
+        left -= length;
+        return true;
+    }));
+}
+
+/** The kinds of work that the page cannot take to another address. */
+function immovable() {
+    const kinds = {
+        files: [...state.talks.values()].some((one) => one.files.length || one.recording),
+        form: hasUnsavedEdits() || document.querySelector('dialog[open] form, [data-unsaved]'),
+        drafts: Object.keys(draftsToTake()).length < drafts().length,
+    };
+    return Object.keys(kinds).filter((kind) => kinds[kind]);
+}
+
+/** Whether the agent is typing, or has work that only this page holds. */
+export const isBusy = () => performance.now() - typedAt < TYPING_PAUSE
+    || Boolean(composing?.isConnected) || immovable().length > 0;
+
+/** The kinds of loss that leaving may cause. No page receives keys while the next one loads. */
+export function losses() {
+    const mayType = !document.hidden && document.activeElement?.matches(FIELDS);
+    return mayType ? ['keys', ...immovable()] : immovable();
+}
+
+/** The result of `losses` as sentences. */
+export const describeLosses = (kinds) => kinds.map((kind) => t(`outage.loss.${kind}`)).join(' ');
