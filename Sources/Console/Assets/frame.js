@@ -6,9 +6,8 @@ import { face, h, icon, set, setText } from './lib/dom.js';
 import { number } from './lib/format.js';
 import { t } from './lib/i18n.js';
 import { inform } from './lib/notice.js';
-import { hasRelay } from './state/guest.js';
-import { guestAt } from './lib/node.js';
-import { leaveFor, otherNodes, readiness } from './state/move.js';
+import { guestAdvice } from './state/guest.js';
+import { isLongVisit, leaveFor, otherNodes, readiness } from './state/move.js';
 import { chooseProject } from './state/sessions.js';
 import { isInUse, state, unansweredCount, watch } from './state/store.js';
 
@@ -164,7 +163,7 @@ function menu(signOut) {
 function outage() {
     if (state.link === 'lost') return 'lost';
     if (state.isReadOnly) return 'readOnly';
-    return guestAt() && (hasRelay() ? 'guest' : 'limitedGuest');
+    return isLongVisit() && 'guest';
 }
 
 function banner() {
@@ -173,8 +172,9 @@ function banner() {
         node.hidden = !kind;
         if (!kind) return;
         const links = otherNodes(nodes).map(nodeLink);
+        const text = kind === 'guest' ? guestAdvice() : t(`outage.text.${kind}`);
         node.replaceChildren(icon('warn'),
-            h('p', h('strong', t(`outage.title.${kind}`)), ' ', t(`outage.text.${kind}`)),
+            h('p', h('strong', t(`outage.title.${kind}`)), ' ', text),
             links.length ? h('p.nodes', t('outage.otherNodes'), links) : '');
     });
     return { node, draw };

@@ -1,9 +1,11 @@
 """Faults between a browser and its real node, and steps that the fault tests share."""
 
 import json
+import re
 
 from driver.waiting import wait_until
 from playwright.sync_api import expect
+from steps import open_session
 
 
 class Wire:
@@ -66,3 +68,23 @@ def go_away(page):
 def until(page, what, condition):
     """Waits for a condition while the page's routes are served."""
     wait_until(what, lambda: page.evaluate("true") and condition())
+
+
+def console(office):
+    """Ana's page at node 1, with a ticket and an open session."""
+    office.add_agent("Ana")
+    wait_until("the nodes know each other's URLs",
+               lambda: len(office.admin.get("/api/v1/me")["nodes"]) == 3)
+    page = office.page()
+    with page.expect_response("**/api/v1/me/move") as response:
+        office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
+    page.ticket = response.value.json()["ticket"]
+    expect(page.locator(".belief")).to_have_text("Online")
+    office.customer_writes("Marta Kowalska", "Hello")
+    open_session(page, "Marta Kowalska")
+    return page
+
+
+def expect_moved(page, office):
+    expect(page).not_to_have_url(re.compile(f"^{office.url}/"), timeout=20_000)
+    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")

@@ -8,9 +8,9 @@ import time
 
 import pytest
 from driver.waiting import wait_until
-from outages import Wire, reply_box, until
+from outages import Wire, console, expect_moved, reply_box, until
 from playwright.sync_api import expect
-from steps import open_session, send, style
+from steps import send, style
 
 # Records the theme and the language when the page first has content.
 FIRST_PAINT = """new MutationObserver((_, observer) => {
@@ -21,26 +21,6 @@ FIRST_PAINT = """new MutationObserver((_, observer) => {
 }).observe(document, { childList: true, subtree: true })"""
 
 
-def console(office):
-    """Ana's page at node 1, with a ticket and an open session."""
-    office.add_agent("Ana")
-    wait_until("the nodes know each other's URLs",
-               lambda: len(office.admin.get("/api/v1/me")["nodes"]) == 3)
-    page = office.page()
-    with page.expect_response("**/api/v1/me/move") as response:
-        office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
-    page.ticket = response.value.json()["ticket"]
-    expect(page.locator(".belief")).to_have_text("Online")
-    office.customer_writes("Marta Kowalska", "Hello")
-    open_session(page, "Marta Kowalska")
-    return page
-
-
-def expect_moved(page, office):
-    expect(page).not_to_have_url(re.compile(f"^{office.url}/"), timeout=20_000)
-    expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
-
-
 @pytest.mark.alone
 @pytest.mark.parametrize(("fault", "seconds"), [(signal.SIGKILL, 3), (signal.SIGSTOP, 5)])
 def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, seconds):
@@ -49,49 +29,21 @@ def test_the_page_is_usable_on_another_node_within_seconds(new_office, fault, se
     reply_box(page).fill("half a sentence, “ä 猫”")
     style(reply_box(page), "猫", "Control+b")
     view = page.evaluate("location.hash")
-    began = time.monotonic()
+    home, began = office.url.rsplit(":", 1)[1], time.monotonic()
     office.cluster[1].signal(fault)
-    page.wait_for_url(lambda url: not url.startswith(office.url), wait_until="commit")
-    left = time.monotonic() - began
+    # The agent has just typed, so the page connects to another node before it is replaced.
+    page.wait_for_event("websocket", lambda socket: f":{home}/" not in socket.url)
     page.wait_for_function("() => document.querySelector('.belief')?.dataset.seen === 'receiving'")
     took = time.monotonic() - began
+    expect_moved(page, office)
     expect(reply_box(page)).to_have_js_property("value", "half a sentence, “ä 猫”")
     assert page.evaluate("location.hash") == view
     expect(page.locator("rich-text strong")).to_have_text("猫")
-    expect(page.locator(".notice", has_text="Reconnected to")).to_be_visible()
+    expect(page.locator(".notice", has_text="Reconnected to")).to_contain_text(
+        "Anything typed during the switch is missing")
     send(page, "And the rest")
     expect(page.locator(".message.ours:not(.pending)")).to_contain_text("And the rest")
-    assert took < seconds, f"left after {left:.1f} s, usable after {took:.1f} s"
-
-
-def test_the_page_leaves_a_draining_node_after_its_upload(new_office):
-    office = new_office(3, drainSeconds=600)
-    page = console(office)
-    node, uploads = office.cluster[1], []
-    page.route("**/files?*", lambda route: uploads.append(route))
-    page.get_by_label("Files to send").set_input_files(
-        {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
-    page.get_by_role("button", name="Send", exact=True).click()
-    until(page, "the upload begins", lambda: uploads)
-
-    node.signal(signal.SIGTERM)
-    until(page, "the node drains", lambda: not node.is_ready())
-    with page.expect_response(f"{office.url}/readyz"):
-        page.evaluate("dispatchEvent(new Event('online'))")
-    reply_box(page).fill("half a sentence")
-    expect(page.locator(".belief")).to_have_text("Online")
-
-    # The second signal ends the drain time, so the node asks its consoles to move.
-    with page.expect_response("**/api/v1/me/move"):
-        node.signal(signal.SIGTERM)
-    with page.expect_response("**/files?*") as upload:
-        uploads[0].continue_()
-    assert upload.value.status == 201
-    expect_moved(page, office)
-    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
-    assert node.child.wait(30) == 0
-    [(_, user)] = office.chats
-    assert [each["kind"] for each in office.chat(user) if each["from"] == "bot"] == ["document"]
+    assert took < seconds, f"usable after {took:.1f} s"
 
 
 def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(new_office):

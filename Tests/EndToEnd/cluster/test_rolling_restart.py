@@ -1,5 +1,7 @@
 """All three nodes restart behind the shipped proxy configurations, and no request fails."""
 
+import signal
+
 import pytest
 from desk import Desk
 from driver.api import request
@@ -44,11 +46,15 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
         user, session = next(iter(traffic.sessions.items()))
         page = open_browser(chromium, desk, session)
         traffic.online.append("Wei")
+        note, typed = page.get_by_label("About this session"), ""
         with traffic.running():
             for node in cluster.nodes:
                 before = traffic.requests["upload"]
                 wait_until("more traffic", lambda n=before: traffic.requests["upload"] > n)
-                node.stop()
+                node.signal(signal.SIGTERM)
+                while node.child.poll() is None:
+                    note.press(str(len(typed) % 10), delay=100)
+                    typed += str(len(typed) % 10)
                 assert node.child.returncode == 0
                 node.start()
                 node.wait_ready()
@@ -56,6 +62,7 @@ def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
         traffic.verify()
         assert "certificate" not in balancer.log.read_text()
         expect(page.locator(".message.theirs")).to_have_count(len(traffic.inbound[user]))
+        expect(note).to_have_value(typed)
         assert page.evaluate("window.banners") == []
         page.context.close()
 

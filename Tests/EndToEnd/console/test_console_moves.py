@@ -6,6 +6,7 @@ import re
 
 import pytest
 from desk import Desk, new_user
+from driver.api import request
 from driver.processes import Node
 from driver.waiting import wait_until
 from playwright.sync_api import expect
@@ -124,3 +125,37 @@ def test_the_page_may_ask_the_other_nodes_whether_they_are_ready(desk):
     assert same.status == 304 and same.headers["Content-Security-Policy"] == policy
     ready = desk.browser("Ana", 2).attempt("GET", "/readyz")
     assert ready.headers["Access-Control-Allow-Origin"] == "*"
+
+
+def test_another_node_serves_a_ticket_only_to_its_own_page(desk):
+    ana, home, host = desk.browser("Ana"), desk.cluster[1], desk.cluster[2]
+    wait_until("node 2 knows the others", lambda: len(
+        ana.at(host.url).get("/api/v1/me")["nodes"]) == 3)
+    ticket = {"Authorization": f"Ticket {ana.post('/api/v1/me/move')['ticket']}"}
+
+    def ask(method, path, origin, headers):
+        return request(host.url, method, f"/api/v1{path}", {"Origin": origin, **headers})
+
+    for method, headers, status in (("OPTIONS", {}, 204), ("GET", ticket, 200)):
+        own = ask(method, "/me", home.url, headers)
+        assert (own.status, own.headers["Access-Control-Allow-Origin"]) == (status, home.url)
+        assert "Access-Control-Allow-Credentials" not in own.headers
+        foreign = ask(method, "/me", "https://elsewhere.example", headers)
+        assert foreign.status >= 400 and "Access-Control-Allow-Origin" not in foreign.headers
+    assert ask("GET", "/me", desk.cluster[3].url, ticket).status == 401
+    assert request(host.url, "GET", "/api/v1/me", ticket).status == 401
+
+    # A cookie counts on no other origin, not even a node's.
+    cookie = {"Cookie": ana.cookie}
+    assert "Access-Control-Allow-Origin" not in ask("GET", "/me", home.url, cookie).headers
+    assert ask("POST", "/sign-out", home.url, cookie).status == 403
+    forged = {**cookie, "Authorization": "Ticket x"}
+    assert ask("POST", "/sign-out", home.url, forged).status == 401
+
+    def renewal():
+        return ask("POST", "/me/move", home.url, ticket).status
+    wait_until("a ticket does not renew itself while its node is ready", lambda: renewal() == 403)
+    home.stop()
+    wait_until("it does while its node is away", lambda: renewal() == 200)
+    assert ask("POST", "/sign-out", home.url, ticket).status == 204
+    assert ask("GET", "/me", home.url, ticket).status == 401

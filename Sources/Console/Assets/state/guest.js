@@ -3,6 +3,7 @@
 
 import { Problem } from '../lib/api.js';
 import { h } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
 import { credentials, currentTicket, guestAt, nodeURL } from '../lib/node.js';
 import { alertOf } from '../lib/notice.js';
 
@@ -22,7 +23,10 @@ export const acceptsGuest = (url) => fetch(`${url}/api/v1/me`, {
 }).then(({ ok }) => ok, () => false);
 
 /** Whether modules and media load while the page's own node is away. */
-export const hasRelay = () => Boolean(workers?.controller);
+const hasRelay = () => Boolean(workers?.controller);
+
+/** What the agent can and cannot do on a guest's page. */
+export const guestAdvice = () => t(hasRelay() ? 'outage.text.guest' : 'outage.text.limitedGuest');
 
 /** Installs relay.js while the page's own node can still serve it. */
 export function startRelay() {

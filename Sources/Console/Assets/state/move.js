@@ -4,12 +4,14 @@
 
 import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
+import { t } from '../lib/i18n.js';
 import { withLuggage } from '../lib/luggage.js';
 import { abortRequests, currentTicket, guestAt, setTicket, useNode } from '../lib/node.js';
+import { inform } from '../lib/notice.js';
 import { choices } from '../lib/theme.js';
 import { unsentActions } from './deferred.js';
 import { releaseDrafts } from './drafts.js';
-import { acceptsGuest, startRelay } from './guest.js';
+import { acceptsGuest, guestAdvice, startRelay } from './guest.js';
 import { hiddenSeconds, isSilent, wasHidden, whenDraining } from './live.js';
 import { reconnect } from './load.js';
 import { takeUnsettled } from './outcome.js';
@@ -37,6 +39,8 @@ const GUEST_TICKET_EVERY = 10_000;
 const GUEST_RENEWAL_ATTEMPTS = 6;
 /** How often a guest asks whether its own node is back. */
 const RETURN_EVERY = 1_000;
+/** A restart takes less time than this, and gets a notice instead of a banner. */
+const LONG_VISIT = 60_000;
 const ARRIVAL_ATTEMPTS = 4;
 const ARRIVAL_PAUSE = 300;
 
@@ -50,6 +54,7 @@ let timer = null;
 let isPlanned = false;
 let failedRenewals = 0;
 let returnDueAt = 0;
+let leftOwnNodeAt = 0;
 
 const pause = (time) => new Promise((done) => { setTimeout(done, time); });
 const isTroubled = () => Boolean(state.me) && (!isWritable() || isSilent());
@@ -135,12 +140,21 @@ const serves = (url) => url === location.origin || acceptsGuest(url);
 /** Uses another node from now on, without replacing the page. */
 function switchTo(url) {
     const isOwnNode = url === location.origin;
+    if (!guestAt()) {
+        leftOwnNodeAt = performance.now();
+        setTimeout(changed, LONG_VISIT + CHECK_EVERY);
+        inform(t('outage.title.guest'), { detail: guestAdvice() });
+    }
     useNode(isOwnNode ? null : url);
     if (isOwnNode) isPlanned = false;
     [lostAt, failedRenewals, ticketDueAt] = [null, 0, performance.now() + TICKET_RETRY];
     reconnect();
     changed();
 }
+
+/** Whether the page has been a guest for longer than a restart takes. */
+export const isLongVisit = () => Boolean(guestAt())
+    && performance.now() - leftOwnNodeAt >= LONG_VISIT;
 
 /** Returns a guest to its own node if that is ready. True if it is no guest afterwards. */
 export async function returnToOwnNode() {

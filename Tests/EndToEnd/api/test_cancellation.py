@@ -1,0 +1,39 @@
+"""A program cancels a request by its idempotency key."""
+
+from desk import Desk, new_user
+
+CANCEL = "/api/v1/me/requests/cancel"
+
+
+def test_a_cancellation_is_final_across_a_leaders_death_and_a_restart(new_cluster, standin):
+    cluster = new_cluster(telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana", "Wei"])
+    user = new_user()
+    desk.open_console("Ana")
+    desk.write(user, "Hello")
+    session = desk.session_of(user)["id"]
+
+    def reply(node, key):
+        return desk.browser("Ana", node).attempt(
+            "POST", f"/api/v1/sessions/{session}/reply", {"text": key}, {"Idempotency-Key": key})
+
+    # Keys belong to an account.
+    assert desk.browser("Wei").post(CANCEL, {"key": "sent"}) == {"isCancelled": True}
+    outbox = reply(1, "sent").json()["outbox"]
+    assert desk.browser("Ana", 2).post(CANCEL, {"key": "late"}) == {"isCancelled": True}
+    for key in ("", "k" * 129):
+        assert desk.browser("Ana").attempt("POST", CANCEL, {"key": key}).json()["field"] == "key"
+
+    leader = cluster.wait_leader()
+    leader.kill()
+    leader.start()
+    for node in cluster.nodes:
+        node.wait_ready()
+    for number in (1, 2, 3):
+        late, ana = reply(number, "late"), desk.browser("Ana", number)
+        assert (late.status, late.json()["code"]) == (409, "cancelled")
+        assert ana.post(CANCEL, {"key": "late"}) == {"isCancelled": True}
+        assert ana.post(CANCEL, {"key": "sent"}) == {"isCancelled": False, "id": outbox}
+        assert reply(number, "sent").json()["outbox"] == outbox
+    assert [item["text"] for item in ana.history(session) if item.get("from") == "agent"] == ["sent"]
+    desk.close()
