@@ -54,7 +54,9 @@ export function warn(title, detail) {
 
 /** Something failed: `what` was wanted, the problem says why and what to do. */
 export function alertOf(problem, what) {
-    show('bad', what ?? problem.title, explain(problem, Boolean(what)));
+    // A title such as "File not sent" would claim more than the page knows.
+    const title = problem.code === 'mayArrive' ? null : what;
+    show('bad', title ?? problem.title, explain(problem, Boolean(title)));
 }
 
 /** One or two sentences: what happened, what to do. */

@@ -120,7 +120,7 @@ async function send(one, kind, words, each) {
     } catch (problem) {
         if (problem.isUncertain) one.unsure = { stamp, key };
         redraft(one, [words, one.about].filter(Boolean).join('\n'));
-        alertOf(problem, t(problem.isUncertain ? 'notes.uncertain' : 'notes.notSaved'));
+        alertOf(problem, t('notes.notSaved'));
     }
     one.notes.splice(one.notes.indexOf(words), 1);
 }
