@@ -5646,8 +5646,13 @@ components:
           type: integer
           minimum: 1
           maximum: 65536
-          description: The length of the entity, in UTF-16 code units.
-        url: {type: string, maxLength: 2048, description: The HTTP or HTTPS target of a `text_link` entity.}
+          description: The length of the entity, in UTF-16 code units. A boundary inside a surrogate pair is moved.
+        url:
+          type: string
+          maxLength: 2048
+          description: >-
+            The HTTP or HTTPS target of a `text_link` entity. As in Telegram, its host needs a dot or must be an IPv6
+            address, and a port must be from 1 to 65535.
         language: {type: string, maxLength: 64, description: The programming language of a `pre` entity.}
     History:
       type: object

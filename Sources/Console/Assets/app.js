@@ -19,10 +19,11 @@ import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
 import { LISTS, changed, reset, state, watch } from './state/store.js';
 import { settleCarried } from './lib/theme.js';
+import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
 import { describeLosses } from './state/unsent.js';
 
-const PASSWORD_LINK = /^#\/(welcome|invite)\//;
+const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
 const page = document.getElementById('page');
 let view = null;
 let closeFrame = null;
@@ -35,6 +36,8 @@ whenSignedOut(async (mustEnrol) => {
     // A guest's ticket expires while its computer sleeps, but its cookie does not.
     if (!guestAt() || !await returnToOwnNode()) leave(t('signin.expired'), mustEnrol);
 });
+guardNumberFields();
+whenSignedOut((mustEnrol) => leave(t('signin.expired'), mustEnrol));
 addEventListener('signedout', () => leave(t('signin.ended')));
 addEventListener('hashchange', route);
 const stopAwaitingMentions = watch(() => {
@@ -43,8 +46,8 @@ const stopAwaitingMentions = watch(() => {
     queued(() => import('./inbox/mentions.js'))
         .catch(() => alertOf(new Problem(0, { code: 'module' })));
 });
-addEventListener('hashchange', () => PASSWORD_LINK.test(location.hash) && location.reload());
-if (PASSWORD_LINK.test(location.hash)) {
+addEventListener('hashchange', () => isPasswordLink() && location.reload());
+if (isPasswordLink()) {
     queued(() => import('./passwordlink.js'))
         .then(({ openPasswordLink }) => openPasswordLink(page));
 } else start();
@@ -148,9 +151,8 @@ async function signOut() {
 }
 
 function readRoute() {
-    const [path, search] = location.hash.replace(/^#\/?/, '').split('?');
+    const { path, query } = fragment();
     const parts = path.split('/');
-    const query = new URLSearchParams(search);
     const area = parts[0] === 'admin' || LISTS.includes(parts[0]) ? parts[0] : 'mine';
     state.route = area === 'admin'
         ? {

@@ -6,6 +6,7 @@ import { field } from './lib/dialog.js';
 import { h, loadStyles } from './lib/dom.js';
 import { loadTexts, t } from './lib/i18n.js';
 import { trouble } from './lib/notice.js';
+import { fragment } from './lib/typed.js';
 
 await Promise.all([loadStyles('/assets/passwordlink.css'), loadTexts('agents')]);
 
@@ -24,7 +25,8 @@ function show(page, tag, title, ...content) {
 
 /** Shows the page of the link in the address. */
 export async function openPasswordLink(page) {
-    const [, kind, token = ''] = location.hash.split(/[/?]/);
+    const [name, token = ''] = fragment().path.split('/');
+    const kind = name.toLowerCase();
     try {
         const { data } = await post('/sign-in/link/check', { token });
         showForm(page, kind, token, data);

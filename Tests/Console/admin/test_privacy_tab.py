@@ -28,7 +28,7 @@ def test_a_customer_is_found_blocked_exported_and_erased_on_every_node(new_offic
     found.get_by_role("button", name="Unblock").click()
     expect(found.get_by_role("button")).to_have_text(["Block"])
 
-    find(f" {user} ")
+    find(f" \u200f{user}. ".translate(str.maketrans("0123456789", "۰۱۲۳۴۵۶۷۸۹")))
     with page.expect_download() as download:
         found.get_by_role("button", name="Export data").click()
     [session] = json.loads(download.value.path().read_text())["sessions"]

@@ -1,4 +1,4 @@
-"""Files of a self-hosted Bot API server in `--local` mode are read from one directory."""
+"""Files of a self-hosted Bot API server are read from one directory."""
 
 import http.client
 import os
@@ -111,6 +111,33 @@ def test_without_the_setting_the_error_names_it(new_cluster, tmp_path):
         desk = desk_of(new_cluster, standin)
         message = sends(desk, new_user(), kind="photo", bytes=PNG)
         assert_refused(desk, message, "set telegram.filesDirectory")
+
+
+def test_without_local_mode_files_are_read_from_the_bots_directory(new_cluster, tmp_path):
+    written, read = tmp_path / "written", tmp_path / "read"
+    read.mkdir()
+    standin = StandIn(free_ports(1)[0], tmp_path / "standin.log")
+    standin.command += ["--dir", str(written)]
+    with standin:
+        desk = desk_of(
+            new_cluster, standin, filesDirectory=str(read), serverFilesDirectory=CONTAINER)
+        message = sends(desk, new_user(), kind="voice", bytes=b"voice")
+        assert_refused(desk, message, "No such file")
+        folder = (written / desk.token).rename(read / desk.token)
+        assert fetch(desk, *message).body == b"voice"
+        folder = folder.rename(read / desk.token.replace(":", "~"))
+        assert fetch(desk, *message).body == b"voice"
+        folder.symlink_to(folder.rename(tmp_path / "outside"))
+        assert_refused(desk, message, "symbolic link")
+        desk = desk_of(new_cluster, standin)
+        message = sends(desk, new_user(), kind="voice", bytes=b"voice")
+        assert_refused(desk, message, "set telegram.filesDirectory")
+
+
+def test_a_file_that_is_not_in_the_directory_is_downloaded(new_cluster, tmp_path):
+    with StandIn(free_ports(1)[0], tmp_path / "standin.log") as standin:
+        desk = desk_of(new_cluster, standin, filesDirectory=str(tmp_path))
+        assert fetch(desk, *sends(desk, new_user(), kind="photo", bytes=PNG)).body == PNG
 
 
 @pytest.mark.parametrize("settings, phrase", [

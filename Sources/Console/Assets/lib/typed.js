@@ -44,3 +44,17 @@ export function fragment() {
     const search = query.join('&').replace(/&(amp(;|%3B))+/gi, '&').replace(/[.,;:!)\]]+$/, '');
     return { path: bare(text).replace(/^\//, ''), query: new URLSearchParams(search) };
 }
+
+/** A browser's number field drops digits of other scripts, and misreads a pasted "1,000". */
+export function guardNumberFields() {
+    addEventListener('beforeinput', (event) => {
+        const { data, target } = event;
+        if (target.type !== 'number' || !data || !event.cancelable) return;
+        const pasted = data.length > 2 && (digits(data) || decimal(data));
+        const text = pasted ? String(pasted) : plain(data).replace(/[٫。]/, '.');
+        if (text === data) return;
+        event.preventDefault();
+        // Setting `value` is no alternative: a number field does not tell where its caret is.
+        if (text) document.execCommand('insertText', false, text);
+    }, true);
+}

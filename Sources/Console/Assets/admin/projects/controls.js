@@ -4,6 +4,7 @@ import { select } from '../../lib/dialog.js';
 import { h, icon, set } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { decimal, digits } from '../../lib/typed.js';
 import { checked, textError } from './validation.js';
 
 const UNITS = { seconds: 1, minutes: 60, hours: 3600, days: 86_400 };
@@ -41,12 +42,12 @@ export function toggle(value) {
 
 /** A whole number up to `max`. If it `isLimit`, an empty field and 0 mean "no limit". */
 export function count(value, max, isLimit = true) {
+    const read = (text) => (isLimit && !text ? 0 : Number(digits(text) || NaN));
     const { input } = line(isLimit ? value || '' : value,
-        (text) => !((isLimit ? /^\d*$/ : /^\d+$/).test(text) && Number(text) <= max)
-            && t('projects.error.count', { max }),
+        (text) => !(read(text) <= max) && t('projects.error.count', { max }),
         { inputmode: 'numeric', placeholder: isLimit && t('projects.noLimit') });
     input.classList.add('ps-number');
-    return control(input, () => (isLimit || input.value.trim() ? Number(input.value) : NaN));
+    return control(input, () => read(input.value.trim()));
 }
 
 /** The largest unit that shows a duration exactly. One day reads better as 24 hours. */
@@ -71,8 +72,7 @@ export function period(seconds, { max, off, step = 1 }) {
     });
     const value = () => {
         if (unit.value === 'off') return off[0];
-        const text = amount.value.trim();
-        return /^\d+(\.\d+)?$/.test(text) ? Math.round(Number(text) * UNITS[unit.value]) : NaN;
+        return Math.round(decimal(amount.value) * UNITS[unit.value]);
     };
     const min = off?.[0] === 0 ? step : 0;
     checked(amount, () => {

@@ -7,6 +7,7 @@ import { full, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
+import { digits } from '../../lib/typed.js';
 import { card, pill, table } from '../page.js';
 
 /** Erasures shown at first, and added by each "Load more". */
@@ -54,7 +55,7 @@ function lookup(project, changed) {
         h('form.privacy-lookup', {
             onsubmit: (event) => {
                 event.preventDefault();
-                find(input.value.trim());
+                find(digits(input.value));
             },
         }, field(t('privacy.telegramID'), input),
         h('button.primary', { type: 'submit' }, t('privacy.find'))), result);

@@ -1,12 +1,14 @@
 // Arithmetic on weekly opening periods, { day, from, to }, as minutes since Monday 00:00.
 
+import { bare } from '../../lib/typed.js';
+
 export const DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
 export const DAY_MINUTES = 1440;
 const WEEK_MINUTES = 7 * DAY_MINUTES;
 
 /** The minutes since midnight of "9", "0930", "9:30" or "24:00", or NaN. */
 export function minutesOf(text) {
-    const [, hour, minute = '0'] = /^(\d{1,2}?)(?:[:：.]?([0-5]\d))?$/.exec(text.trim()) ?? [];
+    const [, hour, minute = '0'] = /^(\d{1,2}?)(?:[:.٫]?([0-5]\d))?$/.exec(bare(text)) ?? [];
     const minutes = Number(hour) * 60 + Number(minute);
     return minutes <= DAY_MINUTES ? minutes : NaN;
 }
