@@ -120,14 +120,10 @@ extension API {
                     reply throws(Problem) in
                     let name = try checked(
                         reply.name, "cannedReplies.name", 1...DeskBook.Limits.name)
-<<<<<<< HEAD
                     try TelegramText.checkVisible(Text(reply.text), field: "cannedReplies.text")
-                    return CannedReply(name: name, text: Text(reply.text))
-=======
                     let files =
                         try reply.fileIDs(canUse: canUse) ?? old.first { $0.name == name }?.files
                     return CannedReply(name: name, text: Text(reply.text), files: files ?? [])
->>>>>>> 5b11e9d8 (Send voice messages, videos, albums and quoted files, and store files)
                 }
                 let names = book.canned.map(\.name)
                 for (place, name) in names.enumerated() where names[..<place].contains(name) {
