@@ -1088,8 +1088,15 @@ paths:
       tags: [sessions]
       summary: Send a file
       description: |
-        Sends a photo or a document to the customer. Permissions, claiming and moderation work as they do for a reply.
-        The message can be edited, deleted and resent like a text message.
+        Sends a file or an album to the customer. Permissions, claiming and moderation work as they do for a reply.
+        The message can be edited, deleted and resent like a text message. Videos, voice messages, albums and `replyTo`
+        need feature level 4.
+
+        An album has 2 to 10 files: photos and videos, or only documents. Its body, up to 20 MB in all, is one line of
+        JSON followed by the contents of the files in order. The line is an array such as
+        `[{"kind":"photo","name":"a.jpg","size":5120}, …]`, whose objects can also have `mimeType`, `duration`, `width`
+        and `height`. Each file becomes a history item, and the first has the caption and the quote. If one photo has to
+        be sent as a document, all files are. An album is delivered, fails and is resent as a whole.
 
         Send the file as the raw request body with its own `Content-Type`. A body above 256 KiB requires
         `Content-Length` and can take any time while it makes progress. The node checks permissions before it reads
@@ -1107,14 +1114,31 @@ paths:
           description: >-
             A `photo` is a JPEG, PNG, GIF or WebP image, which Telegram compresses. It is sent as a document if it
             exceeds 10 MB, 10,000 pixels in width plus height or an aspect ratio of 20, or if Telegram rejects the
-            image. A `document` is any file of up to 20 MB and is sent unchanged.
-          schema: {type: string, enum: [photo, document]}
+            image. A `document` is any file of up to 20 MB and is sent unchanged. A `video` is an MP4 file, and a
+            `voice` message is Ogg Opus, MP3 or M4A.
+          schema: {type: string, enum: [photo, document, video, voice, album]}
         - name: name
           in: query
-          required: true
           description: >-
-            The file name, up to 255 bytes of UTF-8. Slashes, backslashes and control characters are not allowed.
+            The file name, up to 255 bytes of UTF-8; required except for an album. Slashes, backslashes and control
+            characters are not allowed.
           schema: {type: string, minLength: 1, maxLength: 255}
+        - name: replyTo
+          in: query
+          description: The ordinal of the message to quote.
+          schema: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}
+        - name: duration
+          in: query
+          description: The length of a video or voice message in seconds.
+          schema: {type: integer, minimum: 0, maximum: 86400}
+        - name: width
+          in: query
+          description: The width of a video in pixels.
+          schema: {type: integer, minimum: 0, maximum: 86400}
+        - name: height
+          in: query
+          description: The height of a video in pixels.
+          schema: {type: integer, minimum: 0, maximum: 86400}
         - name: caption
           in: query
           description: The text shown below the file.
@@ -2564,6 +2588,125 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/files:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listStoredFiles
+      tags: [administration]
+      summary: List stored files
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The project's stored files, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/StoredFiles'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: storeFile
+      tags: [administration]
+      summary: Store a file
+      description: |
+        Stores a file of up to 10 MB on every node, for use in canned replies. Send it as the raw request body with its
+        own `Content-Type`. A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the
+        `manage` permission and feature level 4.
+
+        An unused file is deleted after 24 hours. If the project needs the space, it is deleted sooner, but not within
+        15 minutes of an upload that is yet to be used. A retry with the same `Idempotency-Key` continues an interrupted
+        upload.
+      parameters:
+        - name: name
+          in: query
+          required: true
+          description: >-
+            The file name, up to 255 bytes of UTF-8. Slashes, backslashes and control characters are not allowed.
+          schema: {type: string, minLength: 1, maxLength: 255}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {'*/*': {schema: {type: string, format: binary}}}
+      responses:
+        '201':
+          description: The stored file.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/StoredFile'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/HeadTooLarge'}
+        '415': {$ref: '#/components/responses/NotRaw'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '431': {$ref: '#/components/responses/HeadTooLarge'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/files/{file}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: file
+        in: path
+        required: true
+        description: The ID of the stored file.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    get:
+      operationId: getStoredFile
+      tags: [administration]
+      summary: Download a stored file
+      description: Requires any permission in the project. To send the file, upload the content to a session.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The content, served like a message's file.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {'*/*': {schema: {type: string, format: binary}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteStoredFile
+      tags: [administration]
+      summary: Delete a stored file
+      description: Fails with 409 while a canned reply has the file. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The file was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
@@ -5745,11 +5888,37 @@ components:
           description: A name that is unique in the project, up to 64 bytes.
         text:
           type: string
-          minLength: 1
           maxLength: 4096
           description: >-
             A template of up to 4,096 bytes. The placeholders `{customer}`, `{agent}` and `{project}` are replaced with
-            the corresponding names.
+            the corresponding names. It can be empty only if the reply has files.
+        files:
+          type: array
+          maxItems: 10
+          description: >-
+            The stored files that go with the text; absent if there are none. A request needs only their `id`. If it
+            omits this field, the reply with the same name keeps its files.
+          items: {$ref: '#/components/schemas/StoredFile'}
+    StoredFile:
+      type: object
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        mimeType: {type: string}
+        size: {type: integer, description: The size in bytes.}
+        url: {type: string, description: The path of the content on any node.}
+        expiresAt:
+          type: string
+          format: date-time
+          description: When the file is deleted unless it is used first. Absent while it is in use.
+    StoredFiles:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/StoredFile'}}
+        next: {$ref: '#/components/schemas/Next'}
     CannedReplies:
       type: object
       required: [index, items, next]
@@ -6976,7 +7145,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
-            endedSignIns,
+            endedSignIns, storedFile, deletedFile,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]

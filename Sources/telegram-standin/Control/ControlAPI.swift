@@ -147,6 +147,8 @@ struct ControlAPI {
             members.append(.init("file_id", .text(file.fileID)))
             members.append(.init("file_name", .text(file.name)))
             members.append(.init("mime_type", .text(file.mimeType)))
+            if let seconds = file.seconds { members.append(.init("duration", .int(seconds))) }
+            if let group = message.mediaGroup { members.append(.init("album", .text(group))) }
         }
         return .object(members)
     }

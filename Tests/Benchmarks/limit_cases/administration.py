@@ -1,6 +1,7 @@
 """Cases for the configuration: projects, members, pools, hooks, agents, tokens and links."""
 
 import functools
+import json
 from datetime import date, timedelta
 
 from driver.api import Api
@@ -105,6 +106,24 @@ def desk(world: World, op: Operation) -> None:
     if op.name == "updateDesk":
         op.over("101 canned replies", project, body={"cannedReplies": canned(101, "c")})
         op.over("a welcome of 4,097 bytes", project, body={"welcome": "w" * 4097})
+
+
+@case("storeFile", "listStoredFiles", "getStoredFile", "deleteStoredFile")
+def stored_files(world: World, op: Operation) -> None:
+    project, content = world.projects[1], bytes(10 << 20)
+    query = {"name": "n" * 255}
+    headers = {"Content-Type": "application/octet-stream"}
+    if op.name == "storeFile":
+        op.worst("10 MiB with an idempotency key", project, query=query, body=content,
+                 headers={**headers, "Idempotency-Key": "stored"})
+        op.over("10 MiB + 1", project, status=413, query=query, body=b"",
+                headers={**headers, "Content-Length": str(len(content) + 1)})
+    elif op.name == "listStoredFiles":
+        op.worst("the project's files", project)
+    else:
+        _, stored = world.send(
+            "POST", f"/api/v1/projects/{project}/files?name=a", content, headers, None)
+        op.worst("10 MiB", project, json.loads(stored)["id"])
 
 
 def pool_body(world: World) -> Json:

@@ -109,7 +109,8 @@ def test_a_document_arrives_as_it_is_with_its_name(desk, node):
     shown = wait_delivery(desk, session, outbox, "sent")
     message, data = arrived(desk, user)
     assert data == whole
-    assert (message["kind"], message["text"], message["file_name"]) == ("document", "", name)
+    assert (message["kind"], message["text"]) == ("document", "")
+    assert message["file_name"] == "Rechnung  Mai  五月.pdf"  # Telegram replaces the quotes.
     assert message["mime_type"] == "application/pdf"
     assert shown["file"] == {
         "name": name, "mimeType": "application/pdf", "size": len(whole), "hasThumbnail": False}

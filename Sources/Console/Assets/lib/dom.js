@@ -102,6 +102,7 @@ function focusable(node, before) {
 
 const PATHS = {
     inbox: 'M2 9.5h3.2l1 2h3.6l1-2H14M2 9.5 4 3h8l2 6.5V13H2z',
+    mic: 'M8 2a2 2 0 0 0-2 2v4a2 2 0 0 0 4 0V4a2 2 0 0 0-2-2ZM3.5 7.5a4.5 4.5 0 0 0 9 0M8 12v2.5',
     clock: 'M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12ZM8 4.8V8l2.2 1.6',
     check: 'm3 8.6 3.2 3.2L13 4.6',
     list: 'M2.5 4h11M2.5 8h11M2.5 12h11',

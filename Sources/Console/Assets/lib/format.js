@@ -79,3 +79,15 @@ setInterval(() => {
 export function labelled({ name, status = 'active' }) {
     return status === 'active' ? name : t(`lifecycle.named.${status}`, { name });
 }
+
+/** "1.4 MB". */
+export function sizeText(bytes) {
+    if (bytes < 1024) return t('file.bytes', { count: bytes });
+    const units = ['kB', 'MB', 'GB'];
+    let size = bytes / 1024;
+    while (size >= 1024 && units.length > 1) {
+        size /= 1024;
+        units.shift();
+    }
+    return `${size < 10 ? size.toFixed(1) : Math.round(size)} ${units[0]}`;
+}

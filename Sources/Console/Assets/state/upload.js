@@ -1,7 +1,7 @@
-// Sends one file to the node, and tells how far it is. The body is the file itself.
+// Uploads files to the node, and tells how far it is.
 
 import { shortenedFileName } from '../lib/text.js';
-import { hasSeen, Problem, seenIndex, signedOut } from '../lib/api.js';
+import { hasSeen, newKey, Problem, seenIndex, signedOut } from '../lib/api.js';
 import { credentials, nodeURL, whenNodeLeft } from '../lib/node.js';
 import { conclusively } from './outcome.js';
 
@@ -9,23 +9,39 @@ import { conclusively } from './outcome.js';
 const STALL_TIMEOUT = 120_000;
 
 /**
- * Sends a file for a session's customer: { kind, caption, entities, confirm, key, etag }.
- * `onProgress` gets the part that has left, from 0 to 1. Throws a Problem if the file is not sent.
+ * Sends one file, or several as an album, to a session's customer. A file is { file, kind,
+ * playback }, and `wanted` is { caption, entities, replyTo, confirm, key, etag }. `onProgress` gets
+ * the part that has left, from 0 to 1. Throws a Problem if the files are not sent.
  */
-export const sendFile = (session, file, wanted, onProgress) => conclusively(
-    { key: wanted.key, session, kind: 'file', text: wanted.caption },
-    (key) => upload(session, file, { ...wanted, key }, onProgress));
-
-function upload(session, file, wanted, onProgress) {
-    const query = new URLSearchParams({ kind: wanted.kind, name: plainName(file.name) });
+export function sendFiles(session, files, wanted, onProgress) {
+    const described = files.map(({ file, kind, playback }) => (
+        { kind, name: plainName(file.name), ...playback }));
+    const query = new URLSearchParams(files.length > 1 ? { kind: 'album' } : described[0]);
     if (wanted.caption) query.set('caption', wanted.caption);
     if (wanted.entities?.length) query.set('entities', JSON.stringify(wanted.entities));
+    if (wanted.replyTo !== undefined) query.set('replyTo', wanted.replyTo);
     if (wanted.confirm) query.set('confirm', 'true');
+    const contents = files.map(({ file }) => file);
+    const list = contents.map(({ size, type }, at) => ({ ...described[at], size, mimeType: type }));
+    const body = files.length > 1
+        ? new Blob([JSON.stringify(list), '\n', ...contents]) : contents[0];
+    const path = `/sessions/${session}/files?${query}`;
+    return conclusively({ key: wanted.key, session, kind: 'file', text: wanted.caption },
+        (key) => upload(path, body, { key, etag: wanted.etag }, onProgress));
+}
+
+/** Adds a file to a project's store. Gives the stored file, or throws a Problem. */
+export function storeFile(project, file, onProgress) {
+    const query = new URLSearchParams({ name: plainName(file.name) });
+    return upload(`/projects/${project}/files?${query}`, file, { key: newKey() }, onProgress);
+}
+
+function upload(path, body, wanted, onProgress) {
     const request = new XMLHttpRequest();
-    request.open('POST', nodeURL(`/api/v1/sessions/${session}/files?${query}`));
+    request.open('POST', nodeURL(`/api/v1${path}`));
     for (const header of Object.entries(credentials())) request.setRequestHeader(...header);
     request.setRequestHeader('Accept', 'application/json');
-    request.setRequestHeader('Content-Type', file.type || 'application/octet-stream');
+    request.setRequestHeader('Content-Type', body.type || 'application/octet-stream');
     request.setRequestHeader('Idempotency-Key', wanted.key);
     if (wanted.etag) request.setRequestHeader('If-Match', `"${wanted.etag}"`);
     if (seenIndex() > 0) request.setRequestHeader('Roundhouse-At-Least', String(seenIndex()));
@@ -50,12 +66,12 @@ function upload(session, file, wanted, onProgress) {
         request.onload = () => {
             hasSeen(Number(request.getResponseHeader('Roundhouse-Index') ?? 0));
             const data = parse(request.responseText);
-            if (request.status === 201) return resolve(data.outbox);
+            if (request.status === 201) return resolve(data);
             if (request.status === 401) signedOut();
             return reject(new Problem(request.status, data ?? {}));
         };
         restartTimer();
-        request.send(file);
+        request.send(body);
     });
 }
 

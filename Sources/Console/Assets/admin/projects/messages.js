@@ -5,7 +5,8 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { line, paragraph, rowList } from './controls.js';
 import { section, settingsForm } from './form.js';
-import { textError } from './validation.js';
+import { replyFiles } from './replyfiles.js';
+import { checked, textError } from './validation.js';
 
 const AUTOMATIC = ['welcome', 'privacyNotice', 'nobodyAvailable', 'outOfHours'];
 const TEXT_BYTES = 4096;
@@ -20,7 +21,7 @@ function uniqueName(value, label, all) {
     { dir: 'auto', 'aria-label': label, placeholder: label });
 }
 
-function build(fields, desk) {
+function build(fields, desk, project) {
     const replies = rowList(desk.cannedReplies, {
         kind: 'replies', max: 100, fresh: () => ({ name: '', text: '' }),
         add: t('projects.messages.addReply'), remove: t('projects.messages.removeReply'),
@@ -30,9 +31,11 @@ function build(fields, desk) {
             const label = t('projects.messages.replyText');
             const text = paragraph(reply.text, TEXT_BYTES, true,
                 { rows: 2, 'aria-label': label, placeholder: label });
+            const files = replyFiles(project, reply.files ?? []);
+            checked(text.input, (value) => textError(value, TEXT_BYTES, !files.value().length));
             return {
-                node: [name.node, text.node],
-                value: () => ({ name: name.value(), text: text.value() }),
+                node: [name.node, h('div.ps-reply', text.node, files.node)],
+                value: () => ({ name: name.value(), text: text.value(), files: files.value() }),
             };
         },
     });
@@ -60,7 +63,7 @@ export async function messagesTab({ project, reload }) {
     const path = `/projects/${project.id}/desk`;
     let { data } = await get(path);
     return settingsForm({
-        build: (fields) => build(fields, data), reload,
+        build: (fields) => build(fields, data, project.id), reload,
         save: async (changes) => {
             ({ data } = await put(path, changes, data.etag));
         },

@@ -1,25 +1,26 @@
-// Files to be sent with the next answer: chosen, dropped or pasted, each a row of a strip with its
-// name, size and a small picture. The text that is being written is the caption of the first.
+// Files to be sent with the next answer: chosen, dropped, pasted, recorded or from a canned reply.
+// Each is a row of a strip. The text that is being written is the caption of the first.
 
 import { newKey, Problem } from '../../lib/api.js';
 import { h, icon, reconcile } from '../../lib/dom.js';
+import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
-import { sizeText } from './files.js';
+import { queued } from '../../lib/modules.js';
 import { alertOf, explain } from '../../lib/notice.js';
-import { changed, isWritable, session, talk } from '../../state/store.js';
-import { sendFile } from '../../state/upload.js';
+import { changed, isWritable, talk } from '../../state/store.js';
+import { contentOf, sendAll, takeOut, UPLOAD_BYTES } from './sendfiles.js';
 
-/** What Telegram takes from bots as photos, and gives back to them as documents, in bytes. */
+/** What Telegram takes from bots as photos, in bytes. */
 const PHOTO = 10 * 1024 * 1024;
-const DOCUMENT = 20 * 1024 * 1024;
 /** Telegram's limit for what stands under a file, in characters. */
 export const CAPTION = 1_024;
 /** Files in one strip. */
 const MOST = 10;
 const PREVIEW = 44;
 const PICTURES = ['image/jpeg', 'image/png', 'image/webp'];
+const AUDIO = ['audio/ogg', 'audio/mpeg', 'audio/mp4', 'audio/x-m4a'];
 
-/** Builds the strip and its button; gives { node, button, opened, add, isEmpty, send, draw }. */
+/** Builds the strip and its buttons; gives { node, buttons, opened, add, isEmpty, send, draw }. */
 export function openAttachments({ onChanged }) {
     let id = null;
     const picker = h('input', {
@@ -34,7 +35,12 @@ export function openAttachments({ onChanged }) {
         onclick: () => picker.click(),
     }, icon('clip'));
     const strip = h('ul.attached', { 'aria-label': t('file.attached') });
+    const microphone = h('button.bare', {
+        type: 'button', title: t('file.record'), 'aria-label': t('file.record'), onclick: record,
+    }, icon('mic'));
     const node = h('div', strip, picker);
+    /** Aborted to end the recording in progress, which is then attached. */
+    let recording = null;
 
     const files = () => (id ? talk(id).files : []);
 
@@ -49,9 +55,33 @@ export function openAttachments({ onChanged }) {
         changed();
     }
 
+    async function record() {
+        if (recording) return;
+        if (files().length >= MOST) {
+            alertOf(notAttached(t('file.tooMany', { limit: MOST })));
+            return;
+        }
+        const one = talk(id);
+        recording = new AbortController();
+        try {
+            const { recordVoice } = await queued(() => import('./recorder.js'));
+            const voice = await recordVoice(node, recording.signal);
+            if (voice) one.files.push({ ...entry(voice.file), ...voice });
+        } catch (problem) {
+            alertOf(problem instanceof Problem ? problem : new Problem(0, { code: 'unreachable' }));
+        }
+        recording = null;
+        onChanged();
+        changed();
+        if (id && one === talk(id)) dispatchEvent(new CustomEvent('compose'));
+    }
+
     function draw() {
         const isOn = isWritable();
         button.disabled = !isOn;
+        microphone.disabled = !isOn;
+        // The microphone must not stay on without its controls.
+        if (node.closest('[hidden]')) recording?.abort();
         strip.hidden = !files().length;
         reconcile(strip, files().map((each) => ({
             key: each.key, each, isOn,
@@ -60,53 +90,68 @@ export function openAttachments({ onChanged }) {
     }
 
     function removed(each) {
-        talk(id).files = files().filter((other) => other !== each);
+        takeOut(talk(id), [each]);
         onChanged();
         changed();
     }
 
     return {
-        node, button, add, draw,
+        node, add, draw, buttons: [button, microphone],
         isEmpty: () => !files().length,
-        opened(next) { id = next; },
+        opened(next) {
+            if (next !== id) recording?.abort();
+            id = next;
+        },
         send: sendAll,
     };
 }
 
+const notAttached = (detail) => new Problem(0, { title: t('file.notAttached'), detail });
+
 /** What speaks against a file; null: nothing. */
-function objection(file, count) {
-    const { name, size } = file;
-    const says = (detail) => new Problem(0, { title: t('file.notAttached'), detail });
-    if (count >= MOST) return says(t('file.tooMany', { limit: MOST }));
-    if (!size) return says(t('file.empty', { name }));
-    return size > DOCUMENT ? says(t('file.tooLarge', { name, size: sizeText(size) })) : null;
+function objection({ name, size }, count) {
+    if (count >= MOST) return notAttached(t('file.tooMany', { limit: MOST }));
+    if (!size) return notAttached(t('file.empty', { name }));
+    return size > UPLOAD_BYTES
+        ? notAttached(t('file.tooLarge', { name, size: sizeText(size) })) : null;
 }
 
+/** The kinds that a file can be sent as. The first is the default. */
+function kindsOf({ type, size }) {
+    if (PICTURES.includes(type) && size <= PHOTO) return ['photo', 'document'];
+    if (type === 'video/mp4') return ['video', 'document'];
+    return AUDIO.includes(type) ? ['document', 'voice'] : ['document'];
+}
+
+/** `file` is a File, or a stored file as { name, size, type, url }. */
 function entry(file) {
-    const mayBePhoto = PICTURES.includes(file.type) && file.size <= PHOTO;
     return {
-        key: newKey(), file, mayBePhoto, kind: mayBePhoto ? 'photo' : 'document',
+        key: newKey(), file, kind: kindsOf(file)[0],
         isSending: false, problem: null, request: null, bar: null,
     };
 }
 
 function row({ each, isOn }, removed) {
-    const { file, mayBePhoto, kind, isSending, problem } = each;
-    const choice = mayBePhoto && h('select', {
+    const { file, kind, isSending, problem } = each;
+    const kinds = kindsOf(file);
+    const names = {
+        photo: t('file.asPhoto'), video: t('file.asVideo'), voice: t('file.asVoice'),
+        document: t('file.asDocument'),
+    };
+    const choice = kinds.length > 1 && h('select', {
         'aria-label': t('file.sendAs', { name: file.name }), disabled: isSending,
         onchange: (event) => {
             each.kind = event.currentTarget.value;
             changed();
         },
-    }, h('option', { value: 'photo', selected: kind === 'photo' }, t('file.asPhoto')),
-    h('option', { value: 'document', selected: kind === 'document' }, t('file.asDocument')));
+    }, kinds.map((value) => h('option', { value, selected: value === kind }, names[value])));
     each.bar = isSending ? h('progress', {
         max: '1', value: 0, 'aria-label': t('file.sending', { name: file.name }),
     }) : null;
     return h(problem ? 'li.refused' : 'li',
-        mayBePhoto ? preview(file) : icon('clip'),
+        kinds.includes('photo') ? preview(file) : icon(kind === 'voice' ? 'mic' : 'clip'),
         h('span.named', h('span', { dir: 'auto' }, file.name),
-            h('span.size', sizeText(file.size)), each.bar,
+            h('span.size', sizeText(file.size)), kind === 'voice' && player(each), each.bar,
             problem && h('span.why', { role: 'alert' }, explain(problem))),
         choice,
         h('button.bare', {
@@ -116,10 +161,20 @@ function row({ each, isOn }, removed) {
         }, icon('close')));
 }
 
+/** Lets the agent listen before sending. */
+function player(each) {
+    const { file } = each;
+    if (!file.url) each.source ??= URL.createObjectURL(file);
+    return h('audio', {
+        controls: true, src: each.source ?? file.url,
+        'aria-label': t('file.listen', { name: file.name }),
+    });
+}
+
 /** A small picture, drawn on a canvas: the page's policy allows no other sources of pictures. */
 function preview(file) {
     const canvas = h('canvas', { width: PREVIEW, height: PREVIEW, 'aria-hidden': 'true' });
-    createImageBitmap(file).then((picture) => {
+    contentOf(file).then(createImageBitmap).then((picture) => {
         const scale = Math.max(PREVIEW / picture.width, PREVIEW / picture.height);
         const [width, height] = [picture.width * scale, picture.height * scale];
         canvas.getContext('2d').drawImage(
@@ -127,47 +182,4 @@ function preview(file) {
         picture.close();
     }).catch(() => canvas.replaceWith(icon('clip')));
     return canvas;
-}
-
-/**
- * Sends a session's files in order, the first with the words; stops at the first that is not
- * taken, which stays in the strip with its reason. Gives { problem, isCaptionSent }.
- */
-async function sendAll(id, { text, entities }, confirmed) {
-    const one = talk(id);
-    let isCaptionSent = false;
-    // What is attached meanwhile waits for the next answer.
-    for (const each of [...one.files]) {
-        if (!one.files.includes(each)) continue;
-        const words = isCaptionSent ? { text: '', entities: [] } : { text, entities };
-        const problem = await sendOne(id, each, words, confirmed);
-        if (problem) return { problem, isCaptionSent };
-        isCaptionSent = true;
-        one.files = one.files.filter((other) => other !== each);
-        changed();
-    }
-    return { problem: null, isCaptionSent };
-}
-
-async function sendOne(id, each, { text, entities }, confirmed) {
-    const wanted = { kind: each.kind, caption: text, entities, confirm: confirmed };
-    // The same again is the same request: what the node may have taken is not sent twice.
-    const stamp = JSON.stringify(wanted);
-    if (each.request?.stamp !== stamp) each.request = { stamp, key: newKey() };
-    Object.assign(each, { isSending: true, problem: null });
-    changed();
-    try {
-        const more = { key: each.request.key, etag: session(id)?.version };
-        await sendFile(id, each.file, { ...wanted, ...more }, (part) => {
-            if (each.bar) each.bar.value = part;
-        });
-        return null;
-    } catch (problem) {
-        if (!problem.isUncertain) each.request = null;
-        each.problem = problem;
-        return problem;
-    } finally {
-        each.isSending = false;
-        changed();
-    }
 }

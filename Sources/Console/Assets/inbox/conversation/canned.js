@@ -11,6 +11,10 @@ const TYPED = ['insertText', 'insertCompositionText', 'insertFromComposition'];
 
 const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
+/** A reply's text and the names of its files. */
+const sample = ({ text, files = [] }) => [text, ...files.map(({ name }) => `📎 ${name}`)]
+    .filter(Boolean).join('\n');
+
 /** The replies that contain the query: title prefixes first, then titles, then texts. */
 function matching(replies, query) {
     const wanted = folded(query);
@@ -29,9 +33,9 @@ function isNamed({ name }, query) {
 
 /**
  * Adds the popover to a text field. `sessionID` returns the open session, and `insert` replaces a
- * range of the text. Returns { node, toggle, close, keyed }.
+ * range of the text. `attach` takes a reply's files. Returns { node, toggle, close, keyed }.
  */
-export function openCanned(field, sessionID, insert) {
+export function openCanned(field, sessionID, insert, attach) {
     /** While open: { start, from, replies, hasFailed }. The query begins at `from`. */
     let search = null;
     let found = [];
@@ -91,9 +95,9 @@ export function openCanned(field, sessionID, insert) {
         }
         list.replaceChildren(...found.map((each, at) => h('li', {
             id: `canned-${at}`, role: 'option', onclick: () => choose(each),
-            onpointermove: () => (active < 0 ? setText(preview, each.text) : highlight(at)),
+            onpointermove: () => (active < 0 ? setText(preview, sample(each)) : highlight(at)),
         }, h('strong', { dir: 'auto' }, each.name),
-        h('span', { dir: 'auto' }, inlineLines(each.text)))));
+        h('span', { dir: 'auto' }, inlineLines(sample(each))))));
         node.hidden = false;
         results.hidden = !found.length;
         setText(status, found.length ? '' : emptyText());
@@ -125,14 +129,15 @@ export function openCanned(field, sessionID, insert) {
             'aria-controls': found.length ? list.id : null,
             'aria-activedescendant': list.children[at]?.id,
         });
-        setText(preview, found[Math.max(at, 0)]?.text ?? '');
+        setText(preview, found.length ? sample(found[Math.max(at, 0)]) : '');
         setText(keys, at < 0 ? t('canned.keysInText') : t('canned.keys'));
     }
 
-    function choose({ text }) {
+    function choose({ text, files = [] }) {
         const { start } = search;
-        const gap = /\S/.test(field.value[start - 1] ?? '') ? '\n' : '';
+        const gap = text && /\S/.test(field.value[start - 1] ?? '') ? '\n' : '';
         insert([start, field.selectionEnd], gap + text);
+        attach(files.map(({ name, size, mimeType, url }) => ({ name, size, type: mimeType, url })));
         close();
     }
 

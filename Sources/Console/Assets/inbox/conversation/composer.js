@@ -34,7 +34,7 @@ export function openComposer({ onSent }) {
     const attachments = openAttachments({ onChanged: () => drawHint() });
     const hint = h('span.hint', { id: 'composer-hint' });
     const button = h('button.primary.send', { type: 'submit' });
-    const canned = openCanned(text, () => id, editor.insert);
+    const canned = openCanned(text, () => id, editor.insert, attachments.add);
     const cannedButton = h('button.bare', {
         type: 'button', title: t('canned.button'), 'aria-label': t('canned.title'),
         'aria-haspopup': 'listbox', onmousedown: (event) => event.preventDefault(),
@@ -43,7 +43,7 @@ export function openComposer({ onSent }) {
     const answered = replyBar();
     const form = h('form', { onsubmit: submitted }, canned.node,
         h('div.box', answered.node, attachments.node, text,
-            h('div.under', editor.toolbar, hint, attachments.button, cannedButton, button)));
+            h('div.under', editor.toolbar, hint, attachments.buttons, cannedButton, button)));
     const bar = h('div.closed', { role: 'note' });
     const node = h('div.composer', form, bar);
     text.setAttribute('aria-describedby', 'composer-hint');
@@ -84,13 +84,17 @@ export function openComposer({ onSent }) {
         const one = talk(to);
         sending.add(to);
         one.caption = words.text;
+        const { replyTo } = one;
+        one.replyTo = null;
+        const message = { ...words, replyTo: replyTo?.ordinal };
         redraft(to, EMPTY);
-        let { problem, isCaptionSent } = await attachments.send(to, words);
+        let { problem, isCaptionSent } = await attachments.send(to, message);
         if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
-            ({ problem, isCaptionSent } = await attachments.send(to, words, true));
+            ({ problem, isCaptionSent } = await attachments.send(to, message, true));
         }
         sending.delete(to);
         one.caption = '';
+        if (!isCaptionSent) one.replyTo ??= replyTo;
         changed();
         drawHint();
         onSent();

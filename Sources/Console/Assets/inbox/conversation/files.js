@@ -2,6 +2,7 @@
 // Each has a fixed size, so the conversation does not move when the file arrives.
 
 import { h, icon } from '../../lib/dom.js';
+import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
 import { alertOf } from '../../lib/notice.js';
@@ -111,16 +112,4 @@ function saving(file) {
 
 function saveLink(file) {
     return h('a', { href: file.address, download: file.name }, saveText(file));
-}
-
-/** "1.4 MB". */
-export function sizeText(bytes) {
-    if (bytes < 1024) return t('file.bytes', { count: bytes });
-    const units = ['kB', 'MB', 'GB'];
-    let size = bytes / 1024;
-    while (size >= 1024 && units.length > 1) {
-        size /= 1024;
-        units.shift();
-    }
-    return `${size < 10 ? size.toFixed(1) : Math.round(size)} ${units[0]}`;
 }

@@ -1,0 +1,134 @@
+// Sends the attached files. Photos and videos that follow each other go as one album.
+
+import { newKey, Problem } from '../../lib/api.js';
+import { t } from '../../lib/i18n.js';
+import { credentials, nodeURL } from '../../lib/node.js';
+import { changed, session, talk } from '../../state/store.js';
+import { sendFiles } from '../../state/upload.js';
+
+/** The largest body of an upload. */
+export const UPLOAD_BYTES = 20 * 1024 * 1024;
+/** An album's body also has the list of its files. */
+const ALBUM_BYTES = UPLOAD_BYTES - 32 * 1024;
+const ALBUM_FILES = 10;
+// Timeouts in milliseconds.
+const DOWNLOAD_TIMEOUT = 120_000;
+const METADATA_TIMEOUT = 3_000;
+
+const downloads = new WeakMap();
+
+/** The content of an attached file. A stored file is downloaded once. */
+export async function contentOf(file) {
+    if (!file.url) return file;
+    if (!downloads.has(file)) downloads.set(file, download(file));
+    try {
+        return await downloads.get(file);
+    } catch {
+        downloads.delete(file);
+        throw new Problem(0, { title: t('file.storedFailed'), detail: t('file.storedFailedHint') });
+    }
+}
+
+async function download({ url, name, type }) {
+    const response = await fetch(nodeURL(url),
+        { headers: credentials(), signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT) });
+    if (!response.ok) throw new Error(`status ${response.status}`);
+    return new File([await response.blob()], name, { type });
+}
+
+/** Removes entries from a session's strip. */
+export function takeOut(one, entries) {
+    for (const { source } of entries) if (source) URL.revokeObjectURL(source);
+    one.files = one.files.filter((each) => !entries.includes(each));
+}
+
+/** The entries at the start of a list that go in one request. */
+function nextBatch([first, ...others], canGroup) {
+    const isGrouped = ({ kind }) => canGroup && (kind === 'photo' || kind === 'video');
+    const batch = [first];
+    let bytes = first.file.size;
+    for (const each of others.slice(0, ALBUM_FILES - 1)) {
+        bytes += each.file.size;
+        if (!isGrouped(first) || !isGrouped(each) || bytes > ALBUM_BYTES) break;
+        batch.push(each);
+    }
+    return batch;
+}
+
+/**
+ * Sends a session's files in order, the first with the words: { text, entities, replyTo }. Stops at
+ * the first that fails, which stays in the strip with its reason. Gives { problem, isCaptionSent }.
+ */
+export async function sendAll(id, words, confirmed) {
+    const one = talk(id);
+    // What is attached meanwhile waits for the next answer.
+    const chosen = [...one.files];
+    const left = () => chosen.filter((each) => one.files.includes(each));
+    let isCaptionSent = false;
+    let canGroup = true;
+    while (left().length) {
+        const batch = nextBatch(left(), canGroup);
+        const problem = await sendBatch(id, batch, isCaptionSent ? {} : words, confirmed);
+        const isNew = batch.length > 1 || batch[0].kind === 'video';
+        if (problem?.code === 'needs_level' && isNew) {
+            // Below feature level 4, files go one by one, and videos as documents.
+            canGroup = false;
+            for (const each of left()) if (each.kind === 'video') each.kind = 'document';
+        } else if (problem) {
+            return { problem, isCaptionSent };
+        } else {
+            isCaptionSent = true;
+            takeOut(one, batch);
+            changed();
+        }
+    }
+    return { problem: null, isCaptionSent };
+}
+
+async function sendBatch(id, batch, { text, entities, replyTo }, confirm) {
+    const wanted = { caption: text, entities, replyTo, confirm };
+    // The same again is the same request: what the node may have taken is not sent twice.
+    const stamp = JSON.stringify([wanted, batch.map(({ key, kind }) => [key, kind])]);
+    const request = batch[0].request?.stamp === stamp ? batch[0].request : { stamp, key: newKey() };
+    const update = (values) => {
+        for (const each of batch) Object.assign(each, values);
+        changed();
+    };
+    update({ request, isSending: true, problem: null });
+    try {
+        const files = await Promise.all(batch.map(prepared));
+        const more = { key: request.key, etag: session(id)?.version };
+        await sendFiles(id, files, { ...wanted, ...more }, (part) => {
+            for (const { bar } of batch) if (bar) bar.value = part;
+        });
+        return null;
+    } catch (problem) {
+        if (!problem.isUncertain) update({ request: null });
+        batch[0].problem = problem;
+        return problem;
+    } finally {
+        update({ isSending: false });
+    }
+}
+
+async function prepared(each) {
+    const file = await contentOf(each.file);
+    const isPlayed = each.kind === 'video' || each.kind === 'voice';
+    if (isPlayed) each.playback ??= await measure(file);
+    return { file, kind: each.kind, playback: isPlayed ? each.playback : {} };
+}
+
+/** The duration and size that Telegram shows before playing; none if the browser cannot tell. */
+async function measure(file) {
+    const video = document.createElement('video');
+    video.preload = 'metadata';
+    video.src = URL.createObjectURL(file);
+    await new Promise((done) => {
+        video.onloadedmetadata = done;
+        video.onerror = done;
+        setTimeout(done, METADATA_TIMEOUT);
+    });
+    URL.revokeObjectURL(video.src);
+    const duration = Number.isFinite(video.duration) ? Math.ceil(video.duration) : 0;
+    return { duration, width: video.videoWidth, height: video.videoHeight };
+}
