@@ -7023,10 +7023,12 @@ components:
         link: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
         whole: {type: boolean, description: False while the node is still building its report index.}
+        gaps: {$ref: '#/components/schemas/ReportGaps'}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
-            The start of the click retention period. Older clicks are not counted. Null if clicks are kept indefinitely.
+            The start of the click retention period, or null if clicks are kept indefinitely. Older clicks count through
+            their totals, or not at all where none are kept (see `gaps`).
         clicks: {$ref: '#/components/schemas/ClickCount'}
         funnel: {$ref: '#/components/schemas/LinkFunnel'}
         attribution: {$ref: '#/components/schemas/LinkAttribution'}
@@ -7037,6 +7039,7 @@ components:
           description: >-
             The click counts for the 1,000 most frequent values of `by`. For `hour` and `day`, the counts cover the
             newest 10,000 values in chronological order. All other values are combined under `(rest)`.
+            Clicks that retention has deleted keep only their time, and otherwise appear under `(deleted)`.
         interval: {type: [string, 'null'], enum: [hour, day, null]}
         periods: {$ref: '#/components/schemas/ClickPeriods'}
     ClickPeriods:
@@ -7051,6 +7054,7 @@ components:
           from: {$ref: '#/components/schemas/Time'}
           to: {$ref: '#/components/schemas/Time'}
           clicks: {$ref: '#/components/schemas/ClickCount'}
+          gaps: {$ref: '#/components/schemas/ReportGaps'}
     LinkFunnel:
       type: object
       description: |
@@ -7093,10 +7097,12 @@ components:
         project: {$ref: '#/components/schemas/ID'}
         uniqueHours: {type: integer}
         whole: {type: boolean, description: False while the node is still building its report index.}
+        gaps: {$ref: '#/components/schemas/ReportGaps'}
         keptSince:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
-            The start of the click retention period. Older clicks are not counted. Null if clicks are kept indefinitely.
+            The start of the click retention period, or null if clicks are kept indefinitely. Older clicks count through
+            their totals, or not at all where none are kept (see `gaps`).
         clicks:
           $ref: '#/components/schemas/ClickCount'
           description: >-
@@ -7283,12 +7289,42 @@ components:
         count: {type: integer, minimum: 0}
         median: {type: [number, 'null'], minimum: 0}
         p90: {type: [number, 'null'], minimum: 0}
+    ReportGaps:
+      description: |
+        The reasons why a period is incomplete; empty if it is complete. Do not compute a change from an incomplete
+        period. More values may be added.
+
+        - `deleted`: retention may have deleted data of the period without keeping totals.
+        - `splitTotals`: the period begins or ends inside a quarter of an hour of which only totals are left. They count
+          on the side of their earliest event. Use `from` and `to` on whole quarters to avoid this.
+        - `beforeCreation`: `from` is before the project or link was created.
+        - `running`: `to` is in the future.
+        - `visitorsDeleted` (link reports): `unique` may be too high, because deleted clicks count as unidentified.
+        - `newAgent` (agents): the agent had no session in the project before the period.
+
+        A CSV file gets a last column `gaps` if one of its rows has `deleted` or `splitTotals`.
+      type: array
+      items: {type: string, enum: [deleted, splitTotals, beforeCreation, running, visitorsDeleted, newAgent]}
+    ReplyTargetShare:
+      description: >-
+        Waits for a reply that met or missed `replyTargetSeconds`, each dated at its start. A wait counts for the agent
+        who answered, or who had the session at the miss. Present only if the project has a target, or has results from
+        an earlier one. CSV files then have the columns `targetsMet`, `targetsMissed` and `targetShare`.
+      type: object
+      required: [met, missed, share]
+      properties:
+        met: {type: integer, minimum: 0}
+        missed: {type: integer, minimum: 0}
+        share: {type: [number, 'null'], minimum: 0, maximum: 1, description: Null if both counts are 0.}
     Figures:
       description: >-
         Statistics for a project or for one agent. An *opening* is a customer message that opens or reopens a session. A
         measurement that starts at an opening belongs to the time range that contains the opening, even if it ends
         later. For an agent, `inTime`, `judged`, `offline` and `assignment` cover the openings that were first assigned
         to that agent. All durations are measured in log time.
+
+        A completion does not count if an agent reopens the session within 10 minutes, as Undo does. That reopening is
+        no assignment if the session had an agent, and it is by that agent or by the person who completed it.
       type: object
       required: [sessions, inTime, judged, successRate, offline, assignment, firstReply, resolution, openNow,
         meanOpen, handedOn, received, bounces]
@@ -7356,6 +7392,7 @@ components:
           description: >-
             The number of times a session returned to routing because its agent unassigned it, missed the first-reply
             timer, stayed offline or left the project.
+        replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
     NumberSeries:
       type: object
       required: [index, project, agent, from, to, interval, whole, exactPercentiles, periods]
@@ -7387,6 +7424,8 @@ components:
               handedOn: {type: integer, minimum: 0}
               received: {type: integer, minimum: 0}
               bounces: {type: integer, minimum: 0}
+              replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
+              gaps: {$ref: '#/components/schemas/ReportGaps'}
               successRate: {type: [number, 'null'], minimum: 0, maximum: 1}
               assignment: {$ref: '#/components/schemas/Lengths'}
               firstReply: {$ref: '#/components/schemas/Lengths'}
@@ -7408,6 +7447,7 @@ components:
           description: >-
             False if the statistics are incomplete because the node's report index was not ready within 20 seconds, as
             after an upgrade. A CSV request then fails with 503 `reports_building`.
+        gaps: {$ref: '#/components/schemas/ReportGaps'}
         exactPercentiles:
           type: boolean
           description: >-
@@ -7423,10 +7463,11 @@ components:
             inTime: {type: integer, minimum: 0}
             judged: {type: integer, minimum: 0}
             successRate: {type: [number, 'null'], minimum: 0, maximum: 1}
+            gaps: {$ref: '#/components/schemas/ReportGaps'}
         alert:
           description: >-
             Set when the success rate is 20 or more percentage points below that of the preceding period. Both periods
-            need at least 20 evaluated openings. Otherwise null.
+            need at least 20 evaluated openings, and neither may have the gap `deleted`. Otherwise null.
           oneOf:
             - type: object
               required: [code, text]
@@ -7444,6 +7485,7 @@ components:
               agent: {$ref: '#/components/schemas/Named'}
               isMember: {type: boolean}
               figures: {$ref: '#/components/schemas/Figures'}
+              gaps: {$ref: '#/components/schemas/ReportGaps'}
               onlineSeconds:
                 type: integer
                 minimum: 0

@@ -116,3 +116,37 @@ def test_the_alert_and_an_incomplete_index_are_reported_in_chinese(office):
     page.unroute(NUMBERS)
     page.locator(".report-note button").click()
     expect(page.locator(".report-note, .alarm")).to_have_count(0)
+
+
+def test_incomplete_periods_are_not_compared_and_targets_appear(office):
+    def with_gaps(gaps):
+        def respond(route):
+            report = route.fetch().json()
+            is_previous = report["all"]["sessions"] == 0
+            if is_previous:
+                report["all"]["sessions"] = 4
+            route.fulfill(json={**report, "gaps": gaps if is_previous else ["running"]})
+
+        page.unroute(NUMBERS)
+        page.route(NUMBERS, respond)
+        page.reload()
+
+    office.add_agent("Ana")
+    office.customer_writes("Marta Kowalska", "Hello")
+    page = office.desk_of_admin(at="#/admin/numbers")
+    change = tile(page, "New sessions").last
+    expect(change).to_contain_text("Not compared: no full previous period")
+    expect(page.get_by_text("Reply target met")).to_have_count(0)
+
+    office.admin.put(f"/api/v1/projects/{office.project}", {"replyTargetSeconds": 600})
+    with_gaps([])
+    expect(change).to_contain_text("↓ 75% from 4")
+    expect(page.get_by_text("This period is still running")).to_be_visible()
+    expect(tile(page, "Reply target met").last).to_contain_text("0 met, 0 missed")
+    expect(chart(page, "reply-target")).to_be_visible()
+    expect(page.get_by_role("columnheader", name="Reply target met")).to_be_visible()
+
+    with_gaps(["deleted"])
+    expect(change).to_contain_text("Not compared: data was deleted")
+    expect(page.locator(".report-note")).to_contain_text("so it is not compared")
+    assert accessibility.violations(page) == []

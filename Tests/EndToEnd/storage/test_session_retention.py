@@ -111,7 +111,7 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     retain(desk, 1)
     feed.wait_for("it is gone", lambda e: e["type"] == "gone" and e["session"] == session["id"])
     assert is_gone(desk, session) and desk.all_sessions() == []
-    assert desk.admin.get(f"{project}/numbers")["all"]["sessions"] == 0
+    assert desk.admin.get(f"{project}/numbers")["all"]["sessions"] == 1
     assert [link["starts"] for link in desk.admin.get("/api/v1/links")["items"]] == [1]
     for node in cluster.running():
         wait_until("no row is left", lambda n=node: rows(n) == {})
@@ -149,6 +149,9 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     wait_until("the snapshot's receiver forgets the words",
                lambda: found(desk, "once", 3) and words_in_search(cluster[3]) == [])
     assert len(desk.all_sessions(3)) == 2
+    for node in cluster.nodes:
+        totals = desk.admin.at(node.url).get(f"{project}/numbers")["all"]
+        assert (totals["opened"], totals["completed"]) == (4, 2)
     desk.close()
 
 

@@ -23,7 +23,7 @@ const MARKED_WIDTH = 16;
 /**
  * A figure over the API's `periods`. Each of `series` is { name, style, value(period) }, where the
  * style is 'bar', 'line' or 'dotted'. The first series is repeated for the `previous` periods as a
- * dashed line. A null value leaves a gap.
+ * dashed line. A null value leaves a gap, as does an incomplete previous period.
  */
 export function timeChart({ periods, previous, interval, unit, series, ...frame }) {
     const now = Date.now();
@@ -34,7 +34,7 @@ export function timeChart({ periods, previous, interval, unit, series, ...frame 
         ...series.map((each) => ({ ...each, values: values(periods, each.value) })),
         {
             name: t('chart.previous', { name: series[0].name }), style: 'dashed',
-            values: values(previous, series[0].value),
+            values: values(previous, (each) => (isComplete(each) ? series[0].value(each) : null)),
         },
     ];
     const text = (time) => periodName(time, interval);
@@ -57,6 +57,8 @@ export function timeChart({ periods, previous, interval, unit, series, ...frame 
         rows: times.map((time, at) => [time, ...drawn.map((each) => each.values[at])]),
     });
 }
+
+const isComplete = ({ gaps = [] }) => !gaps.includes('deleted') && !gaps.includes('beforeCreation');
 
 function swatch(style) {
     return svg('svg', { class: `chart-swatch chart-${style}`, 'aria-hidden': 'true' },

@@ -10,8 +10,8 @@ import { COUNT, SHARE } from '../charts/units.js';
 import {
     managedProjects, parameter, projectFilter, setParameters, table, tiles,
 } from '../page.js';
-import { compared, noProject, reportView, tableSection } from '../reports/view.js';
-import { csvAddress, zoned } from '../zone.js';
+import { compared, comparison, noProject, reportView, tableSection } from '../reports/view.js';
+import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
 
 const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer', 'network',
@@ -33,7 +33,7 @@ export function projectReport(page, head) {
     }
     const project = projectFilter(() => view.draw());
     const view = report(
-        () => `/projects/${project.id()}/links/report`, (data) => data.groups, comparison);
+        () => `/projects/${project.id()}/links/report`, (data) => data.groups, linkTable);
     return show(page, head, view, project.node);
 }
 
@@ -63,10 +63,10 @@ function report(pathOf, groupsOf, footer) {
         const [data, before, earlier] = await Promise.all([
             read(path, current, asked, { interval, by }), read(path, comparable, asked),
             read(path, previous, asked, { interval })]);
-        const isCut = Date.parse(data.keptSince) > Date.parse(previous.from);
+        const { gap, note } = comparison(current, data, before);
         return () => [
-            isCut && h('p.report-note', t('link.keptSince', { time: zoned(data.keptSince) })),
-            keyFigures(data, before),
+            note,
+            keyFigures(data, before, gap),
             h('div.report-charts', clicksChart(data, earlier),
                 breakdownChart(groupsOf(data), by, property), funnel(data)),
             footer?.(data, csvAddress(path, Object.entries({ ...current, ...asked }))),
@@ -75,15 +75,17 @@ function report(pathOf, groupsOf, footer) {
     return { ...view, filters: [view.filters, field(t('link.uniqueHours'), unique)] };
 }
 
-function keyFigures(data, before) {
+function keyFigures(data, before, gap) {
+    const visitorGap = [data, before].flatMap((each) => each.gaps ?? [])
+        .find((each) => each === 'visitorsDeleted');
     const figure = (name, unit, value, options) =>
-        compared(name, unit, value(data), value(before), { better: 1, ...options });
+        compared(name, unit, value(data), value(before), { better: 1, gap, ...options });
     const touches = (touch) => figure(t(`link.touch.${touch}`), COUNT,
         (each) => each.attribution.sessions[touch],
         { remark: t('link.customers', { count: data.attribution.customers[touch] }) });
     return tiles([
         figure(t('link.people'), COUNT, (each) => each.clicks.human),
-        figure(t('link.unique'), COUNT, (each) => each.clicks.unique),
+        figure(t('link.unique'), COUNT, (each) => each.clicks.unique, { gap: gap ?? visitorGap }),
         figure(t('link.starts'), COUNT, (each) => each.funnel.starts),
         figure(t('link.conversion'), SHARE,
             ({ funnel: { clicks, starts } }) => (clicks ? starts / clicks : null)),
@@ -105,6 +107,7 @@ function clicksChart({ periods, interval }, earlier) {
 function breakdownChart(groups, by, control) {
     const label = (value) => {
         if (value === '(rest)') return t('link.rest');
+        if (value === '(deleted)') return t('link.deletedClicks');
         if (['browser', 'system', 'device'].includes(by)) return deviceName(value);
         return value || t('link.notSet');
     };
@@ -124,7 +127,7 @@ function funnel(data) {
     });
 }
 
-function comparison(data, download) {
+function linkTable(data, download) {
     const numeric = [t('link.total'), t('link.people'), t('link.unique'),
         ...STEPS.slice(1).map((step) => t(`link.step.${step}`)),
         t('link.touch.first'), t('link.touch.last')].map((name) => ({ name, isNumeric: true }));

@@ -13,7 +13,9 @@ await loadTexts('report');
 export function agentTable(agents) {
     const median = (key) => t('report.medianOf', { name: t(`report.time.${key}`) });
     const numeric = [
-        t('report.assigned'), t('report.rate'), median('firstReply'), median('resolution'),
+        t('report.assigned'), t('report.rate'),
+        ...(agents[0]?.figures.replyTarget ? [t('report.target')] : []),
+        median('firstReply'), median('resolution'),
         t('report.openNow'), t('report.online'), t('report.handedOn'), t('report.received'),
         t('report.bounces'),
     ].map((name) => ({ name, isNumeric: true }));
@@ -26,11 +28,15 @@ const noted = (value, note) => [value, ' ', note && h('span.hint', note)];
 const times = ({ count, median, p90 }) =>
     noted(shown(TIME, median), count > 0 && t('report.p90Is', { time: TIME.text(p90) }));
 
+const target = ({ met, missed, share }) => noted(shown(SHARE, share),
+    share !== null && t('report.partOf', { inTime: met, judged: met + missed }));
+
 function row({ agent, isMember, figures, onlineSeconds, lastSignIn, isInactive }) {
-    const { successRate, judged, meanOpen } = figures;
+    const { successRate, judged, meanOpen, replyTarget } = figures;
     return [
         noted(labelled(agent), !isMember && t('report.formerMember')), number(figures.sessions),
         noted(shown(SHARE, successRate), judged > 0 && t('report.partOf', figures)),
+        ...(replyTarget ? [target(replyTarget)] : []),
         times(figures.firstReply), times(figures.resolution),
         noted(number(figures.openNow),
             meanOpen !== null && t('report.average', { value: number(meanOpen) })),

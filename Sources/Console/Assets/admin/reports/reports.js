@@ -11,7 +11,7 @@ import {
 } from '../page.js';
 import { csvAddress } from '../zone.js';
 import { agentTable } from './agenttable.js';
-import { compared, noProject, reportView, tableSection } from './view.js';
+import { compared, comparison, noProject, reportView, tableSection } from './view.js';
 
 const TIMES = ['assignment', 'firstReply', 'resolution'];
 
@@ -42,12 +42,15 @@ export function openReports(page) {
             const choices = [everybody, ...totals.agents.map((x) => [x.agent.id, x.agent.name])];
             agents.replaceChildren(...choices.map(([value, name]) => h('option', { value }, name)));
             agents.value = agent ?? '';
+            const agentGaps = agent && before.agents.find((x) => x.agent.id === agent)?.gaps;
+            const { gap, note } = comparison(current, totals, before, agentGaps);
             return [
+                note,
                 totals.alert && h('p.alarm', { role: 'alert' }, t('report.alert', {
                     now: percent(totals.all.successRate),
                     before: percent(totals.before.successRate),
                 })),
-                keyFigures(totals, before, agent),
+                keyFigures(totals, before, agent, gap),
                 charts({ periods: series.periods, previous: earlier.periods, interval }, agent),
                 tableSection(t('report.agents'), csvAddress(path, Object.entries(current)),
                     'agents.csv', agentTable(totals.agents)),
@@ -71,24 +74,30 @@ function figuresOf(totals, agent) {
 }
 
 const volumeName = (agent) => t(agent ? 'report.assigned' : 'report.opened');
+const targetShare = (figures) => figures.replyTarget?.share ?? null;
 
-function keyFigures(totals, previous, agent) {
+function keyFigures(totals, previous, agent, gap) {
     const [now, before] = [figuresOf(totals, agent), figuresOf(previous, agent)];
+    const figure = (name, unit, value, options) =>
+        compared(name, unit, value(now), before && value(before), { gap, ...options });
+    const target = now.replyTarget && figure(t('report.target'), SHARE, targetShare,
+        { better: 1, remark: t('report.targetCount', now.replyTarget) });
     return tiles([
-        compared(volumeName(agent), COUNT, now.sessions, before?.sessions,
+        figure(volumeName(agent), COUNT, (each) => each.sessions,
             { remark: t('report.completedCount', { count: now.completed }) }),
-        compared(t('report.success'), SHARE, now.successRate, before?.successRate,
+        figure(t('report.success'), SHARE, (each) => each.successRate,
             { better: 1, remark: t('report.inTime', now) }),
-        compared(t('report.online'), WORK, now.online, before?.online),
+        figure(t('report.online'), WORK, (each) => each.online),
         agent ? [t('report.openNow'), number(now.openNow)]
             : [t('report.waitingNow'), number(totals.unassignedNow),
                 t('report.openCount', { count: now.openNow })],
-        ...TIMES.map((key) => compared(t('report.medianOf', { name: t(`report.time.${key}`) }),
-            TIME, now[key].median, before?.[key].median, {
+        ...TIMES.map((key) => figure(t('report.medianOf', { name: t(`report.time.${key}`) }),
+            TIME, (each) => each[key].median, {
                 better: -1,
                 remark: now[key].count > 0 && t('report.p90Is', { time: TIME.text(now[key].p90) }),
             })),
-        compared(t('report.offline'), COUNT, now.offline, before?.offline, { better: -1 }),
+        figure(t('report.offline'), COUNT, (each) => each.offline, { better: -1 }),
+        ...(target ? [target] : []),
     ]);
 }
 
@@ -106,6 +115,10 @@ function charts(data, agent) {
             ...data, name: 'success-rate', title: t('report.success'), unit: SHARE,
             hint: t('report.successHint'),
             series: [series(t('report.rate'), 'line', (each) => each.successRate)],
+        }),
+        data.periods[0].replyTarget && timeChart({
+            ...data, name: 'reply-target', title: t('report.target'), unit: SHARE,
+            hint: t('report.targetHint'), series: [series(t('report.target'), 'line', targetShare)],
         }),
         TIMES.map((key) => timeChart({
             ...data, name: key, title: t(`report.time.${key}`), unit: TIME,

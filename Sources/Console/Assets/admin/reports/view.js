@@ -17,6 +17,9 @@ const INTERVALS = ['hour', 'day'];
 const HOURLY_DAYS = 2;
 const MAX_HOURLY_DAYS = 31;
 const MAX_DAYS = 9_999;
+const DAY = 86_400_000;
+/** The API's gaps that rule out a comparison, the most telling first. */
+const GAPS = ['deleted', 'beforeCreation', 'newAgent', 'splitTotals'];
 
 /** The last request. They take turns, because a node limits an account's concurrent reports. */
 let queue = Promise.resolve();
@@ -102,9 +105,32 @@ function comparable(current, previous) {
     return { ...previous, to: new Date(end).toISOString() };
 }
 
-/** A key figure for `tiles`, with its change. `better` is 1 if more is better, -1 if less is. */
-export function compared(name, unit, value, before, { better = 0, remark } = {}) {
-    return [name, shown(unit, value), [change(unit, value, before, better), h('span', remark)]];
+/**
+ * Decides whether the report `now` on the range `current` can be compared with `before`. Returns
+ * { gap, note }: the reason if it cannot, and a paragraph for the top of the page.
+ */
+export function comparison(current, now, before, agentGaps = []) {
+    // A node of release 0.2.0 reports no gaps.
+    const [own, earlier] = [now.gaps ?? [], before.gaps ?? []];
+    const passed = Date.now() - Date.parse(current.from);
+    // Less than a quarter of an hour is within a percent of a day.
+    const gaps = [...own, ...earlier, ...agentGaps]
+        .filter((gap) => gap !== 'splitTotals' || passed < DAY);
+    const gap = (!(now.whole && before.whole) && 'building') || (passed <= 0 && 'future')
+        || GAPS.find((each) => gaps.includes(each));
+    const warning = (text) => h('p.report-note', { role: 'status' }, text);
+    if (own.includes('deleted')) return { gap, note: warning(t('report.lost')) };
+    if (earlier.includes('deleted')) return { gap, note: warning(t('report.lostBefore')) };
+    return { gap, note: !gap && own.includes('running') && h('p.hint', t('report.running')) };
+}
+
+/**
+ * A key figure for `tiles`, with its change, or with the `gap` that rules one out. `better` is 1 if
+ * more is better, -1 if less is.
+ */
+export function compared(name, unit, value, before, { better = 0, remark, gap } = {}) {
+    const versus = gap ? h('span', t(`report.gap.${gap}`)) : change(unit, value, before, better);
+    return [name, shown(unit, value), [versus, h('span', remark)]];
 }
 
 function change(unit, value, before, better) {
