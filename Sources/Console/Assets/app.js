@@ -32,12 +32,11 @@ let isSigningOut = false;
 let notifications = null;
 
 guardComposition();
+guardNumberFields();
 whenSignedOut(async (mustEnrol) => {
     // A guest's ticket expires while its computer sleeps, but its cookie does not.
     if (!guestAt() || !await returnToOwnNode()) leave(t('signin.expired'), mustEnrol);
 });
-guardNumberFields();
-whenSignedOut((mustEnrol) => leave(t('signin.expired'), mustEnrol));
 addEventListener('signedout', () => leave(t('signin.ended')));
 addEventListener('hashchange', route);
 const stopAwaitingMentions = watch(() => {
