@@ -565,7 +565,7 @@ paths:
           state changed.
         - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`. The
           caller's own also has `mentions`, as in `GET /api/v1/me`, and is sent when one is added or read.
-        - `project` (`index`, `project`): A project's name, members or tags changed. `project` is an `OwnProject`
+        - `project` (`index`, `project`): A project's name, members, tags or reply target changed. `project` is an `OwnProject`
           object.
         - `refresh`: The client must reload `/api/v1/me` and its lists. The node sends `refresh` when the caller's
           permissions change, when it cannot replay the changes since `after`, when the client reads too slowly, or when

@@ -22,12 +22,14 @@ struct ProjectWatch {
         var members: [AgentID]
         var permissions: [AgentID: Permissions] = [:]
         var tags: [Text]
+        var replyTargetRevision: String?
 
         init(_ project: Project, in state: RoutingState) {
             name = project.settings.name
             lifecycle = project.lifecycle
             members = project.members.map(\.agent)
             tags = state.deskBook(of: project.id).tags
+            replyTargetRevision = state.replyTargetRevision(of: project.id)
             for member in project.members { permissions[member.agent] = member.permissions }
         }
 
