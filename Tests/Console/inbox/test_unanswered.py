@@ -97,7 +97,7 @@ def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(off
     page = office.desk_of("Ana")
     marta, tom = (office.customer_writes(name, "Hello") for name in ("Marta", "Tom"))
     manager = office.desk_of_admin(at="#/admin/board")
-    expect(manager.locator(".boardsessions a")).to_have_text(["Marta", "Tom"])
+    expect(manager.locator(".boardassigned a")).to_have_text(["Marta", "Tom"])
     expect(manager.locator(".boardteam")).to_contain_text("2 unanswered, longest wait")
     expect(manager.get_by_text("Nobody is waiting")).to_have_count(0)
 
@@ -113,7 +113,7 @@ def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(off
     expect(page.locator(".target")).to_have_text(["Overdue"] * 2)
     expect(page.locator(".log")).to_contain_text("Reply target missed")
     expect(manager.locator(".toast")).to_contain_text("Reply overdue: Marta")
-    expect(manager.locator(".boardsessions li")).to_have_text([re.compile("Marta.*AnaOverdue")])
+    expect(manager.locator(".boardassigned li")).to_have_text([re.compile("Marta.*AnaOverdue")])
     assert violations(page) == violations(manager) == []
     manager.evaluate("location.hash = '#/alerted'")
     expect(manager.locator(".tabs .alerted")).to_have_text("Overdue1")

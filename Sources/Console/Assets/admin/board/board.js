@@ -75,7 +75,7 @@ export function openBoard(page) {
         updateChildren(figures, ...tiles(keyFigures(board)).children);
         setText(rule, has(`board.rule.${board.rule}`) ? t(`board.rule.${board.rule}`) : '');
         team.update(board, chosen, project.id());
-        panel.update(board, member, limit, limit < MANY);
+        panel.update(board, member, limit < MANY);
     }
 
     const live = refreshing(content, load, show);
@@ -90,8 +90,8 @@ function keyFigures({ agents, waiting, waitingSince, unanswered, unansweredSince
         ?? t(rule === 'random' ? 'board.next.random' : 'board.next.nobody');
     const [oldest] = [waitingSince, unansweredSince].filter(Boolean).sort();
     return [
-        [t('board.waiting'), number(waiting)],
         [t('board.unanswered'), number(unanswered)],
+        [t('board.waiting'), number(waiting)],
         [t('board.longestWait'), oldest ? age(oldest, at) : '—'],
         [t('board.openSessions'), number(open)],
         [t('board.online'), t('board.ofTotal', { count: online, total: agents.length })],

@@ -11,47 +11,53 @@ import { age } from './status.js';
 
 await loadTexts('board');
 
-/** Returns { node, focus(), update(board, chosen member, limit, whether more can be loaded) }. */
+/** Returns { node, focus(), update(board, chosen member, whether more can be loaded) }. */
 export function sessionPanel({ showQueue, showMore, reassign }) {
     const title = h('h2', { tabindex: '-1' });
     const back = h('button.quiet', { type: 'button', onclick: showQueue }, t('board.showQueue'));
     const list = h('ul.boardsessions');
+    const assigned = h('ul.boardassigned');
+    const assignedPart = h('div', h('h3', t('board.assignedUnanswered')), assigned);
     const nothing = h('div');
     const shown = h('p.hint');
     const more = h('button', { type: 'button', onclick: showMore }, t('common.loadMore'));
     const footer = h('footer', shown, more);
-    const node = h('section.card.boardpanel', h('header', title, back), list, nothing, footer);
+    const node = h('section.card.boardpanel', h('header', title, back), list, assignedPart, nothing,
+        footer);
 
-    function update(board, member, limit, hasMore) {
-        const { agents, waiting, at } = board;
-        const sessions = byWait(board).slice(0, limit);
+    function update(board, member, hasMore) {
+        const { agents, waiting, sessions, unansweredSessions, at } = board;
         const focused = node.contains(document.activeElement) ? document.activeElement : null;
-        const total = member ? member.openSessions + member.snoozedSessions
+        const fill = (target, rows) => updateRows(target,
+            rows.map((session) => ({ session, at, showsOwner: !member })),
+            (each) => each.session.id, () => sessionRow(reassign));
+        const [first, second] = member
+            ? [unansweredFirst(board), []] : [sessions, unansweredSessions];
+        const count = first.length + second.length;
+        const total = member ? member.openSessions
             : agents.reduce((sum, each) => sum + each.unanswered, waiting);
         setText(title, member ? t('board.sessionsOf', { name: member.agent.name })
             : t('board.waitingSessions'));
         back.hidden = !member;
-        updateRows(list, sessions.map((session) => ({ session, at, showsOwner: !member })),
-            (each) => each.session.id, () => sessionRow(reassign));
-        updateChildren(nothing, !sessions.length && (member
+        fill(list, first);
+        fill(assigned, second);
+        assignedPart.hidden = !second.length;
+        updateChildren(nothing, !count && (member
             ? empty(t('board.noSessions'), t('board.noSessionsHint'))
             : empty(t('board.noQueue'), t('board.noQueueHint'))));
-        footer.hidden = sessions.length >= total;
+        footer.hidden = count >= total;
         more.hidden = !hasMore;
-        setText(shown, t('board.showing', { count: sessions.length, total }));
+        setText(shown, t('board.showing', { count, total }));
         if (focused && !focused.offsetParent) title.focus({ preventScroll: true });
     }
 
     return { node, update, focus: () => title.focus() };
 }
 
-const waitOf = (session) => session.waitingSince ?? session.unansweredSince;
-
-/** The sessions of both of the board's lists: longest wait first, and the answered ones last. */
-function byWait({ sessions, unansweredSessions }) {
-    const unique = new Map([...unansweredSessions, ...sessions].map((each) => [each.id, each]));
-    const time = (each) => (waitOf(each) ? Date.parse(waitOf(each)) : Number.MAX_SAFE_INTEGER);
-    return [...unique.values()].sort((a, b) => time(a) - time(b));
+/** One agent's sessions: the unanswered ones, longest wait first, and then the others. */
+function unansweredFirst({ sessions, unansweredSessions }) {
+    const listed = new Set(unansweredSessions.map(({ id }) => id));
+    return [...unansweredSessions, ...sessions.filter(({ id }) => !listed.has(id))];
 }
 
 function sessionRow(reassign) {
@@ -64,7 +70,7 @@ function sessionRow(reassign) {
     function update({ session, at, showsOwner }) {
         current = session;
         const { customer: { name }, lastMessage, owner } = session;
-        const since = waitOf(session);
+        const since = session.waitingSince ?? session.unansweredSince;
         setText(link, name);
         set(link, { href: `#/${owner ? 'all' : 'waiting'}/${session.id}` });
         updateChildren(marks,
