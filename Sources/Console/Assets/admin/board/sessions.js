@@ -34,7 +34,7 @@ export function sessionPanel({ showQueue, showMore, reassign }) {
         const [first, second] = member
             ? [unansweredFirst(board), []] : [sessions, unansweredSessions];
         const count = first.length + second.length;
-        const total = member ? member.openSessions
+        const total = member ? member.openSessions + member.snoozedSessions
             : agents.reduce((sum, each) => sum + each.unanswered, waiting);
         setText(title, member ? t('board.sessionsOf', { name: member.agent.name })
             : t('board.waitingSessions'));
