@@ -84,6 +84,9 @@ def test_a_lost_connection_is_shown_and_everything_missed_arrives_once(desk, off
     expect(desk.get_by_role("button", name="Send", exact=True)).to_be_disabled()
     expect(desk.get_by_role("button", name="Complete", exact=True)).to_be_disabled()
     expect(desk.locator(".belief")).to_have_text("Offline")
+    desk.get_by_label("Files to send").set_input_files(
+        {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
+    expect(desk.get_by_role("list", name="Attached")).to_contain_text("a.txt")
     office.customer_writes("Marta Kowalska", "Said meanwhile", user=MARTA)
     office.customer_writes("Marta Kowalska", "And this", user=MARTA)
     wire.mend()

@@ -36,7 +36,7 @@ export function draftsToTake() {
 /** The kinds of work that the page cannot take to another address. */
 function immovable() {
     const kinds = {
-        files: [...state.talks.values()].some((one) => one.files.length || one.recording),
+        files: [...state.talks.values()].some((one) => one.files.length),
         form: hasUnsavedEdits() || document.querySelector('dialog[open] form, [data-unsaved]'),
         drafts: Object.keys(draftsToTake()).length < drafts().length,
     };

@@ -45,7 +45,7 @@ export function openAttachments({ onChanged }) {
     const files = () => (id ? talk(id).files : []);
 
     function add(chosen) {
-        if (!id || !isWritable()) return;
+        if (!id) return;
         for (const file of chosen) {
             const problem = objection(file, files().length);
             if (problem) alertOf(problem);
