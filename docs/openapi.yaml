@@ -4662,7 +4662,6 @@ components:
             - disks_full
             - enrolment_required
             - file_too_large
-            - range_not_satisfiable
             - forbidden
             - foreign_webhook
             - head_too_large
@@ -4693,6 +4692,7 @@ components:
             - overloaded
             - owned
             - private_address
+            - range_not_satisfiable
             - refused
             - repairing
             - reports_building
