@@ -216,7 +216,8 @@ extension RowTable {
         case .keptTotals: .onDisk(.majorAndMinor, customerData: false)
         case .retentionLedger:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.retention.ledgers[ProjectID(row.major)] = try .init(alone: row.value)
+                state.retention.ledgers[ProjectID(row.major)] =
+                    try RetentionLedger(alone: row.value)
             }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
