@@ -7,7 +7,8 @@ extension Workload {
         guard let view else { return }
         let hooks = view.state.hooks(of: project)
         let settings = HookSettings(
-            url: "https://crm.example/h", events: .all,
+            url: "https://crm.example/h",
+            events: senderLevel >= .fourth ? .all : [.assigned, .completed, .clicked],
             isEnabled: cluster.chance.happens(permille: 900))
         guard let hook = hooks.first, cluster.chance.happens(permille: 800) else {
             return try submit(

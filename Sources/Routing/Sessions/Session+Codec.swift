@@ -75,7 +75,7 @@ extension Session {
     }
 
     /// The fields of level 4. The block ends the row, and is omitted if all have their defaults.
-    private static let extras = ExtraFields<Session>([
+    static let extras = ExtraFields<Session>([
         .init(1, \.lastKey), .init(2, \.answer), .init(3, \.laterWaitStart),
         .init(4, \.targetTimer), .init(5, \.editedAt), .init(6, \.toldClosedAt),
         .init(9, \.snooze), .init(10, \.wokeAt),

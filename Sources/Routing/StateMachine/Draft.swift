@@ -25,6 +25,8 @@ struct Draft: Sendable {
     var messages: [OutboxID] = []
     /// Replies whose sessions are updated after the command.
     var replyChanges: [ReplyChange] = []
+    /// In a what-if, which has no outbox, the recorded results of those changes.
+    var replayedAnswers: [AnswerTurn] = []
     var waits: [ProjectID] = []
     var scalars: [Scalar] = []
     /// Hooks whose rows change, and those for which something waits since.

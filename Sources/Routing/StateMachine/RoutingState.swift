@@ -101,6 +101,7 @@ public struct RoutingState: Sendable {
         let outcome = performAudited(command)
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
+        if !draft.replayedAnswers.isEmpty { replayAnswers() }
         settle(&budget)
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.

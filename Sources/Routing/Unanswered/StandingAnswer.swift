@@ -146,6 +146,14 @@ extension RoutingState {
         session.lastKey = message.messageID
     }
 
+    /// An earlier message answers the session after all, and the auto-complete timer starts.
+    mutating func restoreAnswer(in session: inout Session) {
+        let slot = roomSlots[session.project]!
+        markAnswered(&session, in: slot)
+        session.restsFrom = now.time
+        rest(session, in: slot)
+    }
+
     private mutating func discount(in session: inout Session) {
         guard let answer = session.answer, answer.messages > 0 else { return }
         session.answer?.messages -= 1
@@ -158,12 +166,9 @@ extension RoutingState {
         _ message: OutboxMessage, by agent: AgentID, in session: inout Session
     ) {
         if !session.isAnswered {
-            let slot = roomSlots[session.project]!
             endWait(
                 &session, by: agent, writtenAt: min(message.at, session.answer?.at ?? message.at))
-            markAnswered(&session, in: slot)
-            session.restsFrom = now.time
-            rest(session, in: slot)
+            restoreAnswer(in: &session)
         }
         if let answer = session.answer, answer.at <= message.at { session.answer?.messages &+= 1 }
     }

@@ -29,6 +29,8 @@ struct Recording: Sendable {
     private(set) var tally: RoutingTally
     private var paces: [Chat: Pace] = [:]
     private var owners: Owners
+    /// The answers that were lost or restored, by log index.
+    private(set) var answers = AnswerTurns()
     /// What the last entry did.
     private(set) var applied = Applied()
 
@@ -53,6 +55,7 @@ struct Recording: Sendable {
             if session.restsFrom == entry.time {
                 postponed[entry.index, default: []].append(session.chat)
             }
+            answers.note(session, after: entry)
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
         if let chat = entry.command.messageChat, outcome.isDone {

@@ -66,6 +66,7 @@ struct Rehearsal: Sendable {
         serve(before: entry.place, recorded: recording.deadlines[entries])
         entries += 1
         for chat in recording.postponed[entry.index] ?? [] { postpone(chat, at: entry.time) }
+        state.draft.replayedAnswers = recording.answers.turns[entry.index] ?? []
         switch recording.notes[entry.index] {
         case .deed(let chat):
             guard let due = dueOf[chat], due.place == entry.place else {

@@ -5,7 +5,8 @@ import Wire
 
 /// Hooks: which events wait for them, what becomes of these, and what bounds both.
 @Suite struct HookTests {
-    private static let settings = HookSettings(url: "https://crm.example/h", events: .all)
+    private static let settings = HookSettings(
+        url: "https://crm.example/h", events: [.assigned, .completed, .clicked])
 
     /// A project with an agent who is there, and a hook.
     struct House {

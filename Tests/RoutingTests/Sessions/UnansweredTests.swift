@@ -44,7 +44,8 @@ struct WaitingDesk {
     }
 
     mutating func sent(_ text: Text = "Will do") -> SentMessage {
-        let message = world.state.outbox(reply(text))!
+        let queued = reply(text)
+        let message = world.state.outbox(queued)!
         deliver(message.id)
         return SentMessage(ordinal: message.ordinal, messageID: 9, at: message.at)
     }

@@ -114,6 +114,7 @@ import Wire
         case .agent: state.agent(AgentID(key.major))!.encoded(at: .first).count == count
         case .project: state.project(ProjectID(key.major))!.withoutIntake.encoded().count == count
         case .link: state.link(LinkID(key.major))!.encoded(at: .first).count == count
+        case .session: state.session(SessionID(key.major))!.withoutExtras.encoded().count == count
         case .click: try! Click(value: value).encodedAlone().count == count
         case .outbox:
             [state.outbox(OutboxID(key.major))!.plain, state.outbox(OutboxID(key.major))!.bare]
@@ -137,6 +138,14 @@ import Wire
 
 extension CommandFamily {
     fileprivate static var tags: [UInt8] { Tag.allCases.map(\.rawValue) }
+}
+
+extension Session {
+    fileprivate var withoutExtras: Session {
+        var (session, none) = (self, ByteReader([0]))
+        try! Session.extras.decode(into: &session, from: &none)
+        return session
+    }
 }
 
 extension Project {

@@ -6,7 +6,7 @@ extension Samples {
     private static let hook = HookSettings(
         url: "https://crm.example/h", events: [.assigned, .clicked])
     private static let hookOff = HookSettings(
-        url: "https://crm.example/h", events: .all, isEnabled: false)
+        url: "https://crm.example/h", events: [.assigned, .completed, .clicked], isEnabled: false)
 
     static var hooks: [Command] {
         [
