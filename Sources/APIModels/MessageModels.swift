@@ -116,7 +116,7 @@ extension API.Entity {
         }
         if kind == .textLink, let objection = TelegramText.objection(toLink: value ?? "") {
             throw .invalid(
-                "Telegram does not accept the link \"\(value ?? "")\": it \(objection).", .format,
+                "An entity has an invalid URL: \"\(value ?? "")\" \(objection).", .format,
                 field: "entities.url", hint: "Correct the address, or send it as plain text.")
         }
         return TextEntity(kind, offset, length, value: Text(value ?? ""))

@@ -74,11 +74,13 @@ struct ForwardedQuery {
         while let byte = rest.first {
             if let encoding = Self.encodings.first(where: { Self.starts(rest, with: $0.equals) }) {
                 rest = rest.dropFirst(encoding.equals.count)
-                return pair(name, value(until: encoding.and))
+                return Self.pair(name, value(until: encoding.and), isLast: rest.isEmpty)
             }
             rest.removeFirst()
             if byte == UInt8(ascii: "&") { break }
-            if byte == UInt8(ascii: "=") { return pair(name, value(until: nil)) }
+            if byte == UInt8(ascii: "=") {
+                return Self.pair(name, value(until: nil), isLast: rest.isEmpty)
+            }
             name.append(byte)
         }
         return name
@@ -109,9 +111,9 @@ struct ForwardedQuery {
     }
 
     /// Cleans the parameters that Roundhouse reads. Others may be opaque, so they stay as they are.
-    private func pair(_ name: [UInt8], _ value: [UInt8]) -> [UInt8] {
+    private static func pair(_ name: [UInt8], _ value: [UInt8], isLast: Bool) -> [UInt8] {
         let known = Text(name).lowercased
-        guard known.utf8.starts(with: Self.utm) || known == "lang" else {
+        guard known.utf8.starts(with: utm) || known == "lang" else {
             return name + [UInt8(ascii: "=")] + value
         }
         let once = URLEncoding.decode(value, plusIsSpace: true)
@@ -122,7 +124,7 @@ struct ForwardedQuery {
         // Browsers do not encode this punctuation, so the link's author did.
         let end = URLEncoding.decode(value.suffix(3))
         let isIntended = value.count >= 3 && end.count == 1 && ".,;:!?)]*".utf8.contains(end[0])
-        if rest.isEmpty, !isIntended { text = Self.withoutTrailer(text) }
+        if isLast, !isIntended { text = withoutTrailer(text) }
         let cleaned = text.utf8.elementsEqual(once) ? value : URLEncoding.encode(Array(text.utf8))
         return known.utf8 + [UInt8(ascii: "=")] + cleaned
     }

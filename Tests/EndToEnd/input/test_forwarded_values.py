@@ -66,7 +66,7 @@ def test_an_altered_query_keeps_its_campaign(desk):
         items = desk.admin.get(f"/api/v1/links/{link}/clicks", limit=200)["items"]
         return len(items) == len(cases) and items
     found = [{name: value for name, value in click["utm"].items() if value}
-             for click in reversed(wait_until("the clicks are stored", stored))]
+             for click in wait_until("the clicks are stored", stored)]
     assert dict(zip(cases, found, strict=True)) == cases
     assert get(desk, "/mail" + urllib.parse.quote("۷")).status == 302
 
@@ -80,7 +80,7 @@ def test_an_altered_query_meets_its_rule_and_a_pasted_start_value_counts(desk):
     assert f"/{desk.bot}?" in location
     user = new_user()
     desk.write(user, f"/start “{location.split('start=')[1]}”.\u200f")
-    assert desk.session_of(user)["link"]["id"] == link
+    assert desk.session_of(user)["source"]["link"] == link
 
 
 def test_an_invitation_survives_forwarding_but_must_be_complete(desk):

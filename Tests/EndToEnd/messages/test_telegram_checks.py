@@ -92,7 +92,7 @@ def test_an_entity_never_splits_an_emoji(desk):
     wait_until("the edit arrives", lambda: delivered(desk, user, 1)[0]["entities"] == corrected)
     caption = {"caption": text, "entities": json.dumps(neighbours)}
     assert attempt(desk, session, b"x", **caption).status == 201
-    assert delivered(desk, user, 2)[1]["caption_entities"] == corrected
+    assert delivered(desk, user, 2)[1]["entities"] == corrected
     assert reply(desk, session, text="😀" * 4100, entities=[entity("bold", 8189, 6)]).status == 201
     assert [each["entities"] for each in delivered(desk, user, 4)[2:]] == [
         [entity("bold", 8188, 4)], [entity("bold", 0, 4)]]
@@ -103,7 +103,8 @@ def test_a_message_of_invisible_characters_is_refused_wherever_it_is_written(des
     ordinal = sent(desk, session, "\u200bvisible")
     for text in INVISIBLE:
         for answer in (
-                reply(desk, session, text=text), reply(desk, session, text="a" * 4096 + text),
+                reply(desk, session, text=text),
+                reply(desk, session, text="a" * 4095 + "\n" + text),
                 desk.browser("Ana").attempt("PUT", path(session, ordinal), {"text": text})):
             assert fault(answer) == (422, "text", "length"), text
         for field, body in [
