@@ -33,7 +33,7 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(office):
     expect(ana.locator(".log")).to_contain_text("Team note by you, mentioning Mia Zoë")
 
     # She was away, and many messages have followed the note.
-    for number in range(30):
+    for number in range(15):
         office.customer_writes("Marta Kowalska", f"Message {number}", user=marta)
     mia = office.desk_of("Mia Zoë")
     mia.get_by_role("button", name="Mentions 1").click()

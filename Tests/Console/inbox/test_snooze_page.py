@@ -1,5 +1,6 @@
 """Snoozing and waking sessions in the console."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
@@ -46,7 +47,7 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
     expect(page.locator(".session", has_text="Marta")).to_contain_text("Snooze ended")
     expect(page.get_by_role("heading", name="Answered")).to_have_count(0)
     open_session(page, "Marta Kowalska")
-    expect(page.locator(".log")).to_contain_text("Snoozed by you until")
+    expect(page.locator(".log")).to_contain_text(re.compile("Snoozed until .+ by you"))
     expect(page.locator(".log")).to_contain_text("Snooze ended")
 
 

@@ -3,7 +3,6 @@
 /** The pitches of each event's sound, in hertz. */
 const TUNES = {
     assigned: [659, 880], transferred: [587, 740, 880], message: [784], alerted: [880, 659, 880],
-    woke: [523, 659, 784], mentioned: [880, 988],
 };
 /** In seconds. */
 const NOTE_GAP = 0.13;

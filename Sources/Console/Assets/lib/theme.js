@@ -4,7 +4,7 @@
 import { readLuggage } from './luggage.js';
 
 /** The events that an agent is notified of, and the ways to notify. */
-export const EVENTS = ['assigned', 'transferred', 'message', 'woke', 'mentioned', 'alerted'];
+export const EVENTS = ['assigned', 'transferred', 'message', 'alerted'];
 export const CHANNELS = ['sound', 'toast', 'desktop'];
 
 /** The preferences that belong to the account, with their defaults. */

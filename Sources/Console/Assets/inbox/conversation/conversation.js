@@ -246,8 +246,6 @@ function standing(each) {
     return [
         statusOf(each),
         (each.replyDueAt || each.isOverdue) && [' · ', targetMark(each)],
-        each.snoozedUntil
-            && [' · ', t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })],
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];
@@ -259,7 +257,9 @@ function statusOf(each) {
         const time = each.waitingSince && since(each.waitingSince);
         return h('strong.waits', parts('talk.status.waiting', { time }));
     }
-    return t('event.kind.assigned', { to: nameOf(each.owner) });
+    const owner = t('event.kind.assigned', { to: nameOf(each.owner) });
+    if (!each.snoozedUntil) return owner;
+    return `${t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })} · ${owner}`;
 }
 
 function actionButton(each, action) {

@@ -24,7 +24,8 @@ const QUICK = {
     hour: () => new Date(Date.now() + HOUR),
     threeHours: () => new Date(Date.now() + 3 * HOUR),
     tomorrow: () => morningIn(1),
-    nextWeek: () => morningIn(7 - (new Date().getDay() + 6) % 7),
+    // The first Monday after tomorrow.
+    nextWeek: () => morningIn(8 - new Date().getDay()),
 };
 
 /** The value of a `datetime-local` input. */
