@@ -3,7 +3,7 @@
 import re
 
 from accessibility import violations
-from chatting import Chat
+from chatting import PNG, Chat
 from media_samples import photo, video, voice
 from playwright.sync_api import expect
 
@@ -97,3 +97,24 @@ def test_a_document_has_a_card_with_its_type_and_size(office):
     expect(page.get_by_role("link", name="Save invoice.pdf (900 bytes)")).to_be_visible()
     expect(page.locator("a.document")).to_have_count(2)
     expect(page.locator(".message.theirs").last).to_contain_text("too large to download")
+
+
+def test_an_agents_album_is_one_bubble_until_it_fails_or_is_deleted(office):
+    chat = Chat(office)
+    page, ours = chat.page, chat.page.locator(".message.ours")
+
+    def send_album():
+        page.get_by_label("Files to send").set_input_files([
+            {"name": name, "mimeType": "image/png", "buffer": PNG} for name in ("a.png", "b.png")])
+        chat.field.fill("Both")
+        chat.field.press("Enter")
+    send_album()
+    expect(ours.locator(".album img")).to_have_count(2)
+    expect(ours.locator(".text")).to_have_text("Both")
+    ours.hover()
+    ours.get_by_role("button", name="Delete").click()
+    page.get_by_role("dialog").get_by_role("button", name="Delete").click()
+    expect(ours.filter(has=page.locator(".kind"))).to_have_count(2)
+    chat.fail("sendMediaGroup", "Bad Request: group send failed")
+    send_album()
+    expect(ours.get_by_role("button", name="Send again")).to_have_count(2)
