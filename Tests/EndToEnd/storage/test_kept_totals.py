@@ -40,6 +40,10 @@ def act(api, session, verb, **body):
     api.post(f"{path}/{verb}", {"version": api.get(path)["version"], **body})
 
 
+def is_gone(desk, session):
+    return desk.admin.attempt("GET", f"/api/v1/sessions/{session['id']}").status == 404
+
+
 def begin(desk, user):
     desk.write(user, "Hello")
     return desk.admin.get(f"/api/v1/projects/{desk.id}/customers/{user}/summary")["session"]
@@ -98,11 +102,12 @@ def test_two_weeks_read_the_same_after_retention_and_a_restore(new_cluster, tmp_
 def test_deletions_below_level_4_are_flagged(new_cluster):
     desk = Desk(new_cluster(nodes=1, changes={"newestLevel": 3}), None, ["Ana"], links=["ad"])
     project, start = f"/api/v1/projects/{desk.id}", moment()
-    act(desk.admin, begin(desk, new_user()), "complete")
+    session = begin(desk, new_user())
+    act(desk.admin, session, "complete")
     assert desk.admin.get(f"{project}/numbers", **{"from": start})["gaps"] == []
     for seconds in (1, 0):
         desk.admin.put(project, {"sessionRetentionSeconds": seconds})
-        wait_until("the session is deleted", lambda: desk.all_sessions() == [])
+        wait_until("the session is deleted", lambda: is_gone(desk, session))
         later = desk.admin.get(f"{project}/numbers", **{"from": moment(), "to": moment(days=1)})
         assert later["gaps"] == ["running"]
         assert later["before"]["gaps"] == ["deleted", "beforeCreation"]
@@ -137,7 +142,7 @@ def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin)
 
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
     desk.admin.put(project, {"sessionRetentionSeconds": 1})
-    wait_until("the session is deleted", lambda: desk.all_sessions() == [], 30)
+    wait_until("the session is deleted", lambda: is_gone(desk, session), 30)
     assert figures() == [(2, 1, 1), (1, 0, 1), (1, 1, 0)]
     assert table(desk.admin, f"{project}/numbers?format=csv")[0]["targetShare"] == "1.0"
     days = table(desk.admin, f"{project}/numbers/series?format=csv")

@@ -26,6 +26,9 @@ package struct CoverageQuery: Sendable {
         case sessions, links
     }
 
+    /// A client's idea of now can be this far ahead of log time.
+    private static let skewMilliseconds: Int64 = 2_000
+
     private let project: ProjectID
     private let subject: Subject
     private let ledger: RetentionLedger
@@ -65,7 +68,9 @@ package struct CoverageQuery: Sendable {
                 let isEndSplit = try tables.splitsTotals(of: project, subject, at: to)
                 if isStartSplit || isEndSplit { gaps.append(.splitTotals) }
                 if from != .min, from < created { gaps.append(.beforeCreation) }
-                if to != .max, to > now.milliseconds { gaps.append(.running) }
+                if to != .max, to > now.milliseconds + Self.skewMilliseconds {
+                    gaps.append(.running)
+                }
                 all.append(gaps)
             }
             return all
