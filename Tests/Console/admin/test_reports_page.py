@@ -135,7 +135,7 @@ def test_incomplete_periods_are_not_compared_and_targets_appear(office):
     office.customer_writes("Marta Kowalska", "Hello")
     page = office.desk_of_admin(at="#/admin/numbers")
     change = tile(page, "New sessions").last
-    expect(change).to_contain_text("Not compared: no full previous period")
+    expect(change).to_contain_text("Not compared: too little history")
     expect(page.get_by_text("Reply target met")).to_have_count(0)
 
     office.admin.put(f"/api/v1/projects/{office.project}", {"replyTargetSeconds": 600})
