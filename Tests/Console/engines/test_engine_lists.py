@@ -11,17 +11,18 @@ def test_a_row_appears_live_and_opens_its_conversation(desk):
 
 
 def test_the_longest_wait_stays_first_and_opens_after_an_answer(desk):
-    office = desk.office
-    marta = office.customer_writes("Marta", "Hello")
-    office.customer_writes("Omid", "Hello")
-    office.customer_writes("Marta", "hello??", user=marta)
-    desk.tab.expect(".session .unread", ["2", "1"])
-    desk.open("Marta")
+    desk.send(text="Hello")
+    desk.tab.expect(".session .text", ["Hello"])
+    desk.standin.customer_writes(desk.bot, next(desk.office.numbers), "Second")
+    desk.tab.expect(".session .text", ["Hello", "Second"])
+    desk.send(text="hello??")
+    desk.tab.expect(".session .text", ["hello??", "Second"])
+    desk.open()
     desk.tab.type("Here I am")
     desk.tab.press("Enter")
-    desk.tab.expect(".session strong", ["Omid", "Marta"])
+    desk.tab.expect(".session .text", ["Second", "Agent: Here I am"])
     desk.tab.press("Alt+j")
-    desk.tab.expect(".head h1", ["Omid"])
+    desk.tab.expect(".session[aria-current] .text", ["Second"])
 
 
 def test_a_row_follows_an_edit_and_the_reply_target(desk):
