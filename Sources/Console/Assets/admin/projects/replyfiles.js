@@ -32,7 +32,7 @@ export function replyFiles(project, stored) {
         },
     });
     const button = checked(
-        h('button.bare', { type: 'button', onclick: () => picker.click() },
+        h('button', { type: 'button', onclick: () => picker.click() },
             icon('clip'), t('file.attach')),
         () => [...files.values()].some(({ id }) => !id) && t('projects.messages.waitForFiles'));
     const node = h('div.ps-files', button, picker);

@@ -151,14 +151,15 @@ function row({ each, isOn }, removed) {
     return h(problem ? 'li.refused' : 'li',
         kinds.includes('photo') ? preview(file) : icon(kind === 'voice' ? 'mic' : 'clip'),
         h('span.named', h('span', { dir: 'auto' }, file.name),
-            h('span.size', sizeText(file.size)), kind === 'voice' && player(each), each.bar,
+            h('span.size', sizeText(file.size)), each.bar,
             problem && h('span.why', { role: 'alert' }, explain(problem))),
         choice,
         h('button.bare', {
             type: 'button', 'aria-label': t('file.remove', { name: file.name }),
             disabled: isSending || !isOn,
             onclick: () => removed(each),
-        }, icon('close')));
+        }, icon('close')),
+        kind === 'voice' && player(each));
 }
 
 /** Lets the agent listen before sending. */
