@@ -141,6 +141,7 @@ def test_a_file_that_did_not_arrive_says_so_as_a_text_does(office):
     page.get_by_role("button", name="Send", exact=True).click()
     bubble = page.locator(".message.ours")
     expect(bubble.locator(".delivery")).to_have_text("Not delivered")
-    expect(bubble).to_contain_text("bill.pdf (2.9 kB)")
+    expect(bubble).to_contain_text("bill.pdf")
+    expect(bubble).to_contain_text("2.9 kB")
     expect(bubble).to_contain_text("file is invalid")
     expect(bubble.get_by_role("link")).to_have_count(0)

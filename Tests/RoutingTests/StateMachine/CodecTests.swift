@@ -117,8 +117,7 @@ import Wire
         case .session: state.session(SessionID(key.major))!.withoutExtras.encoded().count == count
         case .click: try! Click(value: value).encodedAlone().count == count
         case .outbox:
-            [state.outbox(OutboxID(key.major))!.plain, state.outbox(OutboxID(key.major))!.bare]
-                .contains { $0.encoded().count == count }
+            state.outbox(OutboxID(key.major))!.olderLengths.contains(count)
         default: false
         }
     }
@@ -157,15 +156,26 @@ extension Project {
 }
 
 extension OutboxMessage {
+    /// The lengths of its row in the older forms. An album's fields follow a quote and a topic.
+    fileprivate var olderLengths: [Int] {
+        var single = self
+        (single.album, single.companions) = (nil, [])
+        let lengths = [single.plain.encoded().count, single.bare.encoded().count]
+        guard album != nil else { return lengths }
+        single.replyTo = replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at)
+        let quoting = single.encoded().count
+        return lengths + [quoting, quoting + topic.encodedAlone().count]
+    }
+
     /// As the first level has it.
-    fileprivate var plain: OutboxMessage {
+    private var plain: OutboxMessage {
         var message = self
         (message.entities, message.act, message.changedAt) = ([], .send, nil)
         return message.bare
     }
 
     /// As it is when it answers none.
-    fileprivate var bare: OutboxMessage {
+    private var bare: OutboxMessage {
         var message = self
         message.replyTo = nil
         return message
