@@ -51,11 +51,6 @@ struct ExtraFields<Root>: Sendable {
     /// Sets every field of `root`: to the value that is read, or else to its default.
     func decode(into root: inout Root, from reader: inout ByteReader) throws(WireError) {
         for field in fields { field.reset(&root) }
-        try decode(intoDefaults: &root, from: &reader)
-    }
-
-    /// Like `decode(into:from:)`, but faster, for a `root` whose fields have their defaults.
-    func decode(intoDefaults root: inout Root, from reader: inout ByteReader) throws(WireError) {
         var previous = 0
         for _ in 0..<(try reader.count(limit: reader.remaining)) {
             let start = reader.offset

@@ -31,7 +31,7 @@ extension Session {
     /// The row's value. Times are written as distances from the opening.
     func encoded() -> [UInt8] {
         let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
-        var writer = ByteWriter(capacity: 56 + texts + 40 * touches.count)
+        var writer = ByteWriter(capacity: 64 + texts + 40 * touches.count)
         let fields = fields
         writer.u8(fields.rawValue)
         let more = more
@@ -70,21 +70,62 @@ extension Session {
         if asides != Flood() { writer.put(asides) }
         if delivery != 0 { writer.u8(delivery) }
         if !rest.isEmpty { encode(rest, into: &writer) }
-        if !Session.extras.areDefault(in: self) { Session.extras.encode(self, into: &writer) }
+        let extras = extras
+        if !extras.isEmpty { encode(extras, into: &writer) }
         return writer.bytes
     }
 
-    /// The fields of level 4. The block ends the row, and is omitted if all have their defaults.
-    static let extras = ExtraFields<Session>([
-        .init(1, \.lastKey), .init(2, \.answer), .init(3, \.laterWaitStart),
-        .init(4, \.targetTimer), .init(5, \.editedAt), .init(6, \.toldClosedAt),
-        .init(9, \.snooze), .init(10, \.wokeAt),
-    ])
+    /// Which fields of level 4 end the row. Every message encodes and decodes its session, so these
+    /// are flags: `ExtraFields` would add key paths and allocations to that path.
+    private struct Extras: OptionSet {
+        let rawValue: UInt64
+        static let lastKey = Extras(rawValue: 1)
+        static let answer = Extras(rawValue: 2)
+        static let laterWaitStart = Extras(rawValue: 4)
+        static let targetTimer = Extras(rawValue: 8)
+        static let editedAt = Extras(rawValue: 16)
+        static let toldClosedAt = Extras(rawValue: 32)
+        static let snooze = Extras(rawValue: 64)
+        static let wokeAt = Extras(rawValue: 128)
+    }
+
+    private var extras: Extras {
+        var extras: Extras = []
+        if lastKey != nil { extras.insert(.lastKey) }
+        if answer != nil { extras.insert(.answer) }
+        if laterWaitStart != nil { extras.insert(.laterWaitStart) }
+        if targetTimer != nil { extras.insert(.targetTimer) }
+        if editedAt != nil { extras.insert(.editedAt) }
+        if toldClosedAt != nil { extras.insert(.toldClosedAt) }
+        if snooze != nil { extras.insert(.snooze) }
+        if wokeAt != nil { extras.insert(.wokeAt) }
+        return extras
+    }
+
+    private func encode(_ extras: Extras, into writer: inout ByteWriter) {
+        writer.varint(extras.rawValue)
+        if let lastKey { writer.put(lastKey) }
+        if let answer { writer.put(answer) }
+        if let laterWaitStart { writer.put(laterWaitStart) }
+        if let targetTimer { writer.put(targetTimer) }
+        if let editedAt { writer.put(editedAt) }
+        if let toldClosedAt { writer.put(toldClosedAt) }
+        if let snooze { writer.put(snooze) }
+        if let wokeAt { writer.put(wokeAt) }
+    }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        try Session.extras.decode(intoDefaults: &self, from: &reader)
-        guard !Session.extras.areDefault(in: self) else {
+        let found = Extras(rawValue: try reader.varint())
+        if found.contains(.lastKey) { lastKey = try reader.zigzag() }
+        if found.contains(.answer) { answer = try StandingAnswer(from: &reader) }
+        if found.contains(.laterWaitStart) { laterWaitStart = try LogTime(from: &reader) }
+        if found.contains(.targetTimer) { targetTimer = try TargetTimer(from: &reader) }
+        if found.contains(.editedAt) { editedAt = try LogTime(from: &reader) }
+        if found.contains(.toldClosedAt) { toldClosedAt = try reader.zigzag() }
+        if found.contains(.snooze) { snooze = try Snooze(from: &reader) }
+        if found.contains(.wokeAt) { wokeAt = try LogTime(from: &reader) }
+        guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)
         }
     }

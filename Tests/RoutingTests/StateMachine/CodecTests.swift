@@ -141,8 +141,10 @@ extension CommandFamily {
 
 extension Session {
     fileprivate var withoutExtras: Session {
-        var (session, none) = (self, ByteReader([0]))
-        try! Session.extras.decode(into: &session, from: &none)
+        var session = self
+        (session.lastKey, session.answer, session.laterWaitStart) = (nil, nil, nil)
+        (session.targetTimer, session.editedAt, session.toldClosedAt) = (nil, nil, nil)
+        (session.snooze, session.wokeAt) = (nil, nil)
         return session
     }
 }

@@ -43,6 +43,8 @@ import Wire
         )
         (session.laterWaitStart, session.editedAt) = (time(9_000), time(10_000))
         session.answer = StandingAnswer(at: time(11_000), messages: 21, unread: 22)
+        session.snooze = Snooze(since: time(12_000), until: time(13_000))
+        session.wokeAt = time(14_000)
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session
