@@ -5712,7 +5712,7 @@ components:
           type: object
           properties:
             until: {type: string, format: date-time, description: Present in `snoozed`.}
-            wokenBy: {type: string, enum: [time, customer, agent], description: Present in `woke`.}
+            wokenBy: {type: string, enum: [time, customer, agent, lostAnswer], description: Present in `woke`.}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:

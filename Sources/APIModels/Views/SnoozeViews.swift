@@ -4,7 +4,7 @@ extension API {
     /// The details of a `snoozed` or `woke` history item.
     struct SnoozeDetails: Encodable {
         var until: String?
-        /// `time`, `customer` or `agent`.
+        /// `time`, `customer`, `agent` or `lostAnswer`.
         var wokenBy: String?
     }
 }
@@ -16,6 +16,7 @@ extension RoutingState {
         switch waker {
         case .time: view.snooze = API.SnoozeDetails(wokenBy: "time")
         case .customer: view.snooze = API.SnoozeDetails(wokenBy: "customer")
+        case .lostAnswer: view.snooze = API.SnoozeDetails(wokenBy: "lostAnswer")
         case .agent(let id):
             (view.snooze, view.agent) = (API.SnoozeDetails(wokenBy: "agent"), named(id))
         }

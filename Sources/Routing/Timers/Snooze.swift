@@ -10,6 +10,8 @@ public struct Snooze: Hashable, Sendable {
         case customer
         /// The owner or a manager woke the session early.
         case agent(AgentID)
+        /// The answer did not arrive or was deleted, so the customer waits again.
+        case lostAnswer
     }
 
     /// The longest snooze, in days.
@@ -39,12 +41,13 @@ extension Snooze: Coded {
 }
 
 extension Snooze.Waker: Coded {
-    private enum Tag: UInt8 { case time, customer, agent }
+    private enum Tag: UInt8 { case time, customer, agent, lostAnswer }
 
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .time: writer.put(Tag.time)
         case .customer: writer.put(Tag.customer)
+        case .lostAnswer: writer.put(Tag.lostAnswer)
         case .agent(let id):
             writer.put(Tag.agent)
             writer.put(id)
@@ -55,6 +58,7 @@ extension Snooze.Waker: Coded {
         switch tag {
         case .time: self = .time
         case .customer: self = .customer
+        case .lostAnswer: self = .lostAnswer
         case .agent: self = .agent(try reader.take())
         }
     }
@@ -141,10 +145,10 @@ extension RoutingState {
         return owner == agent || isManager(agent, of: session.project) ? nil : .ownedBy(owner)
     }
 
-    /// Wakes a snoozed session because its customer wrote.
-    mutating func wakeForCustomer(_ session: inout Session) {
+    /// Wakes a snoozed session because its customer needs an answer.
+    mutating func wakeForCustomer(_ session: inout Session, by waker: Snooze.Waker = .customer) {
         guard session.isSnoozed else { return }
-        wakeUp(&session, by: .customer)
+        wakeUp(&session, by: waker)
         rerouteIfOffline(&session)
     }
 

@@ -154,12 +154,18 @@ extension RoutingState {
         rest(session, in: slot)
     }
 
+    /// The customer has none of the answer, so their wait resumes and a snooze ends.
+    mutating func loseAnswer(in session: inout Session, unread: UInt32) {
+        markUnanswered(&session, unread: unread, in: roomSlots[session.project]!)
+        wakeForCustomer(&session, by: .lostAnswer)
+    }
+
     private mutating func discount(in session: inout Session) {
         guard let answer = session.answer, answer.messages > 0 else { return }
         session.answer?.messages -= 1
         // Nobody can answer a customer who has blocked the bot.
         guard answer.messages == 1, session.isAnswered, !session.isOutOfReach else { return }
-        markUnanswered(&session, unread: answer.unread, in: roomSlots[session.project]!)
+        loseAnswer(in: &session, unread: answer.unread)
     }
 
     private mutating func countAgain(

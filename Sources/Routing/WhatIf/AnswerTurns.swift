@@ -46,7 +46,7 @@ extension RoutingState {
             if turn.isAnswered {
                 restoreAnswer(in: &session)
             } else {
-                markUnanswered(&session, unread: 1, in: roomSlots[session.project]!)
+                loseAnswer(in: &session, unread: 1)
             }
             store(session)
         }

@@ -133,6 +133,20 @@ import Wire
         try team.check()
     }
 
+    @Test func `An answer that fails wakes the session`() throws {
+        var team = Team()
+        let since = team.current.unansweredSince
+        let reply = OutboxID(team.world.done(.reply(team.session, by: team.ana, text: "tomorrow")))
+        team.snooze(seconds: 3600)
+        let epoch = team.world.state.epoch
+        team.world.done(.startSending([reply], epoch: epoch))
+        team.world.done(
+            .finishSending(reply, epoch: epoch, .failed(reason: "no", unreachable: nil)))
+        #expect(team.lastItem == .woke(.lostAnswer) && team.current.wokeAt != nil)
+        #expect(team.current.owner == team.ana && team.current.unansweredSince == since)
+        try team.check()
+    }
+
     @Test func `Whatever takes the session from its agent ends the snooze`() throws {
         let actions: [(Team) -> Command] = [
             { .giveBack($0.session, by: $0.ana, version: $0.current.version) },
