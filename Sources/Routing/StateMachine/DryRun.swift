@@ -37,7 +37,8 @@ extension RoutingState {
             _ = copy.createProject(by: nil, ProjectSettings(name: name, botUsername: ""))
         }
         plan(planned.hooks.count) { place, name in
-            let settings = HookSettings(url: Text("https://\(name).invalid"), events: .all)
+            // Every feature level that has outgoing webhooks has this event.
+            let settings = HookSettings(url: Text("https://\(name).invalid"), events: .assigned)
             _ = copy.createHook(by: nil, planned.hooks[place], settings, [0])
         }
         plan(planned.pools.count) { place, name in
