@@ -46,7 +46,7 @@ package struct PasswordLink {
     }
 
     /// The link of a token; nil if the token is forged, expired, used or replaced. The token
-    /// must be complete, but may be percent-encoded, broken across lines or followed by punctuation.
+    /// must be complete, but may be percent-encoded, wrapped or followed by punctuation.
     package init?(token: String, in state: RoutingState, key: [UInt8], now: LogTime) {
         guard token.utf8.count <= Self.maxPastedBytes else { return nil }
         let decoded = Text(URLEncoding.decode(URLEncoding.decode(token.utf8))).string

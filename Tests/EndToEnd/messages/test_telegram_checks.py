@@ -74,7 +74,8 @@ def test_a_link_that_telegram_refuses_is_refused_in_replies_edits_and_captions(d
         for answer in (
                 reply(desk, session, **body),
                 desk.browser("Ana").attempt("PUT", path(session, ordinal), body),
-                attempt(desk, session, b"x", caption="here", entities=json.dumps(body["entities"]))):
+                attempt(
+                    desk, session, b"x", caption="here", entities=json.dumps(body["entities"]))):
             assert fault(answer) == (422, "entities[1].url", "format"), url
             assert url in answer.json()["detail"]
     assert history(desk, session) == before
