@@ -50,6 +50,15 @@ public struct OutgoingMessage: Hashable, Sendable {
     /// does not record that a file was lost: its session is completed as if it had arrived.
     var forJournal: Command {
         guard verdict?.action != .block, objection == nil else { return .advance }
+        guard moreFiles.isEmpty else {
+            // Later commands can name any message of an album, so it keeps its shape.
+            var album = OutgoingMessage(session, by: author, text: "x")
+            let blank = FileOffer(
+                kind: .document, name: "x", mimeType: "x", size: 1, holder: 0, incarnation: 0,
+                key: 0)
+            (album.file, album.moreFiles) = (blank, moreFiles.map { _ in blank })
+            return .send(album)
+        }
         return .reply(session, by: author, text: file == nil ? text.placeholder : "x")
     }
 }

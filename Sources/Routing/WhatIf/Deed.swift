@@ -103,7 +103,7 @@ extension Command {
         if let snooze = asSnooze { return .snoozing(snooze.done(with: session, by: agent)) }
         let (id, version) = (session.id, session.version)
         return switch self {
-        case .reply: .reply(id, by: agent, text: "x")
+        case .reply, .send: .reply(id, by: agent, text: "x")
         case .claim: .claim(id, by: agent, version: version)
         case .giveBack: .giveBack(id, by: agent, version: version)
         case .takeOver: .takeOver(id, by: agent, version: version)

@@ -118,12 +118,15 @@ extension Outcome {
 
 extension Command {
     /// Whether it is a reply.
-    var isReply: Bool { if case .reply = unconditional { true } else { false } }
+    var isReply: Bool {
+        if case .send = unconditional { return true }
+        return if case .reply = unconditional { true } else { false }
+    }
 
     /// Whether its agent does it with a session of their own, some time after they got it.
     fileprivate var moves: Bool {
         switch unconditional {
-        case .reply, .complete, .giveBack, .transfer: true
+        case .reply, .send, .complete, .giveBack, .transfer: true
         case .family: asSnooze != nil
         default: false  // Claims and the like are of their own time.
         }

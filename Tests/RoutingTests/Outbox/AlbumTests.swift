@@ -74,6 +74,14 @@ import Wire
         #expect(desk.states == [nil, nil, nil])
     }
 
+    @Test func `The journal keeps the messages of an album, without names`() {
+        var desk = Desk()
+        let recorded = Command.send(desk.album([.photo, .video])).forJournal
+        let second = OutboxID(desk.world.done(recorded) + 1)
+        #expect(desk.world.state.outbox(second)?.file?.name == "x")
+        #expect(recorded.isReply && recorded.forJournal == recorded)
+    }
+
     @Test func `An album fails and is resent as a whole`() {
         var desk = Desk()
         desk.world.done(.startSending(desk.ids, epoch: 1))
