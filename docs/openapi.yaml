@@ -4073,7 +4073,8 @@ paths:
       summary: List assignment records
       description: >-
         Returns every assignment of a session to an agent, newest first. The candidates of a record are in the
-        session's history item with the record's `ordinal`. Requires the `manage` permission.
+        session's history item with the record's `ordinal`. An undone completion is no assignment (see `Figures`).
+        Requires the `manage` permission.
       parameters:
         - name: from
           in: query

@@ -67,7 +67,8 @@ def test_the_rotation_predicts_the_assignments(new_desk, balance):
 
 
 def test_records_name_each_cause_and_forget_an_erased_customer(new_desk):
-    desk = new_desk("Ana", "Wei", project={"mode": "onlineFirst", "assignOffline": "never"})
+    desk = new_desk("Ana", "Wei", project={"mode": "onlineFirst", "assignOffline": "never"},
+                    permissions=("view", "reply", "transfer"))
     desk.write(user := new_user(), "hello")
     session = desk.session_of(user)["id"]
     desk.open_console("Ana")
@@ -75,6 +76,10 @@ def test_records_name_each_cause_and_forget_an_erased_customer(new_desk):
     change(ana, session, "transfer", to=desk.ids["Wei"], confirm=True)
     change(wei, session, "give-back")
     change(ana, session, "complete")
+    change(ana, session, "reopen")
+    assert len(records(desk)) == 3, "an undo is no assignment"
+    change(ana, session, "transfer", to=desk.ids["Wei"], confirm=True)
+    change(wei, session, "complete")
     change(ana, session, "reopen")
 
     def summary(record):
@@ -84,12 +89,13 @@ def test_records_name_each_cause_and_forget_an_erased_customer(new_desk):
     found = records(desk, limit=1)
     assert [summary(record) for record in found] == [
         ("reopenByHand", "Ana", None, "Ana", None, False),
+        ("transfer", "Wei", "Ana", "Ana", None, True),
         ("giveBack", "Ana", "Wei", None, "onlineFirst", False),
         ("transfer", "Wei", "Ana", "Ana", None, True),
         ("drain", "Ana", None, None, "onlineFirst", False)]
     history = {item["ordinal"]: item for item in desk.admin.history(session)}
     assert all(history[r["ordinal"]]["decision"]["chosen"] == r["agent"] for r in found)
-    assert records(desk, agent=desk.ids["Wei"]) == records(desk, cause="transfer") == [found[2]]
+    assert records(desk, agent=desk.ids["Wei"]) == records(desk, cause="transfer") == found[1::2]
     assert records(desk, agent=desk.ids["Wei"], cause="drain") == []
     assert records(desk, **{"from": found[2]["at"], "to": found[0]["at"]}) == [
         record for record in found if found[2]["at"] <= record["at"] < found[0]["at"]]
