@@ -9,7 +9,7 @@ import { t } from './lib/i18n.js';
 import { guardComposition } from './lib/ime.js';
 import { begin, end, whenArrived } from './state/load.js';
 import { dropLuggage, readLuggage } from './lib/luggage.js';
-import { arrive, isOwn, leaveFor, returnToOwnNode, standBy } from './state/move.js';
+import { arrive, isOwn, leaveFor, reloadPage, returnToOwnNode, standBy } from './state/move.js';
 import { queued } from './lib/modules.js';
 import { guestAt, useNode } from './lib/node.js';
 import { alertOf, clearNotices, tell, trouble, warn } from './lib/notice.js';
@@ -186,7 +186,7 @@ function openAdmin(main) {
         if (view === standIn) loaded = admin.openAdmin(main);
     }, () => {
         const problem = new Problem(0, { code: 'module' });
-        if (view === standIn) main.replaceChildren(trouble(problem, () => location.reload()));
+        if (view === standIn) main.replaceChildren(trouble(problem, reloadPage));
     });
     return standIn;
 }

@@ -97,6 +97,10 @@ def test_nothing_is_lost_in_a_rolling_restart(new_office):
 def test_an_upload_ends_at_the_draining_node_while_the_page_uses_another(new_office):
     office = new_office(3, drainSeconds=600)
     page = console(office)
+    # As without HTTPS.
+    page.add_init_script("delete Navigator.prototype.serviceWorker")
+    with page.expect_response("**/api/v1/me/move"):
+        page.reload()
     node, uploads = office.cluster[1], []
     # A slow connection: 64 KB per second.
     network = page.context.new_cdp_session(page)
@@ -119,6 +123,9 @@ def test_an_upload_ends_at_the_draining_node_while_the_page_uses_another(new_off
     expect(reply_box(page)).to_have_js_property("value", "half a sentence")
     assert [each.url.startswith(office.url) for each in uploads] == [True]
     assert [kind for kind, _ in received(office)] == ["document"]
+    node.kill()
+    reply_box(page).press("Control+e")
+    expect(page.get_by_role("dialog", name="Emoji")).to_be_visible()
 
 
 def test_a_forced_move_waits_for_an_attachment_or_says_that_it_is_lost(new_office):

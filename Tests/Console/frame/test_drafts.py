@@ -50,6 +50,24 @@ def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
     expect(page.locator(REPLY)).to_have_js_property("value", "")
 
 
+def test_a_second_tab_follows_a_draft_unless_it_goes_to_another_node(desk):
+    desk.wait_for_function(f"() => {STORED}")
+    tab = desk.context.new_page()
+    tab.goto(desk.url)
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    tab.locator(REPLY).press("Enter")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "")
+
+    desk.locator(REPLY).fill("half a thought")
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    tab.evaluate("""async (id) => {
+        (await import('/assets/state/drafts.js')).releaseDrafts([id]);
+    }""", desk.url.rsplit("/", 1)[1])
+    desk.wait_for_function(f"() => !{STORED}")
+    desk.locator(REPLY).press_sequentially("!")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "half a thought!")
+
+
 def test_an_ended_sign_in_keeps_the_draft_for_its_agent_only(desk, office):
     def expire():
         desk.context.clear_cookies()

@@ -122,15 +122,26 @@ def test_files_stay_with_their_session(office):
     expect(strip(page).get_by_role("listitem")).to_contain_text("bill.pdf")
 
 
-def test_a_caption_that_is_too_long_is_said_before_it_goes(office):
+def test_a_text_that_is_too_long_for_a_caption_follows_the_file(office):
     chat = Chat(office)
     page = chat.page
     choose(page, picture())
     reply_box(page).fill("a" * 1025)
-    expect(page.locator("#composer-hint")).to_contain_text("the caption limit is 1,024")
+    expect(page.locator("#composer-hint")).to_contain_text("The text follows the files")
     page.get_by_role("button", name="Send", exact=True).click()
-    expect(page.get_by_role("alert")).to_contain_text("too long for a caption")
-    assert uploads(chat, 0) == []
+    assert uploads(chat, 2) == [("photo", ""), ("text", "a" * 1025)]
+
+
+def test_ten_files_fit_a_phone_and_a_reload_asks_before_it_loses_them(office):
+    page = Chat(office, width=375, height=667).page
+    choose(page, *(picture(f"{number}.png") for number in range(10)))
+    reply_box(page).fill("line\n" * 20)
+    expect(strip(page).get_by_role("listitem")).to_have_count(10)
+    expect(page.get_by_role("button", name="Send", exact=True)).to_be_in_viewport(ratio=1)
+    with page.expect_event("dialog") as asked:
+        page.evaluate("setTimeout(() => location.reload())")
+    asked.value.dismiss()
+    expect(strip(page).get_by_role("listitem")).to_have_count(10)
 
 
 def test_a_file_that_did_not_arrive_says_so_as_a_text_does(office):

@@ -125,6 +125,8 @@ PAGES = [
     (('<script>window.ran = 1</script><img src="/pasted.png" onerror="window.ran = 1"><base href=/a>'
      '<a href="javascript:window.ran=1"><i>&lt;b&gt;</i></a><p style="display: none">hidden</p>'),
      "<b>", [("italic", "<b>")]),
+    (f'<a href="{OLD}">Order at shop.example</a>, <a href="{NEW}">README.md</a>',
+     f"Order at shop.example ({OLD}), README.md", [(NEW, "README.md")]),
     ("<p>nothing but text</p>", "plain", []),
 ]
 

@@ -51,6 +51,14 @@ def test_photos_and_videos_go_as_an_album_that_keeps_its_quote_through_a_refusal
     assert photo["album"] == video["album"] and "album" not in document
     assert photo["reply_to"] == chat.first and "reply_to" not in document
 
+    choose(page, picture(), picture())
+    chat.field.fill("Two more")
+    chat.field.press("Enter")
+    expect(page.locator(".message.ours", has_text="Two more").locator(".delivery")).to_have_text(
+        "Sent")
+    chat.field.press("ArrowUp")
+    expect(page.get_by_role("dialog").get_by_role("textbox")).to_have_text("Two more")
+
 
 def test_a_recording_is_heard_first_and_arrives_as_a_voice_message(office):
     chat = Chat(office)
@@ -73,6 +81,13 @@ def test_a_recording_is_heard_first_and_arrives_as_a_voice_message(office):
     ordinal = office.admin.get(f"/api/v1/sessions/{session}/history")["items"][-1]["ordinal"]
     seconds, peak = page.evaluate(DECODE, f"/api/v1/sessions/{session}/messages/{ordinal}/file")
     assert 0.5 < seconds < voice["duration"] + 1 and peak > 0.01
+
+    # Send ends a recording, and the text does not leave without it.
+    chat.field.fill("Listen")
+    record.click()
+    expect(page.get_by_role("timer")).not_to_have_text("0:00")
+    page.get_by_role("button", name="Send", exact=True).click()
+    assert uploads(chat, 2)[1] == ("voice", "Listen")
 
 
 def test_a_blocked_microphone_is_explained(office):
@@ -106,6 +121,9 @@ def test_a_manager_attaches_files_to_a_canned_reply_and_an_agent_sends_some(offi
     expect(page.get_by_role("option")).to_contain_text("list.pdf")
     chat.field.press("Tab")
     expect(strip(page).get_by_role("listitem")).to_have_count(2)
+    chat.field.press_sequentially("/pri")
+    expect(page.locator(".canned").get_by_role("option")).to_be_visible()
+    chat.field.press("Tab")
     page.get_by_role("button", name="Remove cat.png").click()
     chat.field.fill("Our prices")
     chat.field.press("Enter")

@@ -4,6 +4,7 @@ import { Problem } from '../lib/api.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { trouble } from '../lib/notice.js';
+import { reloadPage } from '../state/move.js';
 import { state, watch } from '../state/store.js';
 import { PAGES } from './pages.js';
 
@@ -42,7 +43,7 @@ export function openAdmin(main) {
         if (!open) {
             // A browser remembers a failed import until the page is loaded again.
             const problem = new Problem(0, { code: 'module' });
-            page.replaceChildren(trouble(problem, () => location.reload()));
+            page.replaceChildren(trouble(problem, reloadPage));
             return;
         }
         try {

@@ -8,7 +8,7 @@ import { t } from '../lib/i18n.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
-import { alertOf, inform, tell } from '../lib/notice.js';
+import { alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import {
     absorbSession, forgetSession, isErased, isInUse, isMine, isWritable, listed, LISTS, may, maySee,
     project, session as latest, state,
@@ -148,8 +148,9 @@ function moveOnFrom(session) {
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
 
 async function snooze(session) {
-    const { openSnooze } = await queued(() => import('./conversation/snooze.js'));
-    if (document.querySelector('dialog[open]')) return;
+    const { openSnooze } = await queued(() => import('./conversation/snooze.js'))
+        .catch(alertNotLoaded) ?? {};
+    if (!openSnooze || document.querySelector('dialog[open]')) return;
     const { name } = session.customer;
     openSnooze(session, async (until) => {
         const moveOn = moveOnFrom(session);

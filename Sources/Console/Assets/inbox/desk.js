@@ -8,6 +8,8 @@ import { openList } from './list.js';
 import { loadTalk } from '../state/load.js';
 import { queued } from '../lib/modules.js';
 import { trouble } from '../lib/notice.js';
+import { whenUnrelayed } from '../state/guest.js';
+import { reloadPage } from '../state/move.js';
 import { session, state, watch } from '../state/store.js';
 import { choice, choose } from '../lib/theme.js';
 
@@ -22,6 +24,12 @@ function loadModules() {
     ]);
     return loading;
 }
+
+whenUnrelayed(() => Promise.allSettled([
+    queued(() => import('./conversation/emoji.js')),
+    queued(() => import('./conversation/snooze.js')),
+    queued(() => import('./mentions.js')), queued(() => import('./bulk/selection.js')),
+]));
 
 /** Builds the desk inside `main`; gives { routed, write, close }. */
 export function openDesk(main) {
@@ -58,7 +66,7 @@ export function openDesk(main) {
     function notLoaded() {
         placeholder.replaceChildren(trouble(
             { title: t('list.deskNotLoaded'), hint: t('list.reloadHint') },
-            () => location.reload()));
+            reloadPage));
     }
 
     function drawRest() {

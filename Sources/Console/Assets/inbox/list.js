@@ -1,13 +1,12 @@
 // The left column: the search box, the tabs with their counts, and the sessions.
 
-import { Problem } from '../lib/api.js';
 import { countOf, refreshCounts } from '../state/counts.js';
 import { deferred } from '../state/deferred.js';
 import { h, icon, reconcile } from '../lib/dom.js';
 import { number } from '../lib/format.js';
 import { locale, t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
-import { alertOf, inform, trouble } from '../lib/notice.js';
+import { alertNotLoaded, inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
@@ -85,7 +84,7 @@ export function openList({ onOpened }) {
     }
 
     async function withSelection(use) {
-        const loaded = await queued(() => import('./bulk/selection.js')).catch(notLoaded);
+        const loaded = await queued(() => import('./bulk/selection.js')).catch(alertNotLoaded);
         if (!loaded) return;
         if (!selection) {
             selection = loaded.openSelection(rows.node, select);
@@ -172,8 +171,6 @@ export function longestWait(area, except) {
 /** With a reply target, the list of alerts has more than the missing first replies. */
 const textOf = (name) => (name === 'alerted' && hasTargets() ? 'overdue' : name);
 
-const notLoaded = () => alertOf(new Problem(0, { code: 'module' }));
-
 async function loadMore(area) {
     await loadList(area, { more: state.lists[area].isLoaded });
     if (area === 'mine' && !state.lists.mine.problem) loadRestOfMine();
@@ -197,7 +194,7 @@ function mentionsButton(count) {
     return h('button.wide', {
         type: 'button', 'aria-haspopup': 'dialog',
         onclick: () => queued(() => import('./mentions.js'))
-            .then(({ showMentions }) => showMentions(), notLoaded),
+            .then(({ showMentions }) => showMentions(), alertNotLoaded),
     }, icon('at'), h('span', t('list.mentions')), h('span.count.calling', number(count)));
 }
 

@@ -4,6 +4,7 @@ import { h, icon } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { queued } from '../lib/modules.js';
 import { trouble } from '../lib/notice.js';
+import { reloadPage } from '../state/move.js';
 import { session, state } from '../state/store.js';
 
 /** Builds the panel. Returns { node, draw, onClose }. */
@@ -27,7 +28,7 @@ export function openPanel() {
             drawDetails = openDetails(body, draw);
         } catch {
             const problem = { title: t('panel.notLoaded'), detail: t('panel.notLoadedHint') };
-            body.replaceChildren(trouble(problem, () => location.reload()));
+            body.replaceChildren(trouble(problem, reloadPage));
         }
         draw();
     }

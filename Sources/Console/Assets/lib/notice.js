@@ -2,6 +2,7 @@
 
 import { h, icon } from './dom.js';
 import { t } from './i18n.js';
+import { guestAt } from './node.js';
 
 const STAYS = 6_000;
 const MOST = 4;
@@ -57,6 +58,12 @@ export function alertOf(problem, what) {
     // A title such as "File not sent" would claim more than the page knows.
     const title = problem.code === 'mayArrive' ? null : what;
     show('bad', title ?? problem.title, explain(problem, Boolean(title)));
+}
+
+/** Reports a module that did not load. A guest must not reload, because its own node is away. */
+export function alertNotLoaded() {
+    show('bad', t('failure.import.title'),
+        t(guestAt() ? 'failure.import.away' : 'failure.import.reload'));
 }
 
 /** One or two sentences: what happened, what to do. */

@@ -6,6 +6,8 @@ import { aboutOf, changed, isErased, session, state, talk, watch } from './store
 
 const OWNER = 'drafts.owner';
 const PREFIX = 'draft.';
+/** Stored in place of a draft that a tab has taken to another node. */
+const MOVED = 'moved';
 const SAVE_DELAY = 300;
 /** A stored draft expires after the longest possible sign-in. */
 const LIFETIME = 7 * 86_400_000;
@@ -20,7 +22,7 @@ let timer = null;
 
 /** A conversation's unsent content as plain data, or null if it has none. */
 function draftOf(one) {
-    const { id, draft, draftEntities, replyTo } = one;
+    const { id, replyTo, caption } = one;
     const about = aboutOf(one);
     const pending = one.pending.filter((each) => each.state !== 'accepted').map((each) => {
         const { text, entities, confirm, at, after } = each;
@@ -30,10 +32,11 @@ function draftOf(one) {
         return { key, text, entities, replyTo: each.replyTo, confirm, at, after };
     });
     // The caption of a running upload has left the composer, but is not sent yet.
-    const unsent = draft || one.caption || '';
-    if (!unsent && !about && !replyTo && !pending.length) return null;
+    const [draft, draftEntities] = caption && !one.draft
+        ? [caption.text, caption.entities] : [one.draft, one.draftEntities];
+    if (!draft && !about && !replyTo && !pending.length) return null;
     if (session(id) && isErased(session(id))) return null;
-    return { draft: unsent, draftEntities, about, replyTo, pending };
+    return { draft, draftEntities, about, replyTo, pending };
 }
 
 /** This tab's drafts, as [session ID, draft]. */
@@ -103,7 +106,9 @@ export function deleteDrafts() {
 /** Deletes drafts that have gone to another node. Left here, they would return once sent. */
 export function releaseDrafts(ids) {
     save();
-    for (const id of ids) localStorage.removeItem(PREFIX + id);
+    for (const key of ids.map((id) => PREFIX + id)) {
+        if (localStorage.getItem(key)) localStorage.setItem(key, MOVED);
+    }
 }
 
 function save() {
@@ -131,11 +136,14 @@ function saveSoon() {
     timer ??= setTimeout(save, SAVE_DELAY);
 }
 
-/** Follows another tab's edit, except in the open conversation, whose editor has its own copy. */
-function follow({ key, newValue }) {
+/** Follows another tab's edit, so that a draft that was sent there is not offered here again. */
+function follow({ key, oldValue, newValue }) {
     if (!owner || !key?.startsWith(PREFIX)) return;
     const id = key.slice(PREFIX.length);
-    if (id === state.route.id) return;
+    const own = draftOf(talk(id));
+    const isEdited = (own ? JSON.stringify(own) : undefined) !== known.get(id);
+    const isMoved = (newValue ?? oldValue) === MOVED;
+    if (id === state.route.id && (isEdited || isMoved || talk(id).caption)) return;
     // The other tab is still sending its unconfirmed messages.
     restoreDraft(id, { ...parse(newValue), pending: [] });
     const draft = draftOf(talk(id));

@@ -28,11 +28,22 @@ const hasRelay = () => Boolean(workers?.controller);
 /** What the agent can and cannot do on a guest's page. */
 export const guestAdvice = () => t(hasRelay() ? 'outage.text.guest' : 'outage.text.limitedGuest');
 
+let loadAhead = () => {};
+
+/** Sets what a page without the relay loads before its node stops. */
+export function whenUnrelayed(load) {
+    loadAhead = load;
+}
+
 /** Installs relay.js while the page's own node can still serve it. */
 export function startRelay() {
-    if (!workers || hasRelay()) return Promise.resolve();
+    if (hasRelay()) return Promise.resolve();
     return new Promise((done) => {
         setTimeout(done, RELAY_TIMEOUT);
+        if (!workers) {
+            Promise.resolve(loadAhead()).then(done);
+            return;
+        }
         workers.addEventListener('controllerchange', done, { once: true });
         workers.register('/assets/relay.js', { scope: '/' }).catch(done);
     });

@@ -17,7 +17,7 @@ import { reconnect } from './load.js';
 import { takeUnsettled } from './outcome.js';
 import { unsaved } from './preferences.js';
 import { changed, isWritable, state, watch } from './store.js';
-import { draftsToTake, isBusy, losses } from './unsent.js';
+import { draftsToTake, hasAttachments, isBusy, losses } from './unsent.js';
 
 // Times are in milliseconds.
 const CHECK_EVERY = 200;
@@ -55,6 +55,7 @@ let isPlanned = false;
 let failedRenewals = 0;
 let returnDueAt = 0;
 let leftOwnNodeAt = 0;
+let navigatedAt = -Infinity;
 
 const pause = (time) => new Promise((done) => { setTimeout(done, time); });
 const isTroubled = () => Boolean(state.me) && (!isWritable() || isSilent());
@@ -230,9 +231,16 @@ export function leaveFor(url) {
     // The agent may cancel the navigation, and a later reload must then keep the drafts.
     addEventListener('pagehide', () => releaseDrafts(Object.keys(talks)),
         { once: true, signal: AbortSignal.timeout(UNUSABLE_AFTER) });
+    navigatedAt = performance.now();
     // The referrer proves to the next node that the luggage comes from a console.
     h('a', { href: `${url}/${hash}`, referrerpolicy: 'origin' }).click();
 }
+
+// A move does not ask, because the next page reports what was lost.
+addEventListener('beforeunload', (event) => {
+    const isMoving = performance.now() - navigatedAt < UNUSABLE_AFTER;
+    if (!isMoving && hasAttachments()) event.preventDefault();
+});
 
 const referrer = () => document.referrer && new URL(document.referrer).origin;
 

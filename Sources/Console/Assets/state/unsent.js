@@ -3,7 +3,7 @@
 import { t } from '../lib/i18n.js';
 import { hasUnsavedEdits } from '../lib/unsaved.js';
 import { drafts } from './drafts.js';
-import { state } from './store.js';
+import { session, state } from './store.js';
 
 /** An agent counts as typing for this many milliseconds after a key. */
 const TYPING_PAUSE = 3_000;
@@ -33,10 +33,17 @@ export function draftsToTake() {
     }));
 }
 
+/** Files in a completed or hidden session can be neither sent nor removed. */
+const hasFiles = () => [...state.talks.values()].some((one) => one.files.length
+    && !one.isGone && session(one.id)?.state !== 'completed');
+
+/** Whether a reload would lose an attachment or a recording. Drafts are stored without them. */
+export const hasAttachments = () => hasFiles() || Boolean(document.querySelector('.recording'));
+
 /** The kinds of work that the page cannot take to another address. */
 function immovable() {
     const kinds = {
-        files: [...state.talks.values()].some((one) => one.files.length),
+        files: hasFiles(),
         form: hasUnsavedEdits() || document.querySelector('dialog[open] form, [data-unsaved]'),
         drafts: Object.keys(draftsToTake()).length < drafts().length,
     };

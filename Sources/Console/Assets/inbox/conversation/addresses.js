@@ -12,8 +12,9 @@ const HOST = String.raw`(?<!${LETTER})(?:${LETTER}{1,63}\.){1,8}`
 const SCHEME = '(?:[Hh][Tt][Tt][Pp][Ss]?|tg)://';
 const ADDRESS = new RegExp(
     String.raw`${SCHEME}(?:${TAIL}+|\S+)|${HOST}(?::\d+)?(?:[/?#]${TAIL}*)?`, 'gu');
-const FILE_NAME =
-    /^[^/]*\.(js|json|pdf|docx?|xlsx?|pptx?|txt|csv|png|jpe?g|gif|zip|exe|apk|html?|php|xml)$/i;
+const FILE_NAME = new RegExp(
+    String.raw`^[^/]*\.(js|json|pdf|docx?|xlsx?|pptx?|txt|csv|png|jpe?g|gif|zip|exe|apk|html?`
+    + '|php|xml|md|ya?ml|log|svg|webp|rar|dmg|msi|pkg|odt|rtf|css|ini|conf|sql)$', 'i');
 
 // Telegram's rule for a link. It is stricter than `URL`, which also repairs what it parses.
 const NAME = String.raw`(?:[\w.!$,~*'();&+=-]|%[\da-f]{2}|\P{ASCII})`;

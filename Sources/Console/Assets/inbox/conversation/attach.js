@@ -6,7 +6,7 @@ import { h, icon, reconcile } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
-import { alertOf, explain } from '../../lib/notice.js';
+import { alertNotLoaded, alertOf, explain } from '../../lib/notice.js';
 import { changed, isWritable, talk } from '../../state/store.js';
 import { contentOf, sendAll, takeOut, UPLOAD_BYTES } from './sendfiles.js';
 
@@ -20,7 +20,7 @@ const PREVIEW = 44;
 const PICTURES = ['image/jpeg', 'image/png', 'image/webp'];
 const AUDIO = ['audio/ogg', 'audio/mpeg', 'audio/mp4', 'audio/x-m4a'];
 
-/** Builds the strip and its buttons; gives { node, buttons, opened, add, isEmpty, send, draw }. */
+/** Builds the strip and its buttons; `onChanged` is called when the list of files changes. */
 export function openAttachments({ onChanged }) {
     let id = null;
     const picker = h('input', {
@@ -36,17 +36,22 @@ export function openAttachments({ onChanged }) {
     }, icon('clip'));
     const strip = h('ul.attached', { 'aria-label': t('file.attached') });
     const microphone = h('button.bare', {
-        type: 'button', title: t('file.record'), 'aria-label': t('file.record'), onclick: record,
+        type: 'button', title: t('file.record'), 'aria-label': t('file.record'),
+        onclick: () => { if (!recording) recorded = record(); },
     }, icon('mic'));
     const node = h('div', strip, picker);
     /** Aborted to end the recording in progress, which is then attached. */
     let recording = null;
+    /** Resolves to whether the last recording was attached to the session that is still shown. */
+    let recorded = null;
 
     const files = () => (id ? talk(id).files : []);
 
     function add(chosen) {
         if (!id) return;
         for (const file of chosen) {
+            // A canned reply that is inserted again, as after Undo, has its files here already.
+            if (file.url && files().some((each) => each.file.url === file.url)) continue;
             const problem = objection(file, files().length);
             if (problem) alertOf(problem);
             else files().push(entry(file));
@@ -56,24 +61,27 @@ export function openAttachments({ onChanged }) {
     }
 
     async function record() {
-        if (recording) return;
         if (files().length >= MOST) {
             alertOf(notAttached(t('file.tooMany', { limit: MOST })));
-            return;
+            return false;
         }
         const one = talk(id);
         recording = new AbortController();
+        let voice = null;
         try {
             const { recordVoice } = await queued(() => import('./recorder.js'));
-            const voice = await recordVoice(node, recording.signal);
+            voice = await recordVoice(node, recording.signal);
             if (voice) one.files.push({ ...entry(voice.file), ...voice });
         } catch (problem) {
-            alertOf(problem instanceof Problem ? problem : new Problem(0, { code: 'unreachable' }));
+            if (problem instanceof Problem) alertOf(problem);
+            else alertNotLoaded();
         }
         recording = null;
         onChanged();
         changed();
-        if (id && one === talk(id)) dispatchEvent(new CustomEvent('compose'));
+        const isShown = id && one === talk(id);
+        if (isShown) dispatchEvent(new CustomEvent('compose'));
+        return Boolean(isShown && voice);
     }
 
     function draw() {
@@ -98,6 +106,11 @@ export function openAttachments({ onChanged }) {
     return {
         node, add, draw, buttons: [button, microphone],
         isEmpty: () => !files().length,
+        isRecording: () => Boolean(node.querySelector('.recording')),
+        finishRecording() {
+            recording.abort();
+            return recorded;
+        },
         opened(next) {
             if (next !== id) recording?.abort();
             id = next;

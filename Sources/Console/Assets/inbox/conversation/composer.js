@@ -53,8 +53,9 @@ export function openComposer({ onSent }) {
     /** Sessions whose files are on their way to the node. */
     const sending = new Set();
 
-    function submitted(event) {
+    async function submitted(event) {
         event.preventDefault();
+        if (attachments.isRecording() && !await attachments.finishRecording()) return;
         const words = trimmed(editor.value());
         if (!isWritable() || !session(id)) return;
         if (words.entities.length > ENTITY_LIMIT) {
@@ -70,38 +71,36 @@ export function openComposer({ onSent }) {
         else if (words.text) send(words);
     }
 
-    /** Sends the files, with the words as a caption; words that did not go come back. */
+    /**
+     * Sends the files with the words as a caption, or before the words if those are too long.
+     * Words that did not go come back.
+     */
     async function sendFiles(words) {
         if (sending.has(id)) return;
-        if (Array.from(words.text).length > CAPTION) {
-            alertOf(new Problem(0, {
-                title: t('composer.caption.title'),
-                detail: t('composer.caption.text', { limit: CAPTION }),
-            }));
-            return;
-        }
+        const isCaption = Array.from(words.text).length <= CAPTION;
         const to = id;
         const one = talk(to);
         sending.add(to);
-        one.caption = words.text;
+        one.caption = words;
         const { replyTo } = one;
         one.replyTo = null;
-        const message = { ...words, replyTo: replyTo?.ordinal };
+        const message = { ...isCaption && words, replyTo: replyTo?.ordinal };
         redraft(to, EMPTY);
         let { problem, isCaptionSent } = await attachments.send(to, message);
         if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
             ({ problem, isCaptionSent } = await attachments.send(to, message, true));
         }
         sending.delete(to);
-        one.caption = '';
+        one.caption = null;
         if (!isCaptionSent) one.replyTo ??= replyTo;
         changed();
         drawHint();
         onSent();
         if (problem) {
-            if (!isCaptionSent) redraft(to, words, draftOf(to));
+            if (!isCaption || !isCaptionSent) redraft(to, words, draftOf(to));
             alertOf(problem, t('composer.fileNotSent'));
-        } else follow(to);
+        } else if (isCaption) follow(to);
+        else sendText(to, words, null);
     }
 
     /** Makes texts the draft of a session, which need not be the one that is shown by now. */
@@ -124,11 +123,14 @@ export function openComposer({ onSent }) {
         attachments.add(files);
     }
 
-    async function send(words) {
-        const to = id;
-        const { replyTo } = talk(to);
-        talk(to).replyTo = null;
-        redraft(to, EMPTY);
+    function send(words) {
+        const { replyTo } = talk(id);
+        talk(id).replyTo = null;
+        redraft(id, EMPTY);
+        sendText(id, words, replyTo);
+    }
+
+    async function sendText(to, words, replyTo) {
         const entities = words.entities.length ? words.entities : undefined;
         const sent = answer(to, words.text, { entities, replyTo: replyTo?.ordinal });
         onSent();
@@ -176,7 +178,7 @@ export function openComposer({ onSent }) {
         const parts = Math.ceil(length / MESSAGE);
         if (!attachments.isEmpty()) {
             setText(hint, length > CAPTION
-                ? t('composer.hint.longCaption', { length, limit: CAPTION })
+                ? t('composer.hint.longCaption')
                 : t('composer.hint.caption'));
         } else if (parts > 1) setText(hint, t('composer.hint.split', { length, parts }));
         else if (doesEnterSend()) setText(hint, t('composer.hint.newLine'));
@@ -185,7 +187,7 @@ export function openComposer({ onSent }) {
 
     function draw(each, one) {
         // The draft also changes from outside: when it is restored, or a rejected reply is edited.
-        if (one.id === id && one.draft !== editor.value().text) showDraft();
+        if (one.id === id && !isSame(draftOf(id), editor.value())) showDraft();
         const mode = modeFor(each, one);
         answered.draw(one);
         form.hidden = mode.closed !== undefined;
@@ -221,6 +223,9 @@ export function openComposer({ onSent }) {
 }
 
 const draftOf = (id) => ({ text: talk(id).draft, entities: talk(id).draftEntities });
+
+const isSame = (a, b) => a.text === b.text
+    && JSON.stringify(a.entities) === JSON.stringify(b.entities);
 
 function keep(id, { text, entities }) {
     Object.assign(talk(id), { draft: text, draftEntities: entities });

@@ -6,7 +6,7 @@
 import { h, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
-import { alertOf } from '../../lib/notice.js';
+import { alertNotLoaded } from '../../lib/notice.js';
 import { isAddress, misleads, withoutStaleLinks } from './addresses.js';
 import {
     cleared, difference, editable, EMPTY, inherited, replaced, sliced, spliced, styled, wholeLines,
@@ -230,8 +230,8 @@ export function openEditor(field, onChanged) {
                 // Another draft may have been loaded while the picker was open.
                 if (text && revisions === opened) put(selection(), { text, entities: [] });
             });
-        } catch (problem) {
-            alertOf(problem, t('talk.dialogFailed'));
+        } catch {
+            alertNotLoaded();
         }
     }
 

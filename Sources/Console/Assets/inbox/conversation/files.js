@@ -5,7 +5,7 @@ import { h, icon } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { queued } from '../../lib/modules.js';
-import { alertOf } from '../../lib/notice.js';
+import { alertNotLoaded } from '../../lib/notice.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
 import { player, release } from './player.js';
@@ -96,8 +96,8 @@ async function enlarge(button) {
         const all = isPhoto(button)
             ? [...button.closest('.log').querySelectorAll('.thumbnail')].filter(isPhoto) : [button];
         openViewer(all.map((each) => photos.get(each)), all.indexOf(button));
-    } catch (problem) {
-        alertOf(problem, t('talk.dialogFailed'));
+    } catch {
+        alertNotLoaded();
     }
 }
 

@@ -10,8 +10,11 @@ export function editLastReply(event, id) {
     const { pending } = talk(id);
     const items = itemsOf(talk(id));
     const revisions = revisionsOf(items);
-    const last = items.findLast((item) => item.kind === 'message' && item.from === 'agent'
+    const own = items.filter((item) => item.kind === 'message' && item.from === 'agent'
         && item.agent?.id === state.me.agent.id && !revisions.get(item.ordinal)?.isDeleted);
+    // An album's caption is on its first file.
+    const album = own.at(-1)?.album;
+    const last = album ? own.find((item) => item.album === album) : own.at(-1);
     if (pending.length || !last?.outbox || !['sent', 'queued'].includes(last.delivery)) return;
     const revision = revisions.get(last.ordinal);
     if (revision?.isUnderWay) return;

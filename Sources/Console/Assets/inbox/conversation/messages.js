@@ -5,7 +5,7 @@ import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { paragraph } from './format.js';
-import { alertOf } from '../../lib/notice.js';
+import { alertNotLoaded, alertOf } from '../../lib/notice.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state } from '../../state/store.js';
@@ -76,8 +76,8 @@ export async function changeDialog(item, now, session) {
     try {
         const { editMessage } = await import('./editdialog.js');
         if (!document.querySelector('dialog[open]')) editMessage(address(item, session), now);
-    } catch (problem) {
-        alertOf(problem, t('talk.dialogFailed'));
+    } catch {
+        alertNotLoaded();
     }
 }
 

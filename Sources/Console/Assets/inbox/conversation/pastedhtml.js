@@ -1,7 +1,7 @@
 // Turns the HTML of a clipboard or a drop into formatted text. The HTML is parsed into an inert
 // document, which runs and loads nothing. Only its text and known styles are read.
 
-import { isTooLong, misleads, webAddress } from './addresses.js';
+import { isAddress, isTooLong, misleads, webAddress } from './addresses.js';
 
 /** Longer HTML is pasted as plain text. */
 const HTML_LIMIT = 2_000_000;
@@ -109,7 +109,9 @@ function targetOf(anchor) {
     const label = anchor.textContent;
     if (!label.trim() || !/^(https?:\/\/|mailto:|tel:)/i.test(href)) return {};
     const url = /^http/i.test(href) && webAddress(href);
-    if (url && !isTooLong(url)) return misleads(label, url) ? {} : { url };
+    if (url && !isTooLong(url) && !misleads(label, url)) return { url };
+    // Telegram links a label that is an address by itself. Its target is often a click tracker.
+    if (url && isAddress(label)) return {};
     const spelled = href.replace(/^(?:mailto|tel):([^?]*).*/i, '$1');
     const bare = (text) => text.replace(/^https?:|[\s()/-]/g, '');
     return bare(label).includes(bare(spelled)) ? {} : { spelled };
