@@ -138,6 +138,7 @@ def test_ten_files_fit_a_phone_and_a_reload_asks_before_it_loses_them(office):
     reply_box(page).fill("line\n" * 20)
     expect(strip(page).get_by_role("listitem")).to_have_count(10)
     expect(page.get_by_role("button", name="Send", exact=True)).to_be_in_viewport(ratio=1)
+    expect(page.get_by_role("button", name="Remove 9.png")).to_be_in_viewport()
     with page.expect_event("dialog") as asked:
         page.evaluate("setTimeout(() => location.reload())")
     asked.value.dismiss()

@@ -91,10 +91,12 @@ export function openAttachments({ onChanged }) {
         // The microphone must not stay on without its controls.
         if (node.closest('[hidden]')) recording?.abort();
         strip.hidden = !files().length;
+        const count = strip.children.length;
         reconcile(strip, files().map((each) => ({
             key: each.key, each, isOn,
             stamp: JSON.stringify([each.kind, each.isSending, each.problem?.title, isOn]),
         })), (shown) => row(shown, removed));
+        if (files().length > count) strip.scrollTop = strip.scrollHeight;
     }
 
     function removed(each) {
