@@ -135,9 +135,10 @@ struct Rehearsal: Sendable {
             return nil
         }
         switch (session.state, deed.command) {
-        case (.unassigned, .reply) where deed.claims:
+        case (.unassigned, _) where deed.claims:
             return deed.command.done(with: session, by: deed.by)
-        case (.assigned, .reply): return deed.command.done(with: session, by: session.owner!)
+        case (.assigned, _) where deed.command.isReply:
+            return deed.command.done(with: session, by: session.owner!)
         case (.assigned, .complete):
             // The customer has written again: it goes on.
             let isOver = (paces[deed.chat]?.messages ?? 0) == deed.messages
