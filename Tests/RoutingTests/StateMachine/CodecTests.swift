@@ -161,12 +161,18 @@ extension OutboxMessage {
     /// The lengths of its row in the older forms. An album's fields follow a quote and a topic.
     fileprivate var olderLengths: [Int] {
         var single = self
-        (single.album, single.companions) = (nil, [])
-        let lengths = [single.plain.encoded().count, single.bare.encoded().count]
-        guard album != nil else { return lengths }
-        single.replyTo = replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at)
+        (single.album, single.companions, single.topic) = (nil, [], 0)
+        let plain = single.plain.encoded().count
+        guard album != nil || topic != 0 || replyTo != nil else {
+            return [plain, single.encoded().count]
+        }
+        let quote = replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at)
+        single.replyTo = quote
         let quoting = single.encoded().count
-        return lengths + [quoting, quoting + topic.encodedAlone().count]
+        return [
+            plain, quoting - quote.encodedAlone().count, quoting,
+            quoting + topic.encodedAlone().count,
+        ]
     }
 
     /// As the first level has it.
