@@ -24,7 +24,7 @@ def test_the_board_follows_the_team_and_reassigns(office):
     jon = office.customer_writes("Jon Berg", "Anyone there?")
     expect(ana.locator(".pill")).to_have_text(["At capacity"])
     expect(ana.locator(".boardload")).to_have_text("1 of 1")
-    expect(page.locator(".tiles")).to_contain_text("Waiting1Longest wait")
+    expect(page.locator(".tiles")).to_contain_text("In the queue1Longest wait")
     expect(page.get_by_role("link", name="Jon Berg")).to_have_attribute(
         "href", f"#/waiting/{office.session_of(jon)['id']}")
 

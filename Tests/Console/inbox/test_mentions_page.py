@@ -2,6 +2,7 @@
 
 from accessibility import violations
 from playwright.sync_api import expect
+from reading import DIRECTIONS
 from steps import open_session
 
 
@@ -45,10 +46,13 @@ def test_a_mention_reaches_a_colleague_who_may_see_the_session(office):
     expect(mia.get_by_role("button", name="Mentions")).to_have_count(0)
 
     mia.get_by_role("link", name="Waiting").click()
-    note.fill("＠mia zoë请看")
+    note.fill("＠mia zoë请看\nسلام دنیا!")
     save.click()
     expect(mia.locator(".toast")).to_contain_text("You were mentioned: Marta Kowalska")
+    assert mia.evaluate(DIRECTIONS, ".toast") == ["rtl"]
     mia.get_by_role("button", name="Mentions 1").click()
+    expect(entry).to_be_visible()
+    assert mia.evaluate(DIRECTIONS, ".mentions .text") == ["rtl"]
     mia.get_by_role("button", name="Mark all as read").click()
     expect(mia.get_by_role("dialog")).to_have_count(0)
     assert office.api_of("Mia Zoë").get("/api/v1/me/mentions")["items"] == []

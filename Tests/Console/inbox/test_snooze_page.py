@@ -4,6 +4,7 @@ import re
 from datetime import UTC, datetime, timedelta
 
 from accessibility import violations
+from chatting import Chat
 from playwright.sync_api import expect
 from steps import open_session, send
 
@@ -71,3 +72,13 @@ def test_a_snooze_buries_no_message_and_ends_by_hand(office):
     page.get_by_role("button", name="Wake").click()
     expect(page.locator(".session")).to_contain_text("Marta Kowalska")
     expect(page.get_by_role("link", name="Snoozed")).to_have_count(0)
+
+
+def test_a_snooze_buries_no_edit(office):
+    chat = Chat(office, "Main Street 1")
+    dialog = snooze_dialog(chat.page)
+    expect(dialog).to_be_visible()
+    chat.act("edit", message_id=chat.first, text="Main Street 7")
+    expect(chat.page.locator(".session")).to_contain_text("Main Street 7")
+    dialog.get_by_role("button", name="Tomorrow").click()
+    expect(chat.page.locator(".log")).to_contain_text("Woken by you")

@@ -43,6 +43,12 @@ def test_the_longest_wait_is_first_and_opens_after_an_answer(office):
     expect(page.locator(".session strong")).to_have_text(["Second", "Fourth", "Third", "First"])
     page.keyboard.press("Alt+e")
     expect_open(page, "Second")
+    send(page, "Sorry for the wait")
+    expect(page.locator(".session strong")).to_have_text(["Fourth", "Second", "First"])
+    office.customer_writes("Second", "One more thing", user=users[1])
+    expect(page.locator(".session").nth(1)).to_contain_text("One more thing")
+    page.keyboard.press("Alt+j")
+    expect_open(page, "Fourth")
 
 
 def test_every_view_follows_edits_and_deletions(office):
@@ -90,11 +96,14 @@ def test_every_view_follows_edits_and_deletions(office):
     chat.act("edit", message_id=chat.first, text="Send it to Main Street 9")
     expect(chat.page.locator(".session.fresh")).to_contain_text("Main Street 9")
     expect(chat.page.locator(".toast", has_text="Message edited")).to_be_visible()
+    expect(other.locator(".tabs .calling")).to_have_text("1")
+    open_session(chat.page, "Marta Kowalska")
+    expect(other.locator(".tabs .calling")).to_have_count(0)
 
 
 def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(office):
     office.add_agent("Ana")
-    page = office.desk_of("Ana")
+    page = office.desk_of("Ana", width=1280)
     marta, tom = (office.customer_writes(name, "Hello") for name in ("Marta", "Tom"))
     manager = office.desk_of_admin(at="#/admin/board")
     expect(manager.locator(".boardassigned a")).to_have_text(["Marta", "Tom"])
@@ -108,6 +117,7 @@ def test_the_board_shows_assigned_customers_who_wait_and_the_target_runs_out(off
     expect(page.locator(".head .target")).to_have_count(0)
     open_session(page, "Marta")
     expect(page.locator(".head .target")).to_have_text("Due in 2 h")
+    expect(page.locator(".head .target")).to_be_in_viewport(ratio=0.9)
 
     configure(office, replyTargetSeconds=1)
     expect(page.locator(".target")).to_have_text(["Overdue"] * 2)

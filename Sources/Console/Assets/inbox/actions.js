@@ -10,8 +10,8 @@ import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
 import { alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import {
-    absorbSession, forgetSession, isErased, isInUse, isMine, isWritable, listed, LISTS, may, maySee,
-    project, session as latest, state,
+    absorbSession, forgetSession, hasWrittenSince, isErased, isInUse, isMine, isWritable, listed,
+    LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
 
 const ICONS = {
@@ -82,7 +82,8 @@ async function carryOut({ id, version }, verb, fields) {
 
 function refused(problem, verb, session) {
     const { code, body } = problem;
-    if (code !== 'version_conflict' && code !== 'owned') {
+    // A session that has gone to a colleague may no longer be visible.
+    if (!['version_conflict', 'owned', 'not_found'].includes(code)) {
         alertOf(problem, t(`action.failed.${verb}`));
         return;
     }
@@ -161,8 +162,7 @@ async function snooze(session) {
         if (!snoozed) return;
         const undo = () => wake(snoozed).catch((problem) => refused(problem, 'wake', session));
         // A message that arrived while the dialog was open has not been read.
-        const { from, at } = snoozed.lastMessage ?? {};
-        if (from === 'customer' && at !== session.lastMessage?.at) {
+        if (hasWrittenSince(session, snoozed)) {
             inform(t('action.failed.snooze'), { detail: t('action.newMessage', { name }) });
             return undo();
         }
@@ -203,8 +203,7 @@ function actLater(session, verb) {
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
     // New messages do not change the version, and completing would bury them.
-    const isObsolete = () => verb === 'complete' && Boolean(latest(id))
-        && (latest(id).unread > session.unread || latest(id).editedAt > (session.editedAt ?? ''));
+    const isObsolete = () => verb === 'complete' && hasWrittenSince(session, latest(id) ?? session);
     let isKept = false;
     const undo = () => {
         isKept ||= deferred(id)?.undo === undo && Boolean(cancel(id));

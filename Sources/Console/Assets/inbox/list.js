@@ -10,8 +10,8 @@ import { alertNotLoaded, inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    BY_WAIT, LISTS, hasTargets, manages, may, orderOf, session, shownCount, state, unansweredCount,
-    waitOf,
+    BY_WAIT, LISTS, hasTargets, isEditedLate, listed, manages, may, newsOf, orderOf, session,
+    shownCount, state, unansweredCount, waitOf,
 } from '../state/store.js';
 
 const ICONS = {
@@ -40,7 +40,7 @@ export function openList({ onOpened }) {
     const tabs = h('nav.tabs', { 'aria-label': t('list.tabs'), onclick: () => search?.clear() });
     const input = h('input', {
         type: 'search', maxlength: SEARCH_LENGTH, autocomplete: 'off',
-        placeholder: t('search.label'), 'aria-label': t('search.label'),
+        placeholder: t('search.placeholder'), 'aria-label': t('search.label'),
         oninput: () => withSearch(() => search.update()),
     });
     const filters = h('button.bare', {
@@ -70,8 +70,8 @@ export function openList({ onOpened }) {
     let frame = null;
     /** The open session as it was last seen in the list, to go on from there when it has left. */
     let lastOpen = null;
-    /** The open session's ID, if it has needed a reply since it was opened. */
-    let neededReply = null;
+    /** The start of the open session's first wait since it was opened: { id, since }, or null. */
+    let firstWait = null;
 
     async function withSearch(use) {
         const loaded = await queued(() => import('./search.js')).catch(() => null);
@@ -121,8 +121,8 @@ export function openList({ onOpened }) {
         const total = countOf(area) ?? 0;
         const isNearEnd = rows.draw(total) && !isSearching;
         if (orderOf(area).indexOf(session(id)) >= 0) lastOpen = session(id);
-        if (neededReply !== id) neededReply = null;
-        if (lastOpen?.id === id && waitOf(lastOpen)) neededReply = id;
+        if (firstWait?.id !== id) firstWait = null;
+        if (lastOpen?.id === id && waitOf(lastOpen)) firstWait ??= { id, since: waitOf(lastOpen) };
         const isWanted = !list.isLoaded || (list.next && (isNearEnd || area === 'alerted'));
         if (isWanted && !list.isLoading && !list.problem) loadMore(area);
         reconcile(foot, [footModel(area, total)], footer);
@@ -148,8 +148,9 @@ export function openList({ onOpened }) {
             const { area, id } = state.route;
             const order = orderOf(area);
             let at = order.indexOf(session(id));
+            // The customer may have written again since the answer, which starts another wait.
             const isAnswered = at < 0 || state.talks.get(id)?.pending.length > 0
-                || (neededReply === id && !waitOf(session(id)));
+                || (firstWait?.id === id && firstWait.since !== waitOf(session(id)));
             const isLast = at === shownCount(area) - 1 && !waitOf(session(id) ?? {});
             const longest = distance > 0 && (isAnswered || isLast) && longestWait(area, id);
             if (longest) return longest;
@@ -168,17 +169,24 @@ export function longestWait(area, except) {
     return first && waitOf(first) ? first.id : undefined;
 }
 
-/** With a reply target, the list of alerts has more than the missing first replies. */
-const textOf = (name) => (name === 'alerted' && hasTargets() ? 'overdue' : name);
+/** The list of alerts also has missed reply targets, which outlast the target's removal. */
+function textOf(name) {
+    if (name !== 'alerted') return name;
+    return hasTargets() || listed(name).some((each) => each.isOverdue) ? 'overdue' : name;
+}
 
 async function loadMore(area) {
     await loadList(area, { more: state.lists[area].isLoaded });
     if (area === 'mine' && !state.lists.mine.problem) loadRestOfMine();
 }
 
+const hasUnreadLateEdit = (each) => isEditedLate(each) && state.seen.get(each.id) !== newsOf(each);
+
 function tabModel(name) {
-    const count = countOf(name);
-    const isArchive = name === 'completed' || name === 'all';
+    // Nothing else on the page shows that a customer has edited a completed session.
+    const edits = name === 'completed' ? listed(name).filter(hasUnreadLateEdit).length : 0;
+    const count = edits || countOf(name);
+    const isArchive = !edits && (name === 'completed' || name === 'all');
     const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive && name !== 'snoozed';
     const isHere = name === state.route.area;
     const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;

@@ -2,6 +2,7 @@
 
 import { h, icon } from './dom.js';
 import { t } from './i18n.js';
+import { inlineLines } from './lines.js';
 import { guestAt } from './node.js';
 
 const STAYS = 6_000;
@@ -12,7 +13,8 @@ function show(kind, title, detail, action) {
     const host = document.getElementById(ICONS[kind] === 'warn' ? 'alerts' : 'notices');
     const close = () => node.remove();
     const node = h(kind === 'toast' ? 'div.toast' : `div.notice.${kind}`, icon(ICONS[kind]),
-        h('div.words', h('p.title', title), detail && h('p', detail)),
+        h('div.words', h('p.title', title),
+            detail && h('p', { dir: 'auto' }, inlineLines(detail))),
         action && h('button.quiet', {
             type: 'button', onclick: () => { close(); action.run(); },
         }, action.name),

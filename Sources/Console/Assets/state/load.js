@@ -228,12 +228,16 @@ function sessionChanged(session, index) {
     const { before } = told;
     if (isAlerted(session) && !before?.isAlerted) onArrival('alerted', session);
     const action = customerAction(before, session);
-    if (action === 'edited' && isEditedLate(session)) onArrival(action, session);
+    // After an edit of an earlier message, the preview does not show the edited text.
+    const isOtherText = action === 'edited'
+        && session.lastMessage.text === before?.lastMessage?.text;
+    const news = isOtherText ? { ...session, lastMessage: null } : session;
+    if (action === 'edited' && isEditedLate(session)) onArrival(action, news);
     if (isMine(session) && !session.snoozedUntil) {
         // While pages of the agent's own list are missing, an unknown session need not be new.
         const isNew = before ? !isMine(before) : !state.lists.mine.next;
         if (isNew) onArrival('assigned', session);
-        else if (action) onArrival(action, session);
+        else if (action) onArrival(action, news);
         else if (before?.snoozedUntil && session.wokeAt) onArrival('woke', session);
     }
     const isTurned = before?.state !== session.state || before?.owner?.id !== session.owner?.id;

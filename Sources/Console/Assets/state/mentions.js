@@ -36,7 +36,7 @@ export async function loadMentions() {
         announced = Number(mention.id);
         const { session: id, project, customer: name, agent: author, text } = mention;
         notify('mentioned', {
-            id, project, customer: { name }, lastMessage: { text: `${author.name}: ${text}` },
+            id, project, customer: { name }, lastMessage: { text: `${author.name}:\n${text}` },
             address: addressOf(mention),
         });
     }

@@ -255,6 +255,11 @@ export function newsOf({ lastMessage, editedAt }) {
 /** Whether the customer's latest action is an edit that nobody has answered. */
 export const isEdited = (each) => Boolean(each.editedAt) && newsOf(each) === each.editedAt;
 
+/** Whether the customer wrote or edited a message between two copies of a session. */
+export const hasWrittenSince = (before, now) => now.unread > before.unread
+    || now.editedAt > (before.editedAt ?? '')
+    || (now.lastMessage?.from === 'customer' && now.lastMessage.at !== before.lastMessage?.at);
+
 /** Whether the customer edited a message after this agent's session was completed. */
 export const isEditedLate = (each) => each.lastOwner?.id === state.me.agent.id;
 

@@ -6,7 +6,7 @@ import { h, icon } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { runForEach } from './run.js';
-import { project, session as latest, state } from '../../state/store.js';
+import { hasWrittenSince, project, session as latest, state } from '../../state/store.js';
 import { presenceName } from '../../lib/words.js';
 
 await loadTexts('bulk');
@@ -53,11 +53,7 @@ export function tagAll(sessions, onDone) {
 /** Completes the sessions. */
 export function completeAll(sessions, onDone) {
     // New messages do not change the version, and completing would bury them.
-    const hasNews = ({ id, unread, lastMessage }) => {
-        const now = latest(id);
-        return now?.unread > unread
-            || (now?.lastMessage?.from === 'customer' && now.lastMessage.at !== lastMessage?.at);
-    };
+    const hasNews = (each) => hasWrittenSince(each, latest(each.id) ?? each);
     ask(t('bulk.completeTitle', { count: sessions.length }), h('p', t('bulk.completeText')),
         t('action.name.complete'), sessions, onDone, () => (each) => (hasNews(each)
             ? { failure: t('bulk.failure.newMessage') }

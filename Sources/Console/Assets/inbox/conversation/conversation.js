@@ -242,10 +242,11 @@ function title(each) {
         h('div', h('h1', { dir: 'auto' }, customer.name), h('p', standing(each))));
 }
 
+/** The most urgent part comes first, because a narrow header cuts off the end. */
 function standing(each) {
     return [
+        (each.replyDueAt || each.isOverdue) && [targetMark(each), ' · '],
         statusOf(each),
-        (each.replyDueAt || each.isOverdue) && [' · ', targetMark(each)],
         isAlerted(each) && [' · ', h('strong.waits', t('talk.status.noFirstReply'))],
         state.me.projects.length > 1 && [' · ', labelled(project(each.project))],
     ];
