@@ -129,8 +129,10 @@ struct StateStoreTests {
             keys.append(key)
             #expect(table.isLoadedAtStart && model.rows[key] == value)
         }
-        let kept = Set(
-            [RowTable.history, .click, .note, .onlineSpan, .revision, .purgeMark].map(\.rawValue))
+        let onDisk: [RowTable] = [
+            .history, .click, .note, .onlineSpan, .revision, .purgeMark, .fileChunk, .keptTotals,
+        ]
+        let kept = Set(onDisk.map(\.rawValue))
         #expect(keys == model.rows.keys.filter { !kept.contains($0.table) }.sorted())
     }
 

@@ -59,7 +59,7 @@ extension RoutingState {
         untold.remove(session.id)
     }
 
-    /// A customer wrote in an open session. Outside business hours they get the out-of-hours message.
+    /// A customer wrote in an open session. After closing time they get the out-of-hours message.
     mutating func tellIfClosed(_ session: inout Session) {
         guard level >= .fourth, openTimes(of: session.project)?.isOpen(at: now.time) == false,
             let book = records.books[session.project], !book.outOfHours.isEmpty

@@ -281,7 +281,7 @@ extension RoutingState {
         guard let id = latest[chat], var session = sessions[id] else { return .done(id: 0) }
         let writtenAt = message.extras.context?.writtenAt
         let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
-        // An edit beyond the flood limit still ends the answer: the journal cannot repeat the limit.
+        // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
         guard isKept || session.isAnswered || session.answer != nil else {
             return .done(id: id.rawValue)
         }

@@ -1,8 +1,8 @@
 import Wire
 
 /// Counts the milliseconds in which a project is open (level 4). It stores one reading, and later
-/// ones follow from the project's `OpenTimes`, so `apply` needs no time zone. A new reading is stored
-/// before those times change: time that has been counted stays counted.
+/// ones follow from the project's `OpenTimes`, so `apply` needs no time zone. A new reading is
+/// stored before those times change: time that has been counted stays counted.
 struct BusinessClock: Equatable, Sendable {
     /// The reading at `at`.
     var reading: Int64 = 0

@@ -122,7 +122,8 @@ PAGES = [
      f'<a href="{OLD}">new.example</a> <a href="{NEW}">new.example</a>'),
      "wiki (http://wiki/refunds) mail (a@b.example) new.example new.example",
      [(NEW, "new.example")]),
-    (('<script>window.ran = 1</script><img src="/pasted.png" onerror="window.ran = 1"><base href=/a>'
+    (('<script>window.ran = 1</script><img src="/pasted.png" onerror="window.ran = 1">'
+      '<base href=/a>'
      '<a href="javascript:window.ran=1"><i>&lt;b&gt;</i></a><p style="display: none">hidden</p>'),
      "<b>", [("italic", "<b>")]),
     (f'<a href="{OLD}">Order at shop.example</a>, <a href="{NEW}">README.md</a>',

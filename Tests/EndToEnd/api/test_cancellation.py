@@ -35,5 +35,6 @@ def test_a_cancellation_is_final_across_a_leaders_death_and_a_restart(new_cluste
         assert ana.post(CANCEL, {"key": "late"}) == {"isCancelled": True}
         assert ana.post(CANCEL, {"key": "sent"}) == {"isCancelled": False, "id": outbox}
         assert reply(number, "sent").json()["outbox"] == outbox
-    assert [item["text"] for item in ana.history(session) if item.get("from") == "agent"] == ["sent"]
+    replies = [item["text"] for item in ana.history(session) if item.get("from") == "agent"]
+    assert replies == ["sent"]
     desk.close()

@@ -57,7 +57,7 @@ import Wire
         var world = World()
         world.done(.raiseLevel(to: .third))
         let project = world.project([])
-        let settings = HookSettings(url: "https://crm.example/h", events: .all)
+        let settings = HookSettings(url: "https://crm.example/h", events: .assigned)
         let hook = HookID(
             world.done(.hooks(.createHook(by: nil, project, settings, sealedSecret: [1]))))
         let report = AttemptReport(

@@ -59,7 +59,7 @@ import Wire
         let project = world.project([ana])
         world.show(ana)
         let link = world.link(project, "ad")
-        let settings = HookSettings(url: "https://crm.example/h", events: .all)
+        let settings = HookSettings(url: "https://crm.example/h", events: [.assigned, .clicked])
         let hook = HookID(
             world.done(.hooks(.createHook(by: nil, project, settings, sealedSecret: [1]))))
         _ = world.write(project, user: 1)
