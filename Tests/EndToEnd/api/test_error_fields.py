@@ -111,7 +111,7 @@ def test_no_validation_error_in_the_source_lacks_a_rule_or_hides_its_field():
     paths = [path for path in SOURCES.rglob("*.swift")
              if "APIModels" in path.parts or "import APIModels" in path.read_text()]
     text = r'"(?:\\\((?:[^()]|\([^()]*\))*\)|\\.|[^"\\])*"'
-    call = re.compile(rf"\.invalid\(\s*({text}(?:\s*\+\s*{text})*)(,\s*\.\w+)?")
+    call = re.compile(rf"(?<!== )\.invalid\(\s*({text}(?:\s*\+\s*{text})*)(,\s*\.\w+)?")
     calls = [found for path in paths for found in call.findall(path.read_text())]
     assert calls
     assert [detail for detail, rule in calls if not rule] == [], "pass a rule"

@@ -259,7 +259,7 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
     desk.admin.put(f"/api/v1/links/{link['id']}", {
         "utm": {"source": "mail"}, "prefer": {"agents": [desk.ids["Ana"]], "tags": []}})
     file = tmp_path / "configuration.json"
-    assert "secrets are not exported" in admin("export", "--to", file)
+    assert "secrets and stored files are not exported" in admin("export", "--to", file)
     document = json.loads(file.read_text())
     text = file.read_text()
     assert desk.token not in text and "password" not in text and "Secret" not in text

@@ -40,6 +40,8 @@ VOLATILE = {
     "medianWaitSeconds", "p95WaitSeconds", "longestWaitSeconds", "unassignedSeconds", "fingerprint",
     "finishedAt", "finishedIndex", "erasedThrough", "done",
 }
+# These change when a reply fails, which can be at any time after the request that sent it.
+FOLLOW_DELIVERY = ("unread", "unansweredSince")
 
 
 @contextlib.contextmanager
@@ -140,6 +142,8 @@ def pages(api, headers, method, target, variant):
             method, f"/api/v1{target}?{urllib.parse.urlencode(query)}",
             None if method == "GET" else variant, headers)
         body = answer.json() if "json" in answer.headers.get("Content-Type", "") else None
+        if method != "GET" and isinstance(body, dict):
+            body = {key: value for key, value in body.items() if key not in FOLLOW_DELIVERY}
         found.append((answer.status, "ETag" in answer.headers, normalized(body)))
         if not isinstance(body, dict) or not body.get("next"):
             return found
