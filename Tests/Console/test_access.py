@@ -108,6 +108,7 @@ def test_focus_stays_in_the_list_while_it_changes(desk, office):
     row.focus()
     ana = office.api_of("Ana")
     first = ana.sessions("mine")[-1]
+    ana.post(f"/api/v1/sessions/{first['id']}/reply", {"text": "One moment"})
     office.customer_writes("First One", "Still there?", int(first["customer"]["id"]))
     expect(desk.locator(".session")).to_contain_text(["Second One", "Still there?"])
     expect(row).to_be_focused()
