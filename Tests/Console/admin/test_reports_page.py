@@ -73,6 +73,10 @@ def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromi
     expect(agents.locator("td:first-child")).to_have_text([each["name"] for each in seeded.agents])
     file = downloaded(page, page.get_by_role("link", name="Download CSV"))
     assert file[1][:4] == ["project", seeded.project, "Acme (demo data)", str(total)]
+    # The demo's history covers the whole period before the default range.
+    page.goto(f"{office.url}/#/admin/numbers")
+    page.reload()
+    expect(tile(page, "New sessions").last).to_contain_text("% from")
     office.close()
 
 

@@ -55,7 +55,8 @@ final class DemoHistory {
         let end = node.time.milliseconds
         let start = end - (end + zoneOffset) % Self.day - (Self.days - 1) * Self.day
         (self.start, self.end) = (start, end)
-        node.goBack(milliseconds: end - start)
+        // Reports do not compare a period that begins before the project or link was created.
+        node.goBack(milliseconds: end - start + Self.hour)
         let admin = node.routing.agents.first?.id
         // One session per agent makes queues at busy times. `play` lifts the limit at its end.
         var settings = DemoCast.project
@@ -77,6 +78,7 @@ final class DemoHistory {
             Member(agent: $0, permissions: $1.permissions)
         }
         run(.setMembers(project, by: admin, members))
+        node.pass(milliseconds: max(0, start - now))
     }
 
     func play() {
