@@ -25,6 +25,12 @@ class Desk(Chat):
         self.tab.press("Enter")
         self.tab.wait("() => document.querySelector('.belief')?.dataset.seen === 'receiving'")
 
+    def write_as(self, name, text, **fields):
+        """A new customer with this name writes. The fake Bot API would give them its own name."""
+        user = next(self.office.numbers)
+        self.office.chats.add((self.office.project, user))
+        self.office.customer_writes(name, text, user, **fields)
+
     def open(self, name=""):
         """Opens a customer's session, by default the list's first, and focuses the reply box."""
         self.tab.click(".session", name)

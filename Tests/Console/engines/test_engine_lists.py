@@ -2,8 +2,8 @@
 
 
 def test_a_row_appears_live_and_opens_its_conversation(desk):
-    desk.office.customer_writes("Marta Kowalska", "Where is my parcel?")
-    desk.office.customer_writes("Omid Karimi", "I need an invoice")
+    desk.write_as("Marta Kowalska", "Where is my parcel?")
+    desk.write_as("Omid Karimi", "I need an invoice")
     desk.tab.expect(".session", ["A", "A"], of="tagName")
     for name, text in [("Omid Karimi", "an invoice"), ("Marta Kowalska", "my parcel")]:
         desk.tab.click(".session", name)

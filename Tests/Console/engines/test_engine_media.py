@@ -56,6 +56,6 @@ def test_the_position_stays_when_content_arrives(desk):
 
 
 def test_each_line_has_its_own_direction(desk):
-    desk.office.customer_writes("Marta", **MIXED)
+    desk.write_as("Marta", **MIXED)
     desk.open()
     assert desk.tab.evaluate(DIRECTIONS, ".log .text:has(pre)") == MIXED_DIRECTIONS

@@ -21,12 +21,23 @@ def test_a_miss_during_a_failover_is_announced_and_an_earlier_one_is_not_repeate
     office.customer_writes("Marta", "Hello")
     expect(page.locator(".toast")).to_contain_text("Reply overdue: Marta")
 
+    settings = f"/api/v1/projects/{office.project}"
+    office.admin.put(settings, {"replyTargetSeconds": 3600})
     tom = office.session_of(office.customer_writes("Tom", "Hello"))
-    leader.signal(signal.SIGKILL)
-    expect(page).not_to_have_url(re.compile(f"^{leader.url}/"), timeout=20_000)
-    # Two misses would share the toast "2 sessions need attention".
-    expect(page.locator(".toast")).to_contain_text(["Reply overdue: Tom"], timeout=20_000)
-    survivor = Api(page.url.split("/#")[0])
+    survivor = Api(next(node.url for node in office.cluster.nodes if node is not leader))
     survivor.sign_in(office.login, office.password)
-    history = survivor.get(f"/api/v1/sessions/{tom['id']}/history")["items"]
+    session = f"/api/v1/sessions/{tom['id']}"
+
+    def miss_before_the_page_loads(route):
+        wait_until("a new leader accepts the target", lambda: survivor.attempt(
+            "PUT", settings, {"replyTargetSeconds": 1}).status == 200, 30)
+        wait_until("Tom's reply is overdue", lambda: survivor.get(session).get("isOverdue"), 30)
+        route.continue_()
+
+    page.route(re.compile(r"^http://[^/]+/(#.*)?$"), miss_before_the_page_loads, times=1)
+    leader.signal(signal.SIGKILL)
+    # Two misses would share the toast "2 sessions need attention".
+    expect(page.locator(".toast")).to_contain_text(["Reply overdue: Tom"], timeout=40_000)
+    assert not page.url.startswith(f"{leader.url}/")
+    history = survivor.get(f"{session}/history")["items"]
     assert [item["kind"] for item in history] == ["message", "replyTarget"]
