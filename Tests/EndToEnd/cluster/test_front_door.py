@@ -85,7 +85,8 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
         standin.customer_writes(desk.bot, user, written[-1])
     assert info(desk)["pending_update_count"] == 8
     wait_until("intake goes on", lambda: info(desk)["pending_update_count"] == 0, 15)
-    assert 10 <= time.monotonic() - killed <= 15
+    # The 10 seconds count from the node's last message, shortly before it was killed.
+    assert 9 <= time.monotonic() - killed <= 15
     wait_until("every message is there", lambda: texts(desk, user, rest[0]) == written)
 
     seen = webhook(desk, rest[1])
