@@ -63,7 +63,7 @@ import Wire
         try team.check()
     }
 
-    @Test func `Auto-completion starts anew after a snooze, which a reply does not end`() throws {
+    @Test func `Auto-completion restarts after a snooze, which a reply does not end`() throws {
         var team = Team { $0.timers.completeMilliseconds = 3000 }
         team.snooze(seconds: 10)
         team.world.done(.reply(team.session, by: team.ana, text: "tomorrow"))
@@ -75,7 +75,7 @@ import Wire
         try team.check()
     }
 
-    @Test func `The first-reply timer starts anew after a snooze`() throws {
+    @Test func `The first-reply timer restarts after a snooze`() throws {
         var team = Team { $0.timers.firstReplyMilliseconds = 3000 }
         team.snooze(seconds: 10)
         team.pass(seconds: 12, team.ana, team.wei)

@@ -44,7 +44,7 @@ function drop(id, pending) {
     changed();
 }
 
-/** Removes a failed reply. True if it was not sent, and the agent may write it anew. */
+/** Removes a failed reply. True if it was not sent, and the agent may write it again. */
 export async function discard(id, pending) {
     const outcome = pending.isInDoubt ? await cancel(id, pending) : 'cancelled';
     const isGivenUp = outcome === 'cancelled' || (outcome === 'unsupported' && await ask(
