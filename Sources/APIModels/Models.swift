@@ -1,11 +1,13 @@
+import Base
 import Foundation
 import Routing
+import Wire
 
 /// The bodies of the API, as docs/openapi.yaml describes them. Identifiers are strings of digits,
 /// because JavaScript's numbers are too short for them; times are RFC 3339 in UTC.
 package enum API {
     /// A person or thing by id and name.
-    package struct Named: Codable, Hashable {
+    package struct Named: JSONObject, Decodable, Hashable {
         package var id: String
         package var name: String
         /// `archived` or `deleted`; absent for anything in use.
@@ -15,6 +17,12 @@ package enum API {
             self.id = id
             self.name = name
             status = lifecycle == .active ? nil : lifecycle?.word
+        }
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("id", id)
+            json.field("name", name)
+            json.field("status", ifAny: status)
         }
     }
     /// An agent as others see it.
@@ -82,7 +90,7 @@ package enum API {
         }
     }
     /// A customer.
-    struct Customer: Encodable {
+    struct Customer: JSONObject {
         var id: String
         var name: String
         var username: String
@@ -91,23 +99,42 @@ package enum API {
         var isBlocked: Bool
         /// Why Telegram delivers nothing to them: `blockedBot`, `deactivated`, `chatNotFound` or
         /// `notAllowed`; null: it does, as far as is known.
-        @Null var unreachable: String?
+        var unreachable: String?
         /// Whether the desk blocked them.
         var isBarred: Bool
         /// The first and last links that led them to the project, over their sessions up to this.
-        @Null var firstSource: Source?
-        @Null var lastSource: Source?
+        var firstSource: Source?
+        var lastSource: Source?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("id", id)
+            json.field("name", name)
+            json.field("username", username)
+            json.field("language", language)
+            json.field("isBlocked", isBlocked)
+            json.field("unreachable", orNull: unreachable)
+            json.field("isBarred", isBarred)
+            json.field("firstSource", orNull: firstSource)
+            json.field("lastSource", orNull: lastSource)
+        }
     }
     /// Where a session came from.
-    struct Source: Encodable {
+    struct Source: JSONObject {
         var link: String?
         var name: String
         var status: String
         /// `archived` or `deleted`; absent while the link is in use.
         var linkStatus: String?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("link", ifAny: link)
+            json.field("name", name)
+            json.field("status", status)
+            json.field("linkStatus", ifAny: linkStatus)
+        }
     }
     /// The newest message of a session.
-    struct LastMessage: Encodable {
+    struct LastMessage: JSONObject {
         var text: String
         var kind: String
         var at: String
@@ -116,27 +143,36 @@ package enum API {
         var summary: Bool?
         /// True if the customer forwarded the message.
         var forwarded: Bool?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("text", text)
+            json.field("kind", kind)
+            json.field("at", at)
+            json.field("from", from)
+            json.field("summary", ifAny: summary)
+            json.field("forwarded", ifAny: forwarded)
+        }
     }
     /// A session as lists show it.
-    package struct Session: Encodable {
+    package struct Session: JSONObject {
         var id: String
         var project: String
         var state: String
         package var version: Int64
-        @Null var owner: Named?
+        var owner: Named?
         var customer: Customer
         /// The last and the first link that led to this session.
-        @Null var source: Source?
-        @Null var firstSource: Source?
+        var source: Source?
+        var firstSource: Source?
         var openedAt: String
-        @Null var waitingSince: String?
-        @Null var lastMessage: LastMessage?
+        var waitingSince: String?
+        var lastMessage: LastMessage?
         var unread: Int
         var canClaim: Bool
         /// Whether it got no first reply in time from anybody whom it went to.
         var isAlerted: Bool
         /// The pool that it is for, by its link.
-        @Null var pool: Named?
+        var pool: Named?
         /// The language to be spoken with the customer.
         var spokenLanguage: String
         var tags: [String]
@@ -145,9 +181,9 @@ package enum API {
         /// Absent unless the session woke and has had no reply since.
         var wokeAt: String?
         /// The customer's session before this one, whose history is shown together with it.
-        @Null var previous: String?
+        var previous: String?
         /// When the oldest unanswered message arrived.
-        @Null var unansweredSince: String?
+        var unansweredSince: String?
         /// When the reply target runs out, while it runs.
         var replyDueAt: String?
         /// True if the customer still waits after the reply target ran out.
@@ -168,6 +204,40 @@ package enum API {
         package var triedAll: Bool?
         /// Only with `blockers`: the state of the project and its queue.
         package var waiting: Waiting?
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("id", id)
+            json.field("project", project)
+            json.field("state", state)
+            json.field("version", Int(version))
+            json.field("owner", orNull: owner)
+            json.field("customer", object: customer)
+            json.field("source", orNull: source)
+            json.field("firstSource", orNull: firstSource)
+            json.field("openedAt", openedAt)
+            json.field("waitingSince", orNull: waitingSince)
+            json.field("lastMessage", orNull: lastMessage)
+            json.field("unread", unread)
+            json.field("canClaim", canClaim)
+            json.field("isAlerted", isAlerted)
+            json.field("pool", orNull: pool)
+            json.field("spokenLanguage", spokenLanguage)
+            json.field("tags", texts: tags)
+            json.field("snoozedUntil", ifAny: snoozedUntil)
+            json.field("wokeAt", ifAny: wokeAt)
+            json.field("previous", orNull: previous)
+            json.field("unansweredSince", orNull: unansweredSince)
+            json.field("replyDueAt", ifAny: replyDueAt)
+            json.field("isOverdue", ifAny: isOverdue)
+            json.field("overdueIndex", ifAny: overdueIndex)
+            json.field("editedAt", ifAny: editedAt)
+            json.field("lastOwner", object: lastOwner)
+            json.field("decision", object: decision)
+            json.field("blockers", objects: blockers)
+            json.field("releases", encoding: releases)
+            json.field("triedAll", ifAny: triedAll)
+            json.field("waiting", encoding: waiting)
+        }
     }
     /// One change that would release a waiting session.
     package struct Release: Encodable {
@@ -178,7 +248,7 @@ package enum API {
         var until: String?
     }
     /// One reason with its figures.
-    package struct Reason: Encodable {
+    package struct Reason: JSONObject {
         package var code: String
         package var text: String
         /// The values in `text`, where the reason has them.
@@ -186,15 +256,30 @@ package enum API {
         var limit: Int?
         var since: String?
         var until: String?
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("code", code)
+            json.field("text", text)
+            json.field("count", ifAny: count)
+            json.field("limit", ifAny: limit)
+            json.field("since", ifAny: since)
+            json.field("until", ifAny: until)
+        }
     }
     /// One agent in a decision.
-    package struct Candidate: Encodable {
+    package struct Candidate: JSONObject {
         var agent: Named
         var reasons: [Reason]
         var chosen: Bool
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("agent", object: agent)
+            json.field("reasons", objects: reasons)
+            json.field("chosen", chosen)
+        }
     }
     /// Why a session went to an agent, or to none.
-    package struct Decision: Encodable {
+    package struct Decision: JSONObject {
         var index: String
         var at: String
         var cause: String
@@ -205,10 +290,23 @@ package enum API {
         var pool: Named?
         /// The tier that had a candidate, the most wanted being 0; absent: all were alike.
         var tier: Int?
-        @Null var chosen: Named?
+        var chosen: Named?
         /// Given by a person's word although load or presence spoke against it.
         var override: Bool
         var candidates: [Candidate]
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("index", index)
+            json.field("at", at)
+            json.field("cause", cause)
+            json.field("mode", mode)
+            json.field("method", method)
+            json.field("pool", object: pool)
+            json.field("tier", ifAny: tier)
+            json.field("chosen", orNull: chosen)
+            json.field("override", override)
+            json.field("candidates", objects: candidates)
+        }
     }
     /// Whether a wait was answered within the reply target.
     struct TargetResult: Encodable {
@@ -216,7 +314,7 @@ package enum API {
         var met: Bool
     }
     /// Something that happened in a session.
-    package struct Item: Encodable {
+    package struct Item: JSONObject {
         var ordinal: String
         package var at: String
         package var kind: String
@@ -282,6 +380,51 @@ package enum API {
         var moderation: ModerationMark?
         var replyTarget: TargetResult?
         package var decision: Decision?
+
+        package func writeFields(to json: inout JSONWriter) {
+            json.field("ordinal", ordinal)
+            json.field("at", at)
+            json.field("kind", kind)
+            json.field("from", from)
+            json.field("agent", object: agent)
+            json.field("to", object: to)
+            json.field("text", ifAny: text)
+            json.field("messageKind", ifAny: messageKind)
+            json.field("entities", encoding: entities)
+            json.field("number", ifAny: number)
+            json.field("album", ifAny: album)
+            json.field("replyTo", ifAny: replyTo)
+            json.field("replyToNumber", ifAny: replyToNumber)
+            json.field("location", encoding: location)
+            json.field("contact", encoding: contact)
+            json.field("summary", ifAny: summary)
+            json.field("writtenAt", ifAny: writtenAt)
+            json.field("topic", ifAny: topic)
+            json.field("forwardedFrom", encoding: forwardedFrom)
+            json.field("externalReply", encoding: externalReply)
+            json.field("quote", ifAny: quote)
+            json.field("unsupported", ifAny: unsupported)
+            json.field("file", encoding: file)
+            json.field("opening", ifAny: opening)
+            json.field("source", ifAny: source)
+            json.field("delivery", ifAny: delivery)
+            json.field("failure", ifAny: failure)
+            json.field("failureCode", ifAny: failureCode)
+            json.field("advice", ifAny: advice)
+            json.field("outbox", ifAny: outbox)
+            json.field("of", ifAny: of)
+            json.field("ofNumber", ifAny: ofNumber)
+            json.field("changed", ifAny: changed)
+            json.field("override", ifAny: override)
+            json.field("remark", ifAny: remark)
+            json.field("mentions", objects: mentions)
+            json.field("snooze", encoding: snooze)
+            json.field("added", texts: added)
+            json.field("removed", texts: removed)
+            json.field("moderation", encoding: moderation)
+            json.field("replyTarget", encoding: replyTarget)
+            json.field("decision", object: decision)
+        }
     }
     /// A list with the key of its next page, if there is one.
     package struct Page<Element: Encodable>: Encodable {

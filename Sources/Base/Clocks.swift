@@ -36,9 +36,29 @@ package enum RFC3339 {
         }
         let (year, month, day) = civil(days: days)
         let seconds = rest / 1000
-        return pad(year, 4) + "-" + pad(month, 2) + "-" + pad(day, 2) + "T"
-            + pad(seconds / 3600, 2) + ":" + pad(seconds / 60 % 60, 2) + ":"
-            + pad(seconds % 60, 2) + "." + pad(rest % 1000, 3) + "Z"
+        // Every view has several times, so the text is built without intermediate strings.
+        let start = pad(year, 4)
+        return String(unsafeUninitializedCapacity: start.utf8.count + 20) { buffer in
+            // Safe: the 20 bytes after the year are all written below.
+            var end = buffer.initialize(fromContentsOf: start.utf8)
+            func put(_ separator: Unicode.Scalar, _ value: Int64 = 0, digits: Int) {
+                buffer[end] = UInt8(ascii: separator)
+                var value = value
+                for place in (0..<digits).reversed() {
+                    buffer[end + 1 + place] = UInt8(ascii: "0") + UInt8(value % 10)
+                    value /= 10
+                }
+                end += 1 + digits
+            }
+            put("-", month, digits: 2)
+            put("-", day, digits: 2)
+            put("T", seconds / 3600, digits: 2)
+            put(":", seconds / 60 % 60, digits: 2)
+            put(":", seconds % 60, digits: 2)
+            put(".", rest % 1000, digits: 3)
+            put("Z", digits: 0)
+            return end
+        }
     }
 
     /// Milliseconds since 1970 of a time such as `2026-11-21T10:00:00Z` or
@@ -126,7 +146,8 @@ package enum RFC3339 {
 
     private static func pad(_ value: Int64, _ width: Int) -> String {
         let digits = String(value)
-        return String(repeating: "0", count: max(0, width - digits.count)) + digits
+        let missing = width - digits.utf8.count
+        return missing > 0 ? String(repeating: "0", count: missing) + digits : digits
     }
 }
 

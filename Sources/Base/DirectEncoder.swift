@@ -9,7 +9,7 @@ final class DirectEncoder: Encoder {
     private enum Bracket {
         case object, array
     }
-    private(set) var writer = JSONWriter(capacity: 512)
+    var writer = JSONWriter(capacity: 512)
     /// What the value at hand has opened.
     private var open: Bracket?
 
@@ -31,10 +31,7 @@ final class DirectEncoder: Encoder {
 
     /// A dictionary's keys can be any text, unlike the names of fields.
     private func write(key name: String) {
-        let isPlain = name.utf8.allSatisfy {
-            $0 >= 0x20 && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "\\")
-        }
-        if isPlain { writer.key(plain: name.utf8) } else { writer.key(text: Text(name)) }
+        writer.key(escaping: name)
     }
 
     func container<Key: CodingKey>(keyedBy type: Key.Type) -> KeyedEncodingContainer<Key> {

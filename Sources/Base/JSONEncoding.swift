@@ -10,4 +10,12 @@ package enum JSON {
         }
         return encoder.writer.bytes
     }
+
+    /// Writes one value directly, from an `encode(to:)` that `encode` has called.
+    package static func write(to encoder: any Encoder, _ body: (inout JSONWriter) -> Void) {
+        guard let encoder = encoder as? DirectEncoder else {
+            preconditionFailure("API models are encoded with JSON.encode")
+        }
+        body(&encoder.writer)
+    }
 }

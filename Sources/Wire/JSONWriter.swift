@@ -30,13 +30,10 @@ public struct JSONWriter: Sendable {
     public mutating func endArray() { close(UInt8(ascii: "]")) }
 
     /// The next key of an object; its value must follow. The name needs no escapes.
-    public mutating func key(_ name: StaticString) { key(plain: name.bytes) }
-
-    /// The next key of an object; its value must follow. The name needs no escapes.
-    public mutating func key(plain name: some Sequence<UInt8>) {
+    public mutating func key(_ name: StaticString) {
         if needsComma { bytes.append(UInt8(ascii: ",")) }
         bytes.append(UInt8(ascii: "\""))
-        bytes.append(contentsOf: name)
+        bytes.append(contentsOf: name.bytes)
         bytes.append(UInt8(ascii: "\""))
         bytes.append(UInt8(ascii: ":"))
         needsComma = false
@@ -44,6 +41,13 @@ public struct JSONWriter: Sendable {
 
     /// The next key of an object, escaped as needed; its value must follow.
     public mutating func key(text name: Text) {
+        text(name)
+        bytes.append(UInt8(ascii: ":"))
+        needsComma = false
+    }
+
+    /// The next key of an object, escaped as needed; its value must follow.
+    public mutating func key(escaping name: String) {
         text(name)
         bytes.append(UInt8(ascii: ":"))
         needsComma = false
@@ -119,6 +123,12 @@ public struct JSONWriter: Sendable {
         int(value)
     }
 
+    /// A key and an integer. Other modules cannot specialize the generic form.
+    public mutating func field(_ name: StaticString, _ value: Int) {
+        key(name)
+        int(value)
+    }
+
     /// A key and a truth value.
     public mutating func field(_ name: StaticString, _ value: Bool) {
         key(name)
@@ -155,14 +165,14 @@ public struct JSONWriter: Sendable {
                 length = 0
             }
             if length == 0 {
-                if run < index { bytes.append(contentsOf: source[run..<index]) }
+                bytes.append(contentsOf: UnsafeBufferPointer(rebasing: source[run..<index]))
                 appendReplacement(of: byte)
                 run = index + 1
                 length = 1
             }
             index += length
         }
-        bytes.append(contentsOf: source[run..<index])
+        bytes.append(contentsOf: UnsafeBufferPointer(rebasing: source[run..<index]))
         bytes.append(UInt8(ascii: "\""))
     }
 
