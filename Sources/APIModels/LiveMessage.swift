@@ -1,6 +1,7 @@
 import Base
 import Raft
 import Routing
+import Wire
 
 /// The messages that a console gets.
 package enum LiveMessage {
@@ -8,8 +9,8 @@ package enum LiveMessage {
         var type: String
         var index: String?
         var node: String?
-        var session: SessionOrID?
-        var item: API.Item?
+        var session: String?
+        var all: Bool?
         var agent: LiveAgent?
         var project: API.Me.OwnProject?
     }
@@ -21,17 +22,11 @@ package enum LiveMessage {
         /// Only for the agent's own consoles.
         var mentions: [String]?
     }
-    private enum SessionOrID: Encodable {
-        case whole(API.Session)
-        case id(SessionID)
-        func encode(to encoder: any Encoder) throws {
-            var container = encoder.singleValueContainer()
-            switch self {
-            case .whole(let session): try container.encode(session)
-            case .id(let id): try container.encode("\(id)")
-            }
-        }
-    }
+
+    /// Most `session` and `item` messages fit into this size.
+    private static let usualBytes = 992
+    /// The longest ending that `indexed` adds.
+    private static let indexBytes = 32
 
     package static let refresh = JSON.encode(Message(type: "refresh"))
     package static let draining = JSON.encode(Message(type: "draining"))
@@ -41,23 +36,41 @@ package enum LiveMessage {
     package static func hello(index: LogIndex, node: NodeID) -> [UInt8] {
         JSON.encode(Message(type: "hello", index: "\(index)", node: "\(node)"))
     }
-    /// Adds the index to a `session` or `item` message.
-    package static func indexed(_ message: [UInt8], _ index: LogIndex) -> [UInt8] {
-        let ending = ",\"index\":\"\(index.rawValue)\"}".utf8
-        var whole: [UInt8] = []
-        whole.reserveCapacity(message.count + ending.count)
-        whole += message.dropLast()
-        whole += ending
-        return whole
+    package static func watching(showsAll: Bool) -> [UInt8] {
+        JSON.encode(Message(type: "watching", all: showsAll))
     }
+    /// Completes a `session` or `item` message with the index.
+    package static func indexed(_ start: [UInt8], _ index: LogIndex) -> [UInt8] {
+        var whole: [UInt8] = []
+        whole.reserveCapacity(start.count + indexBytes)
+        whole.append(contentsOf: start)
+        whole.append(UInt8(ascii: ","))
+        var json = JSONWriter(appendingTo: consume whole)
+        json.field("index", String(index.rawValue))
+        json.endObject()
+        return json.bytes
+    }
+    /// The start of a `session` message, for `indexed`.
     package static func session(_ view: API.Session) -> [UInt8] {
-        JSON.encode(Message(type: "session", session: .whole(view)))
+        var json = begin("session")
+        json.field("session", object: view)
+        return json.bytes
     }
     package static func gone(_ id: SessionID, index: LogIndex) -> [UInt8] {
-        JSON.encode(Message(type: "gone", index: "\(index)", session: .id(id)))
+        JSON.encode(Message(type: "gone", index: "\(index)", session: "\(id)"))
     }
+    /// The start of an `item` message, for `indexed`.
     package static func item(_ item: API.Item, of id: SessionID) -> [UInt8] {
-        JSON.encode(Message(type: "item", session: .id(id), item: item))
+        var json = begin("item")
+        json.field("session", String(id.rawValue))
+        json.field("item", object: item)
+        return json.bytes
+    }
+    private static func begin(_ type: String) -> JSONWriter {
+        var json = JSONWriter(capacity: usualBytes)
+        json.beginObject()
+        json.field("type", type)
+        return json
     }
     package static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "project", index: "\(index)", project: view))

@@ -22,6 +22,8 @@ final class ChangeFeed {
     private var lookedAt = LogTime(milliseconds: 0)
     private var projects = ProjectWatch()
     private var appearances: [AgentID: Appearance] = [:]
+    /// The owners of the sessions that were assigned and needed no manager at their last change.
+    private var owners = ShardedDictionary<SessionID, AgentID>()
     private var rememberedFrom = LogIndex.zero
     private var period = (start: LogIndex.zero, events: 0, bytes: 0)
 
@@ -124,7 +126,9 @@ final class ChangeFeed {
         for (index, event) in effects.events {
             switch event {
             case .sessionChanged(let id):
-                add(.session(id), of: id, at: index)
+                if route?.session != id { route = self.route(of: id) }
+                append(isProgress(route) ? .progress(id) : .session(id), to: route?.all, at: index)
+                append(.session(id), to: route?.repliers, at: index)
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
             case .sessionDeleted(let id, let project, let owner):
@@ -189,6 +193,20 @@ final class ChangeFeed {
         var project: ProjectID
         var all: ChangeStream
         var repliers: ChangeStream?
+        /// Nil unless the session is assigned.
+        var owner: AgentID?
+    }
+
+    /// Whether a session is in the same lists as at its previous change, and none of them is the
+    /// queue or the alerts.
+    private func isProgress(_ route: Route?) -> Bool {
+        guard let route else { return false }
+        guard let owner = route.owner, !node.state.needsManager(route.session, in: route.project)
+        else {
+            _ = owners.removeValue(forKey: route.session)
+            return false
+        }
+        return owners.updateValue(owner, forKey: route.session) == owner
     }
 
     private func route(of id: SessionID) -> Route? {
@@ -197,7 +215,8 @@ final class ChangeFeed {
         else { return nil }
         return Route(
             session: id, project: project, all: stream(.sessions(project)),
-            repliers: stream(of: SightWatch.Audience(of: state, agent), in: project))
+            repliers: stream(of: SightWatch.Audience(of: state, agent), in: project),
+            owner: state == .assigned ? agent : nil)
     }
 
     private func stream(of audience: SightWatch.Audience, in project: ProjectID) -> ChangeStream? {

@@ -28,6 +28,9 @@ final class ChangeStream {
     /// What changed. Only history items carry content, because the routing state has no history.
     enum Change {
         case session(SessionID)
+        /// A change of an assigned session that moves it into or out of no list, such as a message.
+        /// Its owner's stream has the same change as `session`.
+        case progress(SessionID)
         /// The session no longer belongs to this stream's audience.
         case departure(SessionID)
         /// `note` is the row of the private note that the item refers to, if any.
@@ -36,6 +39,14 @@ final class ChangeStream {
         case delivery(ItemKey, OutboxID)
         case agent(AgentID)
         case project(ProjectID)
+
+        /// The session, if this is a change of its history.
+        var itemSession: SessionID? {
+            switch self {
+            case .item(let key, _, _), .delivery(let key, _): key.session
+            case .session, .progress, .departure, .agent, .project: nil
+            }
+        }
 
         /// The approximate memory that the change occupies.
         var bytes: Int {
@@ -59,12 +70,15 @@ final class ChangeStream {
     var hasNews = false
     /// The index of the newest change that was dropped.
     private(set) var droppedThrough = LogIndex.zero
+    /// The index of the newest change.
+    private(set) var newest = LogIndex.zero
     private var records: [Record] = []
     private var bytes = 0
 
     /// Adds a change. Indexes must not decrease.
     func append(_ change: Change, at index: LogIndex) {
         records.append(Record(index: index, change: change))
+        newest = index
         bytes += change.bytes
     }
 
@@ -89,7 +103,7 @@ final class ChangeStream {
     }
 
     private func position(after index: LogIndex) -> Int {
-        guard let last = records.last, last.index > index else { return records.count }
+        guard newest > index, !records.isEmpty else { return records.count }
         var (low, high) = (0, records.count - 1)
         while low < high {
             let middle = (low + high) / 2

@@ -25,6 +25,7 @@ final class LiveConsole {
     let openedAt: LogIndex
     /// The batch that is being sent.
     var batch = PushBatch()
+    var filter = ConsoleFilter()
     var pace = PushPace.console
     /// Whether the console is in the pusher's queue.
     var isQueued = false
@@ -53,10 +54,24 @@ final class LiveConsole {
         cursor = openedAt
     }
 
+    /// Whether a message is due even without a backlog.
+    var hasUnsent: Bool { !batch.updates.isEmpty || filter.requested != nil }
+
+    /// Replaces the finished batch with the next one.
+    func takeBatch() {
+        if let watch = filter.requested {
+            batch = PushBatch(
+                applying: watch, to: &filter, from: streams, at: cursor, openedAt: openedAt)
+        } else {
+            batch = PushBatch(from: streams, after: cursor, openedAt: openedAt, filter: &filter)
+        }
+        cursor = batch.index
+    }
+
     /// The number of changes after `cursor`; `Int.max` if some were dropped unread.
     var backlog: Int {
         var count = 0
-        for stream in streams {
+        for stream in streams where stream.newest > cursor {
             guard stream.droppedThrough <= cursor else { return .max }
             count += stream.records(after: cursor).count
         }

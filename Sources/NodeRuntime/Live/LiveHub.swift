@@ -126,6 +126,7 @@ package final class LiveHub {
     private func took(_ text: [UInt8], from console: LiveConsole) {
         guard let json = try? JSONValue.parse(text) else { return }
         if json["type"]?.string == "ping" { return console.socket.send(LiveMessage.pong) }
+        if json["type"]?.string == "watch" { return watch(json, for: console) }
         // A message may submit a command, and the node's queue of commands is shared.
         guard let ticket = console.requests.take(for: .account(console.caller.agent)) else {
             return console.socket.close(code: 1013, reason: "too many messages in progress")
@@ -150,6 +151,14 @@ package final class LiveHub {
             }
         default: break
         }
+    }
+
+    private func watch(_ message: JSONValue, for console: LiveConsole) {
+        guard let watch = ConsoleWatch(message: message) else {
+            return console.socket.close(code: 1008, reason: ConsoleWatch.usage)
+        }
+        console.filter.request(watch)
+        pusher.wake(console)
     }
 
     // MARK: Leases

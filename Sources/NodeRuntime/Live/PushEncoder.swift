@@ -39,6 +39,7 @@ final class PushEncoder {
         case .project(let id): project(id, for: viewer, index: index)
         case .session(let id, let change): session(id, change, for: viewer, index: index)
         case .item(let key, let source): item(key, source, for: viewer, index: index)
+        case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
         }
     }
 

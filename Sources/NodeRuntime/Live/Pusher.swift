@@ -59,6 +59,7 @@ final class Pusher {
     func reload(_ console: LiveConsole) {
         console.mustReload = true
         console.batch = PushBatch()
+        console.filter.reset()
         wake(console)
     }
 
@@ -123,7 +124,7 @@ final class Pusher {
         let backlog = console.backlog
         let limit = console.hasOverflowed ? Limits.backlogAfterOverflow : Limits.backlog
         console.hasOverflowed = false
-        guard backlog > 0 || !console.batch.updates.isEmpty else { return false }
+        guard backlog > 0 || console.hasUnsent else { return false }
         guard backlog <= limit, console.socket.pendingBytes <= queueBytes else {
             node.metrics.count(.consolesDropped)
             console.hasOverflowed = true
@@ -136,11 +137,11 @@ final class Pusher {
                 pause(console, for: wait)
                 return false
             }
-            console.batch = PushBatch(
-                from: console.streams, after: console.cursor, openedAt: console.openedAt)
-            console.cursor = console.batch.index
+            console.takeBatch()
             let messages = Int64(console.batch.updates.count)
-            console.pace.charge(PushPace.pushCost + messages * PushPace.messageCost, now: now)
+            if messages > 0 {
+                console.pace.charge(PushPace.pushCost + messages * PushPace.messageCost, now: now)
+            }
         }
         var hasWritten = false
         while let update = console.batch.updates.popFirst() {
@@ -152,7 +153,7 @@ final class Pusher {
             if console.socket.pendingBytes > queueBytes || EventLoop.clock() >= deadline { break }
         }
         if console.batch.updates.isEmpty { console.batch = PushBatch() }
-        if !console.batch.updates.isEmpty || console.backlog > 0 { enqueue(console) }
+        if console.hasUnsent || console.backlog > 0 { enqueue(console) }
         return hasWritten
     }
 

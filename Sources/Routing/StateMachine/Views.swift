@@ -83,6 +83,10 @@ extension RoutingState {
     ) -> [SessionID] {
         roomSlots[project].map { rooms[$0].alerted.descending(before: before, limit: limit) } ?? []
     }
+    /// Whether a session is in its project's list of alerts.
+    public func needsManager(_ id: SessionID, in project: ProjectID) -> Bool {
+        roomSlots[project].map { rooms[$0].alerted.contains(id) } ?? false
+    }
     /// The customer's session before another one; nil: there is none, it is not known, or it was
     /// erased.
     public func sessionBefore(_ session: Session) -> Session? {

@@ -12,6 +12,11 @@ import Testing
         }
     }
 
+    private func batch(from streams: [ChangeStream], after cursor: LogIndex) -> PushBatch {
+        var filter = ConsoleFilter()
+        return PushBatch(from: streams, after: cursor, openedAt: .zero, filter: &filter)
+    }
+
     @Test func `a quiet console never waits, and a busy one does`() {
         var pace = PushPace.console
         var now: Int64 = 0
@@ -30,7 +35,7 @@ import Testing
         for index in 1...9 {
             stream.append(.session(SessionID(Int64(index % 3))), at: LogIndex(UInt64(index)))
         }
-        let batch = PushBatch(from: [stream, stream], after: .zero, openedAt: .zero)
+        let batch = self.batch(from: [stream, stream], after: .zero)
         #expect(sessions(in: batch) == [0, 1, 2])
         #expect(batch.index == LogIndex(9))
     }
@@ -44,7 +49,7 @@ import Testing
         var cursor = LogIndex.zero
         var seen: [Int64] = []
         while cursor < LogIndex(299) {
-            let batch = PushBatch(from: [calm, busy], after: cursor, openedAt: .zero)
+            let batch = self.batch(from: [calm, busy], after: cursor)
             #expect((1...PushBatch.changes).contains(batch.updates.count))
             seen += sessions(in: batch)
             cursor = batch.index
