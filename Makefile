@@ -43,7 +43,7 @@ Test under faults
 Benchmark (see docs/internals/benchmarks.md)
   make bench-compare    look for a slowdown since the last release, or AGAINST=<release or commit>
   make bench            compare with etcd, nginx and a small bot
-  make bench-desk       measure replies and live updates with 20 bots and 200 agents
+  make bench-desk       measure replies and live updates with 200 agents, against the last release
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-console    compare the console with release 0.1.0: first load and script time
   make scale            measure the restart of a node with SESSIONS=1000000 sessions
@@ -155,7 +155,8 @@ bench-compare:
 bench-desk: build
 	@cluster/prepare bench-desk
 	@$(PROBES) desk-load
-	@python3 Tests/Benchmarks/desk.py
+	@baseline=$$(cluster/build-previous '$(AGAINST)') && \
+	    python3 Tests/Benchmarks/desk.py --baseline "$$baseline"
 
 bench-reports: build
 	@$(PROBES) state-filler

@@ -32,8 +32,12 @@ MAX_NOTIFICATION = 3
 MAX_AD_WAIT = 2
 CONSOLES = 2000
 REPLIES_DURING_ADS = 150
-SEARCH_STEPS = 5
+AD_RUNS = 3
+MIN_SPEEDUP = 2
+SEARCH_STEPS = 7
 SEARCH_GROWTH = 1.5
+# The search ends when the rates that held and failed differ by this share.
+SEARCH_PRECISION = 0.06
 
 
 @dataclasses.dataclass
@@ -64,10 +68,10 @@ def delivered(run: Run) -> float:
     return float(run.window["delivered"] / max(1, run.window["offered"]))
 
 
-def notification(run: Run) -> float:
-    """The median time to the agent's console, divided by the median time to the acknowledgement."""
+def notification(run: Run, consoles: str = "notification") -> float:
+    """The median time to the consoles, divided by the median time to the acknowledgement."""
     window = run.window
-    return float(window["notification"]["p50"] / max(1e-6, window["acknowledgement"]["p50"]))
+    return float(window[consoles]["p50"] / max(1e-6, window["acknowledgement"]["p50"]))
 
 
 def faults(run: Run) -> dict[str, int]:
@@ -85,8 +89,44 @@ def misses(run: Run) -> list[str]:
     checks = {
         "replies delivered": delivered(run) >= MIN_DELIVERED,
         "notification time": notification(run) <= MAX_NOTIFICATION,
+        "managers' notification time": notification(run, "managerNotification") <= MAX_NOTIFICATION,
         "console reloads": run.results["reloads"] == 0}
     return [what for what, is_met in checks.items() if not is_met] + list(faults(run))
+
+
+@dataclasses.dataclass
+class Search:
+    """The search for the highest conversation rate of one build."""
+
+    name: str
+    # None for the present build.
+    build: Path | None
+    # The rate of the next step.
+    rate: float
+    held: float = 0
+    failed: tuple[float, Run] | None = None
+
+    def record(self, run: Run) -> None:
+        """Takes the result of the step at `rate`, and chooses the next rate."""
+        if misses(run):
+            self.failed = (self.rate, run)
+        else:
+            self.held = self.rate
+        rate = (self.held + self.failed[0]) / 2 if self.failed else self.rate * SEARCH_GROWTH
+        self.rate = max(1, round(rate))
+
+    @property
+    def is_done(self) -> bool:
+        return self.failed is not None and self.failed[0] <= self.held * (1 + SEARCH_PRECISION)
+
+    @property
+    def summary(self) -> str:
+        if not self.failed:
+            return f"No step of {self.name} failed, so its ceiling is higher."
+        rate, run = self.failed
+        limit = ", where the generator was a limit" if run.is_generator_limited else ""
+        return (f"The search for {self.name} ended at {rate:g} conversations per second{limit}. "
+                f"Missed: {', '.join(misses(run))}.")
 
 
 COLUMNS: dict[str, Callable[[Run], str]] = {
@@ -94,7 +134,8 @@ COLUMNS: dict[str, Callable[[Run], str]] = {
     "Reply ms": lambda run: (
         f"{run.window['replyWait']['p50']:.0f}" if run.window["offered"] else "-"),
     "Ack ms": lambda run: f"{run.window['acknowledgement']['p50']:.1f}",
-    "Console ms": lambda run: f"{run.window['notification']['p50']:.1f}",
+    "Agent ms": lambda run: f"{run.window['notification']['p50']:.1f}",
+    "Manager ms": lambda run: f"{run.window['managerNotification']['p50']:.1f}",
     "Reloads": lambda run: str(run.results["reloads"]),
     "Node CPU": lambda run: " ".join(f"{cpu:.0%}" for cpu in run.node_cpu),
     "Generator CPU": lambda run: f"{run.generator_cpu:.0%}",
@@ -105,8 +146,9 @@ COLUMNS: dict[str, Callable[[Run], str]] = {
 class Bench:
     """The phases. Each takes its rate, and adds its runs, targets and remarks."""
 
-    def __init__(self, seconds: float, generator: Path, base: Path) -> None:
+    def __init__(self, seconds: float, generator: Path, base: Path, baseline: Path | None) -> None:
         self.seconds, self.generator, self.base = seconds, generator, base
+        self.baseline = baseline
         self.runs: list[Run] = []
         self.targets: list[Target] = []
         self.remarks: list[str] = []
@@ -152,9 +194,11 @@ class Bench:
         """Webhooks per second."""
         run = self.run(desk_load.full_conversations(
             f"{rate:g} webhooks/s", rate / (ROUNDS + 1), self.seconds))
-        self.targets.append(Target(
-            "notification", f"median time to the console / to the acknowledgement at {rate:g} "
-            "webhooks/s", notification(run), MAX_NOTIFICATION))
+        self.targets += [
+            Target("notification", "median time to the agent's console / to the acknowledgement at "
+                   f"{rate:g} webhooks/s", notification(run), MAX_NOTIFICATION),
+            Target("manager_notification", "the same for the slowest manager's console",
+                   notification(run, "managerNotification"), MAX_NOTIFICATION)]
 
     def burst(self, rate: float = 300) -> None:
         """Customers who start one bot within 10 ms."""
@@ -170,15 +214,17 @@ class Bench:
     def ads(self, rate: float = BOTS * BOT_LIMIT) -> None:
         """New customers per second during the second half, each of whom gets a welcome text."""
         middle, end = WARM_UP_SECONDS + self.seconds / 2, WARM_UP_SECONDS + self.seconds
-        run = self.run(Load(
+        load = Load(
             f"Ads, {rate:g} customers/s",
             [desk_load.long_conversations(min(rate, REPLIES_DURING_ADS), self.seconds),
              desk_load.stream(rate, end - middle, 0, start=middle)],
-            [(WARM_UP_SECONDS, middle), (middle, end)]))
-        before, during = (window["replyWait"]["p50"] for window in run.results["windows"])
-        self.targets.append(Target(
-            "ad_reply_wait", f"median reply wait during / before an ad burst, {during:.0f} and "
-            f"{before:.0f} ms", during / max(1e-6, before), MAX_AD_WAIT))
+            [(WARM_UP_SECONDS, middle), (middle, end)])
+        for number in range(1, AD_RUNS + 1):
+            windows = self.run(load).results["windows"]
+            before, during = (window["replyWait"]["p50"] for window in windows)
+            self.targets.append(Target(
+                f"ad_reply_wait_{number}", "median reply wait during / before an ad burst, "
+                f"{during:.0f} and {before:.0f} ms", during / max(1e-6, before), MAX_AD_WAIT))
 
     def consoles(self, rate: float = 25) -> None:
         """Conversations per second, for long enough that every agent gets one."""
@@ -194,36 +240,35 @@ class Bench:
         missed = misses(self._step(rate))
         self.remark(f"Missed: {', '.join(missed)}." if missed else "The targets hold.")
 
-    def _step(self, rate: float) -> Run:
+    def _step(self, rate: float, search: Search | None = None) -> Run:
         bots = max(BOTS, math.ceil(rate / CONVERSATIONS_PER_BOT))
         if bots > AGENTS:
             raise RuntimeError(f"{rate:g} conversations/s need more bots than there are agents")
-        return self.run(desk_load.full_conversations(
-            f"{rate:g} conversations/s, {bots} bots", rate, self.seconds, bots))
+        load = desk_load.full_conversations(
+            f"{rate:g} conversations/s, {bots} bots", rate, self.seconds, bots)
+        if search and search.build:
+            load = dataclasses.replace(load, name=f"Baseline, {load.name}", build=search.build)
+        return self.run(load)
 
     def search(self, rate: float = BOTS * CONVERSATIONS_PER_BOT) -> None:
         """Conversations per second at the first step. Rises until a step fails, then bisects."""
-        held, failed = 0.0, None
+        searches = [Search("this build", None, rate)]
+        if self.baseline:
+            searches.append(Search("the baseline", self.baseline, rate))
+        # The builds take turns, because the machine's speed drifts.
         for _ in range(SEARCH_STEPS):
-            run = self._step(rate)
-            if misses(run):
-                failed = (rate, run)
-            else:
-                held = rate
-            rate = max(1, round((held + failed[0]) / 2 if failed else rate * SEARCH_GROWTH))
-        self.highest = held
-        ceiling = BOTS * CONVERSATIONS_PER_BOT
-        if held >= ceiling:
-            self.remark(
-                f"With {BOTS} bots, Telegram's limit ends the search at {ceiling:g} conversations "
-                "per second. Faster steps have more bots.")
-        if failed:
-            cause = "The generator" if failed[1].is_generator_limited else "Roundhouse"
-            self.remark(
-                f"{cause} ended the search at {failed[0]:g} conversations per second. Missed: "
-                f"{', '.join(misses(failed[1]))}.")
-        else:
-            self.remark("No step of the search failed, so the ceiling is higher.")
+            for search in searches:
+                if not search.is_done:
+                    search.record(self._step(search.rate, search))
+        self.highest = searches[0].held
+        for search in searches:
+            self.remark(search.summary)
+        if self.baseline:
+            present, baseline = (search.held for search in searches)
+            self.targets.append(Target(
+                "conversations", f"highest rate of this build / of the baseline, {present:g} and "
+                f"{baseline:g} per second", present / baseline if baseline else math.nan,
+                MIN_SPEEDUP, True))
 
 
 PHASES = ["replies", "limit", "live", "burst", "ads", "consoles", "search"]
@@ -270,6 +315,8 @@ def main() -> None:
     parser.add_argument(
         "--only", nargs="+", choices=single, metavar="PHASE", help="implies --no-page")
     parser.add_argument("--rate", type=positive, help="the rate of the one phase in --only")
+    parser.add_argument(
+        "--baseline", type=Path, help="the folder of another build's binary, for the search")
     parser.add_argument("--no-page", action="store_true", help="do not update the manual")
     parser.add_argument(
         "--generator", type=Path, default=default_generator(), help="the path of desk-load")
@@ -278,19 +325,22 @@ def main() -> None:
         parser.error("--rate needs --only with one phase")
     if not arguments.generator.exists():
         parser.error(f"{arguments.generator} does not exist; run make bench-desk")
+    baseline = arguments.baseline and arguments.baseline.absolute()
+    if baseline and not (baseline / "roundhouse").exists():
+        parser.error(f"{baseline / 'roundhouse'} does not exist; run make bench-desk")
     base = ROOT / ".build" / "bench-desk"
     base.mkdir(parents=True, exist_ok=True)
     facts = machine.brief_facts(base)
     print("\n".join(facts), flush=True)
-    bench = Bench(arguments.seconds, arguments.generator.resolve(), base)
+    bench = Bench(arguments.seconds, arguments.generator.resolve(), base, baseline)
     for name in arguments.only or PHASES:
         try:
             getattr(bench, name)(*([arguments.rate] if arguments.rate else []))
         except (ApiError, OSError, RuntimeError) as error:
             sys.exit(f"bench-desk: {name}: {error}")
     bench.targets.append(Target(
-        "delivery_faults", "messages sent twice, out of order or refused with 429, in all runs",
-        sum(run.results[count] for run in bench.runs
+        "delivery_faults", "messages sent twice, out of order or refused with 429 by this build",
+        sum(run.results[count] for run in bench.runs if not run.load.build
             for count in ("duplicates", "outOfOrder", "throttled")), 0))
     for target in bench.targets:
         print(f"ratio {target.name} {target.result} ({target.wording}"

@@ -10,6 +10,7 @@ import subprocess
 import tempfile
 import time
 from pathlib import Path
+from unittest import mock
 
 import machine
 from desk_cluster import AGENTS, Json, running_desk
@@ -41,6 +42,8 @@ class Load:
     bots: int = BOTS
     # If set, this many consoles all connect to one node.
     consoles_on_one_node: int | None = None
+    # The folder of the binary to measure, instead of ROUNDHOUSE_BIN.
+    build: Path | None = None
 
 
 @dataclasses.dataclass
@@ -96,6 +99,7 @@ def run(load: Load, generator: Path, base: Path) -> Run:
     resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors, descriptors))
     start, end = load.windows[0][0], load.windows[-1][1]
     with (tempfile.TemporaryDirectory(dir=base) as directory,
+          mock.patch.dict(os.environ, {"ROUNDHOUSE_BIN": str(load.build)} if load.build else {}),
           running_desk(Path(directory), load.bots) as desk):
         plan = {
             **desk.plan, "botAPIDelay": BOT_API_SECONDS, "spacing": SPACING_SECONDS,

@@ -17,12 +17,14 @@ final class ClientPool {
 
     private let loop: EventLoop
     private let address: SocketAddress
+    private let host: String
     private let tls: TLSClientContext
     private var idle: [Client] = []
     private var waiting: ArraySlice<(request: HTTPRequest, completion: Completion)> = []
 
     init(loop: EventLoop, address: SocketAddress, tls: TLSClientContext) {
         (self.loop, self.address, self.tls) = (loop, address, tls)
+        host = address.description
     }
 
     /// Opens connections one after another. Real clients have processors of their own for
@@ -42,7 +44,7 @@ final class ClientPool {
     /// Sends a request, adding its `Host` header.
     func send(_ request: HTTPRequest, completion: @escaping Completion) {
         var request = request
-        request.headers.append("Host", address.description)
+        request.headers.append("Host", host)
         waiting.append((request, completion))
         dispatch()
     }

@@ -3,26 +3,42 @@ import Transport
 import Wire
 
 /// A visible browser tab: reads the live feed, and reloads its list when the node says so.
+///
+/// It asks for the filtered stream, as the console does since release 0.3.0. An earlier node
+/// ignores that, and is then asked no more. A manager shows the list of all sessions and one
+/// conversation, and an agent opens each conversation that it answers.
 final class Console {
-    /// Longer frames cannot be `refresh`, and are only searched for markers.
+    /// Longer frames cannot be `refresh` or `watching`, and are only searched for markers.
     private static let shortFrameBytes = 64
+    /// The console keeps so many conversations up to date.
+    private static let maxWatched = 30
     private static let page = Array(
         #"{"type":"page","visible":true,"notifications":"granted","shown":"0"}"#.utf8)
 
     let plan: Plan.Console
+    /// The position among the managers' consoles; nil for an agent's.
+    let manager: Int?
     private(set) var isConnected = false
     /// Whether the feed has mentioned any conversation.
     private(set) var wasNotified = false
     private(set) var reloads = 0
     private(set) var frames = 0
     private unowned let load: DeskLoad
+    private let headers: HTTPHeaders
+    private var connection: Connection?
+    /// Whether the node has confirmed the filtered stream.
+    private var isFiltered = false
+    private var watched: [String] = []
     private var handshake: HTTPClientConnection? = HTTPClientConnection()
     private var socket = WebSocketConnection(role: .client, limits: .init(maxMessageBytes: 4 << 20))
     private let nonce = (0..<16).map { _ in UInt8.random(in: 0...255) }
     /// Receives nil at the first message, or else the reason for the failure.
     private var onOpened: ((String?) -> Void)?
 
-    init(_ plan: Plan.Console, load: DeskLoad) { (self.plan, self.load) = (plan, load) }
+    init(_ plan: Plan.Console, manager: Int?, load: DeskLoad) {
+        (self.plan, self.manager, self.load) = (plan, manager, load)
+        headers = ["Cookie": plan.cookie, "Origin": "https://" + load.plan.nodes[plan.node]]
+    }
 
     /// Connects once. A console that loses its connection stays disconnected.
     func open(completion: @escaping (String?) -> Void) {
@@ -48,11 +64,23 @@ final class Console {
         load.send(request, over: load.browsers[plan.node], completion: completion)
     }
 
-    private var headers: HTTPHeaders {
-        ["Cookie": plan.cookie, "Origin": "https://" + load.plan.nodes[plan.node]]
+    /// Opens a conversation that the feed mentioned at a log index.
+    func watch(_ session: String, after index: String?) {
+        guard isFiltered else { return }
+        if watched.count == Console.maxWatched { watched.removeFirst() }
+        watched.append("\"\(session)\"")
+        sendWatch(after: index)
+    }
+
+    private func sendWatch(after index: String?) {
+        let sessions = watched.joined(separator: ",")
+        let after = index.map { #","after":"\#($0)""# } ?? ""
+        let text = #"{"type":"watch","sessions":[\#(sessions)],"all":\#(plan.isManager)\#(after)}"#
+        if let connection { send(.text(Array(text.utf8)), on: connection) }
     }
 
     private func upgrade(_ connection: Connection) {
+        self.connection = connection
         let request = WebSocketHandshake.request(
             target: "/api/v1/live", host: load.plan.nodes[plan.node], nonce: nonce, headers: headers
         )
@@ -98,21 +126,29 @@ final class Console {
 
     private func read(_ frame: [UInt8]) {
         frames += 1
+        if frames == 1 { sendWatch(after: nil) }
         onOpened.take()?(nil)
         if frame.count <= Console.shortFrameBytes {
-            if (try? JSONValue.parse(frame))?["type"]?.text == "refresh" { reload() }
+            let type = (try? JSONValue.parse(frame))?["type"]?.text
+            if type == "refresh" { reload() }
+            if type == "watching" { isFiltered = true }
             return
         }
-        if plan.isManager && wasNotified { return }
-        notice(frame) { (try? JSONValue.parse(frame))?["session"] }
+        notice(frame) { try? JSONValue.parse(frame) }
     }
 
     /// Passes the markers in a frame or a listed session to their conversations.
-    private func notice(_ bytes: [UInt8], session: () -> JSONValue?) {
+    private func notice(_ bytes: [UInt8], frame: () -> JSONValue?) {
         Marker.forEach(in: bytes) { marker in
-            wasNotified = true
-            guard !plan.isManager else { return }
-            load.conversation(marker.conversation)?.shown(marker.round, on: self, session: session)
+            defer { wasNotified = true }
+            guard let conversation = load.conversation(marker.conversation) else { return }
+            guard let manager else {
+                return conversation.shown(marker.round, on: self, frame: frame)
+            }
+            conversation.shown(marker.round, toManager: manager)
+            if !wasNotified, let frame = frame(), let id = frame["session"]?["id"]?.string {
+                watch(id, after: frame["index"]?.string)
+            }
         }
     }
 
@@ -120,9 +156,8 @@ final class Console {
         reloads += 1
         call(.get, "me") { _ in }
         call(.get, "sessions?list=\(plan.isManager ? "all" : "mine")") { [self] response in
-            guard !plan.isManager else { return }
             for session in (try? JSONValue.parse(response.body))?["items"]?.elements ?? [] {
-                notice(session.serialized()) { session }
+                notice(session.serialized()) { ["session": session] }
             }
         }
     }

@@ -19,6 +19,8 @@ final class Conversation {
         var replyDue: Int64
         var acknowledged: Int64?
         var notified: Int64?
+        /// When each manager's console showed the message.
+        var seenByManagers: [Int64?]
         var delivered: Int64?
     }
 
@@ -37,9 +39,10 @@ final class Conversation {
     /// Schedules the click.
     init(number: Int, bot: Int, clickAt: Int64, rounds count: Int, load: DeskLoad) {
         (self.number, self.bot, self.load) = (number, bot, load)
+        let unseen = [Int64?](repeating: nil, count: load.managers)
         rounds = (0...count).map {
             let due = clickAt + Self.thinkTime + Int64($0) * nanoseconds(load.plan.spacing)
-            return Round(due: due, replyDue: due + Self.thinkTime)
+            return Round(due: due, replyDue: due + Self.thinkTime, seenByManagers: unseen)
         }
         load.at(clickAt) { [self] _ in click() }
     }
@@ -101,15 +104,27 @@ final class Conversation {
         lastDelivered = max(lastDelivered, round)
     }
 
+    // MARK: Managers
+
+    /// A manager's list shows a round. It never shows an earlier one after that.
+    func shown(_ round: Int, toManager manager: Int) {
+        var round = min(round, rounds.count - 1)
+        while round >= 0, rounds[round].seenByManagers[manager] == nil {
+            rounds[round].seenByManagers[manager] = EventLoop.clock()
+            round -= 1
+        }
+    }
+
     // MARK: Agent
 
-    /// An agent's console shows a round. `session` parses the session that came with it, if any.
-    func shown(_ round: Int, on console: Console, session: () -> JSONValue?) {
-        if assignment == nil, let view = session(),
+    /// An agent's console shows a round. `frame` parses the message that brought it.
+    func shown(_ round: Int, on console: Console, frame: () -> JSONValue?) {
+        if assignment == nil, let frame = frame(), let view = frame["session"],
             view["owner"]?["id"]?.string == console.plan.agent, let id = view["id"]?.string,
             let version = view["version"]?.int
         {
             assignment = (console, id, version)
+            if rounds.count > 1 { console.watch(id, after: frame["index"]?.string) }
         }
         guard assignment?.console.plan.agent == console.plan.agent, round < rounds.count,
             rounds[round].notified == nil

@@ -28,6 +28,8 @@ final class DeskLoad {
     let browsers: [ClientPool]
     /// By bot.
     let webhooks: [ClientPool]
+    /// The number of managers' consoles.
+    private(set) var managers = 0
     private let botAPI: BotAPI
     private var consoles: [Console] = []
     private var conversations: [Conversation] = []
@@ -57,7 +59,11 @@ final class DeskLoad {
         botAPI.onMessage = { [unowned self] chat, text, time in
             conversation(Int(chat - Conversation.firstUser))?.delivered(text, at: time)
         }
-        consoles = plan.consoles.map { Console($0, load: self) }
+        for console in plan.consoles {
+            consoles.append(
+                Console(console, manager: console.isManager ? managers : nil, load: self))
+            if console.isManager { managers += 1 }
+        }
         var unopened = consoles[...]
         var remaining = consoles.count
         var openingFrom = EventLoop.clock()

@@ -23,6 +23,8 @@ struct Results: Encodable {
         var delivered: Int
         var acknowledgement: Latency
         var notification: Latency
+        /// The same for the manager whose median is the highest.
+        var managerNotification: Latency
         var replyWait: Latency
         /// How late the generator's own timers fired.
         var lateness: Latency
@@ -40,6 +42,10 @@ struct Results: Encodable {
             delivered = replies.compactMap(\.delivered).count { period.contains($0) }
             acknowledgement = Latency(incoming.map { ($0.acknowledged ?? end) - $0.due })
             notification = Latency(incoming.map { ($0.notified ?? end) - $0.due })
+            let managers = (incoming.first?.seenByManagers.indices ?? 0..<0).map { manager in
+                Latency(incoming.map { ($0.seenByManagers[manager] ?? end) - $0.due })
+            }
+            managerNotification = managers.max { $0.p50 < $1.p50 } ?? Latency([])
             replyWait = Latency(scheduled.map { ($0.delivered ?? end) - $0.replyDue })
             lateness = Latency(timers.filter { period.contains($0.due) }.map(\.late))
         }
