@@ -99,7 +99,9 @@ final class TLSSession {
     }
 
     func read(into buffer: UnsafeMutableRawBufferPointer) -> Read {
-        ERR_clear_error()
+        // Every arrival is read until nothing is left, and OpenSSL allocates a buffer to find that.
+        guard BIO_ctrl_pending(incoming) > 0 || SSL_has_pending(ssl) == 1 else { return .wantsMore }
+        clearErrors()
         let count = SSL_read(ssl, buffer.baseAddress, Int32(buffer.count))
         if count > 0 { return .bytes(Int(count)) }
         switch SSL_get_error(ssl, count) {
@@ -111,7 +113,7 @@ final class TLSSession {
 
     /// Makes one record of the front of `plaintext`; false when that isn't possible now.
     func encrypt(_ plaintext: inout ByteQueue) -> Bool {
-        ERR_clear_error()
+        clearErrors()
         let count = plaintext.withUnsafeBytes {
             SSL_write(ssl, $0.baseAddress, Int32(min($0.count, Self.recordSize)))
         }
@@ -143,6 +145,11 @@ final class TLSSession {
     }
 
     // MARK: Failures
+
+    /// `SSL_get_error` needs an empty error queue. Clearing it is slow even when it is empty.
+    private func clearErrors() {
+        if ERR_peek_error() != 0 { ERR_clear_error() }
+    }
 
     private func failure() -> TLSFailure {
         let verdict = SSL_get_verify_result(ssl)
