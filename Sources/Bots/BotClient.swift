@@ -35,6 +35,7 @@ final class BotClient {
     }
 
     private let service: ServiceClient
+    private let jsonHeaders: HTTPHeaders
     /// The size of a sibling's pool, as a multiple of one bot's limit.
     private let siblingScale: Int
     /// By token, as is `waiting`.
@@ -51,6 +52,7 @@ final class BotClient {
 
     init(_ service: ServiceClient, _ shares: ConnectionShares<Text>, siblingScale: Int) {
         self.service = service
+        jsonHeaders = ["Host": service.url.authority, "Content-Type": "application/json"]
         self.shares = shares
         self.siblingScale = siblingScale
     }
@@ -164,12 +166,9 @@ final class BotClient {
         _ method: BotMethod, token: Text, begin: (() -> Bool)? = nil,
         completion: @escaping Completion
     ) {
-        var headers = HTTPHeaders()
-        headers.append("Host", service.url.authority)
-        headers.append("Content-Type", "application/json")
         let target = Array(service.url.path.utf8) + method.target(token: token)
         let request = HTTPRequest(
-            method: .post, target: target, headers: headers, body: method.body())
+            method: .post, target: target, headers: jsonHeaders, body: method.body())
         send(
             Call(method: method.name, request: request, begin: begin, completion: completion),
             token: token)

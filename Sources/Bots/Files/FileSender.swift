@@ -31,6 +31,8 @@ package final class FileSender: Job {
         static let stuck: Int64 = 600_000_000_000
         /// Between two looks at what is kept.
         static let look: Duration = .seconds(15)
+        /// From a change in the outbox to the search for messages whose files are lost.
+        static let search: Duration = .milliseconds(100)
         /// Pause before something that was not committed is put to the cluster again.
         static let again: Duration = .milliseconds(500)
     }
@@ -70,6 +72,7 @@ package final class FileSender: Job {
     private lazy var calls = ConnectionShares<ProjectID>(
         total: client.maxConnections, perBot: Limits.callsPerBot)
     private var isForgetting = false
+    private var isSearchDue = false
     /// Results that were submitted and are not committed yet.
     private var unrecorded = 0
     private lazy var client = node.delivery.client.sibling(
@@ -168,7 +171,18 @@ package final class FileSender: Job {
     package var subscriptions: Set<EventKind> { [.outbox] }
 
     package func applied(_ event: Event) {
-        if let id = event.outboxID { changed(id) }
+        guard let id = event.outboxID else { return }
+        guard held.isEmpty, keys.isEmpty, begun.isEmpty else { return changed(id) }
+        // Without files here, only messages whose files are lost matter. One search finds them all.
+        guard !isSearchDue else { return }
+        isSearchDue = true
+        node.loop.schedule(after: Limits.search) { [weak self] in
+            guard let self, !node.isStopping else { return }
+            isSearchDue = false
+            for message in node.state.outbox(heldBy: node.configuration.node.rawValue) {
+                changed(message.id)
+            }
+        }
     }
 
     /// A message is new, or its state has changed, in what this node has applied.

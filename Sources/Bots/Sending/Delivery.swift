@@ -95,13 +95,14 @@ package final class Delivery: Job {
     private func begin(_ messages: [OutboxMessage], epoch: UInt64) {
         node.submit(.startSending(messages.map(\.id), epoch: epoch)) { [weak self] answer in
             guard let self else { return }
+            let state = node.state
             for message in messages {
                 guard case .applied = answer else {
                     // What is refused at once would be refused again and again in the same moment.
                     scheduler.cancel(message, pause: Limits.refusalPause)
                     continue
                 }
-                guard let now = node.state.outbox(message.id),
+                guard let now = state.outbox(message.id),
                     now.state == .sending(epoch: epoch), node.officeEpoch == epoch
                 else {
                     scheduler.cancel(message, pause: 0)

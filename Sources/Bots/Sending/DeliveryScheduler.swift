@@ -26,6 +26,19 @@ final class DeliveryScheduler {
         var resume: [OutboxMessage] = []
     }
 
+    /// What one pass reads. Each use of the node's own state would copy it.
+    private final class Pass {
+        let state: RoutingState
+        let epoch: UInt64
+        let now: Int64
+        let time: LogTime
+
+        init(_ node: any BotContext, epoch: UInt64) {
+            state = node.state
+            (self.epoch, now, time) = (epoch, node.loop.now, node.logTime)
+        }
+    }
+
     var pace = SendingPace()
     /// Messages that were chosen and whose result is not committed yet. A file leaves the set when
     /// its node takes over.
@@ -35,6 +48,8 @@ final class DeliveryScheduler {
     private let turns: FileTurns
     private var connections: ConnectionShares<ProjectID>
     private var due: Set<ProjectID> = []
+    /// Messages that have changed since the last pass.
+    private var changes: Set<OutboxID> = []
     private var timers: [ProjectID: (timer: LoopTimer, at: Int64)] = [:]
     /// Messages that are `sending` although no call was made for them.
     private var unclaimed: [ProjectID: Set<OutboxID>] = [:]
@@ -54,12 +69,9 @@ final class DeliveryScheduler {
 
     /// A message is new, has changed or is gone.
     func changed(_ id: OutboxID) {
-        guard let epoch = node.officeEpoch else { return }
-        guard let message = node.state.outbox(id) else { return onDue() }
-        if message.state == .sending(epoch: epoch), !underWay.contains(id) {
-            unclaimed[message.project, default: []].insert(id)
-        }
-        wake(message.project)
+        guard node.officeEpoch != nil else { return }
+        changes.insert(id)
+        onDue()
     }
 
     /// A chosen text is about to be written to its connection.
@@ -124,12 +136,21 @@ final class DeliveryScheduler {
 
     /// Chooses the messages that may go now.
     func plan(epoch: UInt64) -> Plan {
-        let now = node.loop.now
+        let pass = Pass(node, epoch: epoch)
+        let now = pass.now
         if office != epoch {
             office = epoch
             pace.beganOffice(now: now)
-            due.formUnion(node.state.outboxProjects)
+            due.formUnion(pass.state.outboxProjects)
         }
+        for id in changes {
+            guard let message = pass.state.outbox(id) else { continue }
+            if message.state == .sending(epoch: epoch), !underWay.contains(id) {
+                unclaimed[message.project, default: []].insert(id)
+            }
+            due.insert(message.project)
+        }
+        changes = []
         for chat in turns.look() {
             pace.ended(chat, now: now)
             due.insert(chat.project)
@@ -138,20 +159,21 @@ final class DeliveryScheduler {
         // Bots that wait for a connection go before the bot that has just returned one.
         while let project = connections.dequeue() {
             due.remove(project)
-            serve(project, epoch: epoch, now: now, into: &plan)
+            serve(project, pass, into: &plan)
         }
         let projects = due
         due = []
-        for project in projects { serve(project, epoch: epoch, now: now, into: &plan) }
+        for project in projects { serve(project, pass, into: &plan) }
         return plan
     }
 
-    private func serve(_ project: ProjectID, epoch: UInt64, now: Int64, into plan: inout Plan) {
-        resume(project, epoch: epoch, now: now, into: &plan)
+    private func serve(_ project: ProjectID, _ pass: Pass, into plan: inout Plan) {
+        let now = pass.now
+        resume(project, epoch: pass.epoch, now: now, into: &plan)
         if pace.uploads(of: project) > 0 { wake(project, after: FileTurns.Limits.look) }
-        guard node.state.hasQueuedMessages(project) else { return }
+        guard pass.state.hasQueuedMessages(project) else { return }
         while isOpen(project, pace.admits(project, now: now)) {
-            guard let message = next(of: project, now: now),
+            guard let message = next(of: project, pass),
                 choose(message, now: now)
             else { return }
             plan.start.append(message)
@@ -197,15 +219,15 @@ final class DeliveryScheduler {
 
     /// A bot's next message by priority; sets its timer if there is none. The skipped messages
     /// are files that wait and those of chats that were served within the last second.
-    private func next(of project: ProjectID, now: Int64) -> OutboxMessage? {
+    private func next(of project: ProjectID, _ pass: Pass) -> OutboxMessage? {
         guard hasConnection(project) else { return nil }
-        let time = node.logTime
+        let (now, time) = (pass.now, pass.time)
         let mayUpload = pace.uploads(of: project) < FileSender.Limits.callsPerBot
         var pause = Limits.recheck
         let run = agentRuns[project, default: 0]
         let isAutomaticTurn = run >= Limits.agentRun
         for lane in isAutomaticTurn ? [OutboxLane.automatic, .agent] : [.agent, .automatic] {
-            let found = node.state.outboxFirst(of: project, in: lane, at: time) { message in
+            let found = pass.state.outboxFirst(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }
                 guard let wait = pace.pause(of: message.address, now: now) else { return true }
@@ -216,7 +238,7 @@ final class DeliveryScheduler {
             agentRuns[project] = lane == .automatic || isAutomaticTurn ? nil : run + 1
             return found
         }
-        if let retry = node.state.outboxNext(of: project, after: time) {
+        if let retry = pass.state.outboxNext(of: project, after: time) {
             pause = min(pause, min(retry.milliseconds - time.milliseconds, 1000) * 1_000_000)
         }
         wake(project, after: pause)
