@@ -148,6 +148,9 @@ extension JSON {
                 "The body has more than \(maxValues) JSON values.", .count,
                 hint: "Send shorter lists and omit unknown fields.")
         }
+        if let value = FlatDecoder.decode(type, from: body) {
+            return (value, UnknownFields(ignored: []))
+        }
         let (decoder, log) = (JSONDecoder(), FieldLog())
         decoder.userInfo[FieldLog.key] = log
         do {

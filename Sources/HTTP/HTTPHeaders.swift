@@ -61,6 +61,21 @@ public struct HTTPHeaders: Sendable {
         write(name: name, value: value)
     }
 
+    /// Adds all of `other`'s fields at the end, without checking them again.
+    public mutating func append(contentsOf other: HTTPHeaders) {
+        let shift = UInt32(storage.count)
+        storage.append(contentsOf: other.storage)
+        fields.reserveCapacity(fields.count + other.count)
+        for field in other.fields {
+            fields.append(
+                Field(
+                    nameStart: field.nameStart + shift, nameEnd: field.nameEnd + shift,
+                    valueStart: field.valueStart + shift, valueEnd: field.valueEnd + shift))
+        }
+        isWireFormat = isWireFormat && other.isWireFormat
+        hasFramingField = hasFramingField || other.hasFramingField
+    }
+
     /// Replaces all fields of this name by one.
     public mutating func set(_ name: String, _ value: String) {
         remove(name)

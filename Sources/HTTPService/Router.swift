@@ -10,11 +10,14 @@ package struct Router {
 
     private struct Route {
         var method: HTTPMethod
-        var pattern: [Text]
+        /// Nil stands for `*`.
+        var pattern: [Text?]
         var name: String
         var handler: Handler
     }
     private var routes: [Route] = []
+    /// Positions in `routes`, by the number of segments.
+    private var byLength: [Int: [Int]] = [:]
 
     /// What a look-up found.
     package enum Match {
@@ -29,7 +32,8 @@ package struct Router {
     /// Adds a route; `*` in the pattern stands for one segment.
     package mutating func add(_ method: HTTPMethod, _ pattern: String, _ handler: @escaping Handler)
     {
-        let segments = pattern.split(separator: "/").map { Text(String($0)) }
+        let segments = pattern.split(separator: "/").map { $0 == "*" ? nil : Text(String($0)) }
+        byLength[segments.count, default: []].append(routes.count)
         routes.append(Route(method: method, pattern: segments, name: pattern, handler: handler))
     }
 
@@ -41,17 +45,16 @@ package struct Router {
     /// Finds the route of a method and a path's segments.
     package func match(_ method: HTTPMethod, _ segments: [Text]) -> Match {
         var allowed: [HTTPMethod] = []
-        for route in routes where route.pattern.count == segments.count {
-            var parts: [Text] = []
-            let fits = zip(route.pattern, segments).allSatisfy { pattern, segment in
-                if pattern == "*" {
-                    parts.append(segment)
-                    return true
-                }
-                return pattern == segment
+        for place in byLength[segments.count] ?? [] {
+            let pattern = routes[place].pattern
+            // Routes share their first segments, so the last ones rule out more.
+            let fits = pattern.indices.reversed().allSatisfy {
+                pattern[$0] == nil || pattern[$0] == segments[$0]
             }
             guard fits else { continue }
+            let route = routes[place]
             if route.method == method {
+                let parts = pattern.indices.compactMap { pattern[$0] == nil ? segments[$0] : nil }
                 return .found(route.handler, name: route.name, parts: parts)
             }
             allowed.append(route.method)

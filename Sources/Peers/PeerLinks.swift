@@ -56,7 +56,9 @@ package final class PeerLinks {
     let complaints: PeerComplaints
     private let log: Log
     private var plan = PeerPlan()
-    private var open: [NodeID: PeerLink] = [:]
+    private var open: [NodeID: PeerLink] = [:] {
+        didSet { urls = reachable.compactMap { open[$0]?.url.string } }
+    }
     /// The public URL that each node last announced, kept while it is down.
     package private(set) var lastURLs: [NodeID: String] = [:]
     private let madeAt: Int64
@@ -157,7 +159,7 @@ package final class PeerLinks {
     package func levels(of node: NodeID) -> PeerHandshake.Levels { open[node]?.levels ?? .init() }
 
     /// Where browsers reach the other nodes that can be reached now, by number.
-    package var urls: [String] { reachable.compactMap { open[$0]?.url.string } }
+    package private(set) var urls: [String] = []
 
     /// Sends a payload; dropped when the node can't be reached (the protocol repeats itself).
     package func send(_ payload: [UInt8], to node: NodeID) { open[node]?.send(payload) }

@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Crypto
+import HTTP
 import HTTPService
 import Jobs
 import NodeRuntime
@@ -19,6 +20,10 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     private(set) var tokenKeys: [(key: HMACKey, until: LogTime)] = []
     /// Makes fingerprints of visitors; on the loop only.
     private(set) var visitorKey = HMACKey([])
+    /// Makes fingerprints of requests; on the loop only.
+    private(set) var requestKey = HMACKey([])
+    /// The security headers, and the peers' URLs for which they were built.
+    var securityHeaders: (peers: [String], headers: HTTPHeaders)?
     var passwordGate: PasswordGate
     let quotas: Quotas
     /// Lets operators' tools change the cluster.
@@ -89,6 +94,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     package func keysChanged() {
         tokenKeys = secrets.signers.map { (HMACKey($0.key.tokenKey), $0.until) }
         visitorKey = HMACKey(secrets.active.visitorKey)
+        requestKey = HMACKey(secrets.active.requestKey)
         webhookSecrets = [:]
         operatorGate.keys = secrets.listed.map(\.operatorKey)
     }

@@ -75,9 +75,9 @@ extension APIServer {
         if APIServer.dryRunOperations.contains(operation) { dryRunHandlers[operation] = body }
         routes.add(method, pattern) { [unowned self] exchange, parts in
             whenNewEnough(exchange, about: parts.first) { [unowned self] result in
-                if case .failure(let problem) = result { return refuse(exchange, problem) }
                 do throws(Problem) {
-                    let caller = try authorizedCaller(exchange, method, pattern)
+                    let caller = try authorizedCaller(
+                        exchange, method, pattern, known: result.get())
                     let call = APICall(
                         server: self, exchange: exchange, caller: caller, parts: parts)
                     if method != .get { try refuseCrossSite(exchange, takes: type, by: caller) }
@@ -159,13 +159,19 @@ extension APIServer {
 
     /// What browsers are told about every page and answer of the console.
     func addSecurityHeaders(_ response: inout HTTPResponse) {
-        response.headers.append(
-            "Content-Security-Policy", Asset.contentSecurityPolicy(asking: node.peerURLs))
-        response.headers.append("X-Content-Type-Options", "nosniff")
-        response.headers.append("Referrer-Policy", "no-referrer")
-        if configuration.publicListener.baseURL.hasPrefix("https://") {
-            response.headers.append("Strict-Transport-Security", "max-age=31536000")
+        let peers = node.peerURLs
+        if let known = securityHeaders, known.peers == peers {
+            return response.headers.append(contentsOf: known.headers)
         }
+        var headers: HTTPHeaders = [
+            "Content-Security-Policy": Asset.contentSecurityPolicy(asking: peers),
+            "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer",
+        ]
+        if configuration.publicListener.baseURL.hasPrefix("https://") {
+            headers.append("Strict-Transport-Security", "max-age=31536000")
+        }
+        securityHeaders = (peers, headers)
+        response.headers.append(contentsOf: headers)
     }
 
     // MARK: Live

@@ -273,9 +273,12 @@ extension APIServer {
 
     /// Whether an `Origin` is this site: the host asked for, or the node's public URL.
     func isOwnOrigin(_ origin: Text, _ exchange: Exchange) -> Bool {
-        guard let asked = ServiceURL(origin.string), asked.path.isEmpty else { return false }
         let scheme = exchange.isSecure ? "https://" : "http://"
-        let requested = exchange.request.header("Host").map { scheme + $0.string }
+        let host = exchange.request.header("Host")
+        // A browser writes both headers alike, and parsing them is slow.
+        if let host, !host.isEmpty, origin.utf8 == Array(scheme.utf8) + host.utf8 { return true }
+        guard let asked = ServiceURL(origin.string), asked.path.isEmpty else { return false }
+        let requested = host.map { scheme + $0.string }
         return [configuration.publicListener.baseURL, requested].contains {
             $0.flatMap { ServiceURL($0) }?.webOrigin == asked.webOrigin
         }

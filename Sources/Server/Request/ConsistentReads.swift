@@ -15,10 +15,10 @@ extension APIServer {
     /// Goes on once this node may answer: it has applied the index that the request carries, and
     /// everything that was decided when the request came if that says `fresh=1`, or if its
     /// credential or its `subject`, the first identifier in its path, may be news.
-    /// See docs/internals/consensus.md#reads.
+    /// The result has the caller if it is known already. See docs/internals/consensus.md#reads.
     func whenNewEnough(
         _ exchange: Exchange, about subject: Text? = nil,
-        _ proceed: @escaping (Result<Void, Problem>) -> Void
+        _ proceed: @escaping (Result<Caller?, Problem>) -> Void
     ) {
         guard let text = exchange.request.header(Agreed.atLeastHeader) else {
             return whenFresh(exchange, subject, proceed)
@@ -47,19 +47,19 @@ extension APIServer {
 
     private func whenFresh(
         _ exchange: Exchange, _ subject: Text?,
-        _ proceed: @escaping (Result<Void, Problem>) -> Void
+        _ proceed: @escaping (Result<Caller?, Problem>) -> Void
     ) {
         if let fresh = exchange.request.queryItem("fresh") {
             guard fresh.string == "1" else {
                 return proceed(.failure(.invalidParameter("fresh", .choice, "must be 1.")))
             }
-            return whenCurrent(exchange, proceed)
+            return whenCurrent(exchange) { proceed($0.map { nil }) }
         }
         // No identifier is less than the log index of the entry that made its thing.
         if let id = subject.flatMap({ UInt64($0.string) }), LogIndex(id) > appliedIndex,
             credential(exchange) != nil
         {
-            return whenCurrent(exchange, proceed)
+            return whenCurrent(exchange) { proceed($0.map { nil }) }
         }
         whenCallerIsCertain(exchange, proceed)
     }

@@ -16,7 +16,7 @@ enum Credential {
     /// Nil where there is none, or none of a form that a node gives out.
     init?(_ exchange: Exchange) {
         let header = exchange.request.header("Authorization")?.string ?? ""
-        if header.lowercased().hasPrefix(APIServer.bearerScheme) {
+        if !header.isEmpty, header.lowercased().hasPrefix(APIServer.bearerScheme) {
             let scheme = APIServer.bearerScheme + APIServer.tokenPrefix
             guard header.lowercased().hasPrefix(scheme),
                 let hash = Self.hash(Array(header.utf8.dropFirst(scheme.utf8.count)))
@@ -56,13 +56,14 @@ extension APIServer {
         "/api/v1/me/two-factor", "/api/v1/me/two-factor/secret", "/api/v1/sign-out",
     ]
 
-    /// The sender of a request, if the credential is valid for the route.
+    /// The sender of a request, if the credential is valid for the route. `known` is the result
+    /// of `whenCallerIsCertain`, which saves a second lookup.
     func authorizedCaller(
-        _ exchange: Exchange, _ method: HTTPMethod, _ pattern: String
+        _ exchange: Exchange, _ method: HTTPMethod, _ pattern: String, known: Caller? = nil
     ) throws(Problem) -> Caller {
-        guard let caller = caller(exchange) else { throw .notSignedIn }
+        guard let caller = known ?? caller(exchange) else { throw .notSignedIn }
         guard caller.mayAsk(method, pattern) else { throw .needsScope }
-        if caller.scopes == nil, state.mustEnrol(caller.agent),
+        if known == nil, caller.scopes == nil, state.mustEnrol(caller.agent),
             !Self.enrolmentRoutes.contains(pattern)
         {
             throw Problem(
@@ -76,18 +77,20 @@ extension APIServer {
 
     /// Goes on once a nil from `caller` can be believed. A credential that does not count here may
     /// have been given out by another node a moment ago, so this one catches up first. So does a
-    /// sign-in that seems to lack a required second factor.
+    /// sign-in that seems to lack a required second factor. The result has the caller if neither
+    /// was the case.
     func whenCallerIsCertain(
-        _ exchange: Exchange, _ proceed: @escaping (Result<Void, Problem>) -> Void
+        _ exchange: Exchange, _ proceed: @escaping (Result<Caller?, Problem>) -> Void
     ) {
-        guard let credential = credential(exchange) else { return proceed(.success(())) }
+        guard let credential = credential(exchange) else { return proceed(.success(nil)) }
         if let caller = caller(credential), caller.scopes != nil || !state.mustEnrol(caller.agent) {
-            return proceed(.success(()))
+            return proceed(.success(caller))
         }
-        whenCurrent(exchange, proceed)
+        whenCurrent(exchange) { proceed($0.map { nil }) }
     }
 
     private func caller(_ credential: Credential) -> Caller? {
+        let state = state
         switch credential {
         case .cookie(let hash):
             guard let signIn = state.signIn(tokenHash: hash), signIn.expires > logTime,

@@ -43,7 +43,7 @@ extension APICall {
             let isUnkeyed =
                 server.node.level < .fourth
                 && Self.pathsWithoutSecrets.contains { path.starts(with: $0.utf8) }
-            return hashes.key(under: isUnkeyed ? nil : server.secrets.active)
+            return hashes.key(under: isUnkeyed ? nil : server.requestKey)
         }
     }
 
@@ -52,7 +52,7 @@ extension APICall {
     var earlierOutcome: Outcome? {
         get throws(Problem) {
             guard let hashes = try hashes else { return nil }
-            let keys = server.secrets.signers.map { hashes.key(under: $0.key) }
+            let keys = server.secrets.signers.map { hashes.key(under: HMACKey($0.key.requestKey)) }
             return (keys + [hashes.key(under: nil)]).compactMap(server.node.outcome).first
         }
     }
@@ -76,11 +76,11 @@ extension APICall {
         /// Of the method, path, body and query.
         var request: [UInt8]
 
-        func key(under secrets: Secrets?) -> RequestKey {
+        func key(under key: HMACKey?) -> RequestKey {
             func word(_ bytes: [UInt8], at start: Int) -> UInt64 {
                 bytes[start..<start + 8].reduce(0) { $0 << 8 | UInt64($1) }
             }
-            let fingerprint = secrets.map { HMACKey($0.requestKey).mac(name + request) } ?? request
+            let fingerprint = key?.mac(name + request) ?? request
             return RequestKey(
                 high: word(name, at: 0), low: word(name, at: 8), request: word(fingerprint, at: 0))
         }
@@ -99,11 +99,17 @@ extension APICall {
             let isLarge = request.body.count > APICall.hashedBodyBytes
             let body = isLarge ? bodyHash ?? SHA256.hash(request.body) : request.body
             // The parameter `fresh` does not change what the request does.
-            let query = (request.query ?? []).split(separator: UInt8(ascii: "&"))
-                .filter { !$0.starts(with: "fresh=".utf8) }.joined(separator: [UInt8(ascii: "&")])
+            let query = request.query.map { query in
+                let items = query.split(separator: UInt8(ascii: "&"))
+                return Array(
+                    items.filter { !$0.starts(with: "fresh=".utf8) }
+                        .joined(separator: [UInt8(ascii: "&")]))
+            }
+            // The general case uses reflection, which is slow.
+            let method = request.method == .post ? "post" : "\(request.method)"
             return Hashes(
                 name: hash(name: Array(name.utf8)),
-                request: Self.hash(Array("\(request.method)".utf8), request.path, body + query))
+                request: Self.hash(Array(method.utf8), request.path, body + (query ?? [])))
         }
     }
 }

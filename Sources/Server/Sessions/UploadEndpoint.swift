@@ -32,7 +32,7 @@ extension APIServer {
         let isForStore = segments[2] == "projects"
         whenNewEnough(body.head, about: segments[3]) { [self] result in
             do throws(Problem) {
-                try result.get()
+                _ = try result.get()
                 let pattern = isForStore ? APIServer.storedFilesPattern : APIServer.uploadPattern
                 let caller = try authorizedCaller(body.head, .post, pattern)
                 try refuseCrossSite(body.head, takes: .anything, by: caller)
