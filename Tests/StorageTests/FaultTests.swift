@@ -117,7 +117,8 @@ struct LogFaultTests {
             #expect(try LogModel(stored, again) == model, "write \(number)")
             again.close()
         }
-        #expect(number > 20)
+        // Each commit has at least two writes.
+        #expect(number > 2 * groups.count)
     }
 }
 

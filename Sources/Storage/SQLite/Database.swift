@@ -36,6 +36,7 @@ final class Database: @unchecked Sendable {
     private var statements: [OpaquePointer] = []
     /// Set on the writing connection.
     private var wiper: PageWiper?
+    private var walBuffer: WALBuffer?
     private var wipes = StoreOptions.Wiping.no
     /// The WAL, opened once more for `writeBack`; -1 until then.
     private var wal: Int32 = -1
@@ -131,6 +132,7 @@ final class Database: @unchecked Sendable {
         try execute("PRAGMA journal_size_limit=\(Database.keptWALBytes)")
         try execute("PRAGMA max_page_count=\(options.maxPages)")
         wiper = PageWiper(handle, maxPages: options.maxPages)
+        walBuffer = WALBuffer(handle)
         // The pointer stays valid: the hook dies with the connection, which this object owns.
         let context = Unmanaged.passUnretained(self).toOpaque()
         _ = sqlite3_wal_hook(
@@ -162,16 +164,17 @@ final class Database: @unchecked Sendable {
         try check(sqlite3_exec(handle, sql, nil, nil, nil), sql)
     }
 
-    /// Prepares a statement that lives as long as the connection.
-    func prepare(_ sql: String) throws(StorageError) -> Statement {
+    /// Prepares a statement that lives as long as the connection. Errors quote its name, or else
+    /// its text.
+    func prepare(_ sql: String, named name: String? = nil) throws(StorageError) -> Statement {
         var statement: OpaquePointer?
         let flags = UInt32(SQLITE_PREPARE_PERSISTENT)
-        try check(sqlite3_prepare_v3(handle, sql, -1, flags, &statement, nil), sql)
+        try check(sqlite3_prepare_v3(handle, sql, -1, flags, &statement, nil), name ?? sql)
         guard let statement else {
             throw StorageError(.corrupt, file: file, "nothing to prepare in \(sql)")
         }
         statements.append(statement)
-        return Statement(statement, of: self, named: sql)
+        return Statement(statement, of: self, named: name ?? sql)
     }
 
     /// How many rows the last statement that writes has inserted, changed or deleted.
@@ -210,6 +213,7 @@ final class Database: @unchecked Sendable {
 
     /// Undoes the open transaction, if SQLite has not done so by itself.
     func rollBack() {
+        walBuffer?.discard()
         guard let handle, sqlite3_get_autocommit(handle) == 0 else { return }
         // Its failure adds nothing to the error that led here.
         sqlite3_exec(handle, "ROLLBACK", nil, nil, nil)
