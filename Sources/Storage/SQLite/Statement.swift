@@ -78,6 +78,31 @@ struct Statement: @unchecked Sendable {
         try database.check(code, name)
     }
 
+    /// Runs a statement without results, with parts of `bytes` bound to several parameters. All
+    /// parameters are unbound afterwards.
+    func run(
+        _ parts: [(parameter: Int32, bytes: Range<Int>)], of bytes: [UInt8]
+    ) throws(StorageError) {
+        let code = bytes.withUnsafeBytes { bytes in
+            for (parameter, part) in parts {
+                precondition(part.lowerBound >= 0 && part.upperBound <= bytes.count)
+                // No copy (nil destructor is SQLITE_STATIC): bound only while it runs.
+                let code =
+                    part.isEmpty
+                    ? sqlite3_bind_zeroblob(handle, parameter, 0)
+                    : sqlite3_bind_blob64(
+                        handle, parameter, bytes.baseAddress! + part.lowerBound,
+                        sqlite3_uint64(part.count), nil)
+                guard code == SQLITE_OK else { return code }
+            }
+            let result = sqlite3_step(handle)
+            return result == SQLITE_DONE ? SQLITE_OK : result
+        }
+        sqlite3_reset(handle)
+        sqlite3_clear_bindings(handle)
+        try database.check(code, name)
+    }
+
     /// A number of the row that is current, columns counted from 0.
     func integer(_ column: Int32) -> Int64 { sqlite3_column_int64(handle, column) }
 

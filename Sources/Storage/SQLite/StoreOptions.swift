@@ -35,7 +35,7 @@ package struct StoreOptions: Sendable {
     package static let log = StoreOptions(cacheKiB: 4_096, synchronous: 2, wipes: .all)
     /// Of state.db: may be a little old after a power cut, for the log replays the rest. What a
     /// customer wrote must not stay in it when the row says nothing of it any more.
-    package static let state = StoreOptions(cacheKiB: 32_768, synchronous: 1, wipes: .all)
+    package static let state = StoreOptions(cacheKiB: 8_192, synchronous: 1, wipes: .all)
     /// Of spool.db: survives the process at once, a power cut from the next checkpoint on. The
     /// addresses of visitors must not stay in it.
     package static let spool = StoreOptions(cacheKiB: 4_096, synchronous: 1, wipes: .all)

@@ -23,10 +23,7 @@ struct StateFile: Sendable {
     private let updateMark: Statement
     private let updateSums: Statement
     private let newestHistory: Statement
-    private let replaced: ReplacedRow
-    /// By `RowTable.rawValue`; nil where there is no such table.
-    private let puts: [Statement?]
-    private let deletes: [Statement?]
+    private var rowWriter: RowWriter
 
     static func open(
         _ database: Database, identity: StoreIdentity
@@ -115,7 +112,7 @@ struct StateFile: Sendable {
         self.database = database
         self.mark = mark
         self.sums = sums
-        replaced = try ReplacedRow(in: database)
+        rowWriter = try RowWriter(database)
         begin = try database.prepare("BEGIN IMMEDIATE")
         commit = try database.prepare("COMMIT")
         updateMark = try database.prepare("UPDATE mark SET body = ? WHERE id = 1")
@@ -123,15 +120,6 @@ struct StateFile: Sendable {
         newestHistory = try database.prepare(
             "SELECT major, minor FROM \(StateTable(table: .history).name)"
                 + " ORDER BY rowid DESC LIMIT 1")
-        var puts = [Statement?](repeating: nil, count: 256)
-        var deletes = puts
-        for table in RowTable.allCases {
-            let sql = StateTable(table: table)
-            puts[Int(table.rawValue)] = try database.prepare(sql.put)
-            deletes[Int(table.rawValue)] = try database.prepare(sql.delete)
-        }
-        self.puts = puts
-        self.deletes = deletes
     }
 
     /// One transaction; without effect when it throws.
@@ -141,7 +129,8 @@ struct StateFile: Sendable {
         try begin.run()
         do throws(StorageError) {
             var newest: (major: Int64, minor: Int64)?
-            for (pack, change) in packs.lastOfEachKey {
+            var rows = packs.lastOfEachKey[...]
+            while let change = rows.first?.change {
                 if change.table == .history, change.value == nil {
                     if newest == nil { newest = try newestHistoryKey() }
                     // SQLite will reuse this row's rowid, which breaks the order of arrival.
@@ -149,7 +138,12 @@ struct StateFile: Sendable {
                         try StateFile.renewStamp(of: database)
                     }
                 }
-                try write(change, in: packs[pack].bytes, &sums, &scrub)
+                let count = try rowWriter.writeFirst(of: rows, in: packs) {
+                    table, major, minor, old, new in
+                    sums.change(table, major, minor, from: old, to: new)
+                    scrub?.change(table, major, minor, from: old, to: new)
+                }
+                rows = rows.dropFirst(count)
             }
             try updateMark.run(1, applied.encoded)
             try updateSums.run(1, sums.encoded(at: applied.index))
@@ -165,30 +159,6 @@ struct StateFile: Sendable {
     private func newestHistoryKey() throws(StorageError) -> (major: Int64, minor: Int64)? {
         defer { newestHistory.reset() }
         return try newestHistory.step() ? (newestHistory.integer(0), newestHistory.integer(1)) : nil
-    }
-
-    private func write(
-        _ change: PackedRows.Change, in bytes: [UInt8], _ sums: inout RowSums,
-        _ scrub: inout StateScrub?
-    ) throws(StorageError) {
-        let (table, major, minor) = (change.table, change.major, change.minor)
-        var crc: Int64?
-        replaced.crc = nil
-        if let place = change.value, let put = puts[Int(table.rawValue)] {
-            let value = bytes[place]
-            let sum = StateTable.crc(table, major, minor, value)
-            crc = sum
-            put.bind(1, major)
-            put.bind(2, sum)
-            if table.hasMinorKey { put.bind(4, minor) }
-            try put.run(3, value)
-        } else if let delete = deletes[Int(table.rawValue)] {
-            delete.bind(1, major)
-            if table.hasMinorKey { delete.bind(2, minor) }
-            try delete.run()
-        }
-        sums.change(table, major, minor, from: replaced.crc, to: crc)
-        scrub?.change(table, major, minor, from: replaced.crc, to: crc)
     }
 
     /// Moves the WAL into the file. Once all of it is there, synced, what was applied is durable.

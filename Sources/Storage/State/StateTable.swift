@@ -25,17 +25,23 @@ struct StateTable {
         table.hasMinorKey ? "crc, value, major, minor" : "crc, value, major, 0"
     }
 
-    /// Parameters: major, crc, value, minor. Tells the `ReplacedRow`.
-    var put: String {
-        (table.hasMinorKey
-            ? "INSERT INTO \(name)(major, crc, value, minor) VALUES(?1, ?2, ?3, ?4)"
-                + " ON CONFLICT(major, minor)"
-            : "INSERT INTO \(name)(major, crc, value) VALUES(?1, ?2, ?3) ON CONFLICT(major)")
-            + " DO UPDATE SET crc = replaced(crc, excluded.crc), value = excluded.value"
+    /// Parameters for each row: major, crc, value, and minor where there is one. Tells the
+    /// `ReplacedRow`.
+    func put(rows: Int) -> String {
+        let (columns, row) =
+            table.hasMinorKey
+            ? ("major, crc, value, minor", "(?, ?, ?, ?)") : ("major, crc, value", "(?, ?, ?)")
+        return "INSERT INTO \(name)(\(columns)) VALUES"
+            + repeatElement(row, count: rows).joined(separator: ", ")
+            + " ON CONFLICT(\(order)) DO UPDATE SET crc = replaced(\(oldRow), excluded.crc),"
+            + " value = excluded.value"
     }
 
     /// Parameters: major, and minor where there is one. Tells the `ReplacedRow`.
-    var delete: String { "DELETE FROM \(name) WHERE \(key) AND removed(crc)" }
+    var delete: String { "DELETE FROM \(name) WHERE \(key) AND replaced(\(oldRow), 1)" }
+
+    /// The arguments that tell the `ReplacedRow` of a row.
+    private var oldRow: String { table.hasMinorKey ? "major, minor, crc" : "major, 0, crc" }
 
     /// The condition that finds one row.
     var key: String { table.hasMinorKey ? "major = ?1 AND minor = ?2" : "major = ?1" }

@@ -17,8 +17,8 @@ struct RowKey: Hashable, Comparable, Sendable {
 final class ChangedRows: Sendable {
     /// The changes up to a log index.
     struct Batch: Sendable {
-        /// Nil if there were too many to remember.
-        var keys: Set<RowKey>? = []
+        /// Nil if there were too many to remember. `take` sorts them and removes repetitions.
+        var keys: [RowKey]? = []
         var index: UInt64
     }
 
@@ -38,19 +38,36 @@ final class ChangedRows: Sendable {
             batch.index = index
             for pack in packs where batch.keys != nil {
                 for change in pack.changes where tables.contains(change.table) {
-                    batch.keys?.insert(
+                    batch.keys?.append(
                         RowKey(table: change.table, major: change.major, minor: change.minor))
                 }
-                if batch.keys?.count ?? 0 > limit { batch.keys = nil }
+                guard batch.keys?.count ?? 0 > limit else { continue }
+                batch.keys?.sortDistinct()
+                // With less room left, this thread would sort again and again.
+                if batch.keys?.count ?? 0 > limit - limit / 4 { batch.keys = nil }
             }
         }
     }
 
     /// Removes and returns the changes.
     func take() -> Batch {
-        batch.withLock { batch in
+        var taken = batch.withLock { batch in
             defer { batch.keys = [] }
             return batch
         }
+        taken.keys?.sortDistinct()
+        return taken
+    }
+}
+
+extension [RowKey] {
+    fileprivate mutating func sortDistinct() {
+        sort()
+        var kept = 0
+        for place in indices where kept == 0 || self[place] != self[kept - 1] {
+            self[kept] = self[place]
+            kept += 1
+        }
+        removeLast(count - kept)
     }
 }

@@ -109,7 +109,7 @@ struct ReportFile: DerivedConnection {
         let mark = try reader.erasureMark()
         var round = Round(index: batch.index, erased: mark <= batch.index ? mark : nil)
         if index != nil, let keys = batch.keys {
-            round.keys = keys.sorted()[...]
+            round.keys = keys[...]
         } else {
             round.tables = ReportChange.tables[...]
         }
