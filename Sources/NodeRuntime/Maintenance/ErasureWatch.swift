@@ -98,6 +98,7 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
         guard isNew else {
             // They may have looked before the rows were written.
             let applied = node.appliedIndex.rawValue
+            node.stores.indexer.resume()
             node.stores.indexer.applied(applied)
             node.stores.reportIndexer.poke()
             return node.stores.keeper.applied(applied)

@@ -61,6 +61,7 @@ extension APIServer {
                 "text", .length, "must be at most \(SearchLimits.textBytes) bytes long.")
         }
         try call.hold(quotas.scans)
+        stores.indexer.resume()
         var search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
         if before == .max, let id = Self.sessionID(typed: text), let named = named(id, search) {
             // It comes before every text, and a cursor after it leads to the first text.

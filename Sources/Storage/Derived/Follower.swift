@@ -27,6 +27,8 @@ final class Follower: Sendable {
         /// Niceness alone is not enough: between processes of different sessions or control groups
         /// Linux shares evenly, whatever their threads say.
         var yieldParts = 0
+        /// How long it may stop altogether for a burst of traffic; see `Deferral`.
+        var deferral = Duration.zero
     }
     private struct News {
         /// Something may have come that has not been looked at.
@@ -35,6 +37,8 @@ final class Follower: Sendable {
         var applied: UInt64 = 0
         /// The current pause is to be cut short.
         var isUrgent = false
+        /// Somebody needs the results, so work must not be deferred.
+        var isWanted = false
         var isClosing = false
     }
 
@@ -43,6 +47,8 @@ final class Follower: Sendable {
     private static let niceness: Int32 = 10
     /// The longest rest for want of a processor: so much gets done however busy they are.
     private static let maxYield = Duration.seconds(2)
+    /// How often a thread that defers its work looks whether the burst is over.
+    private static let deferralPause = Duration.milliseconds(500)
 
     private let news = Monitor(News())
     private let thread: Thread
@@ -69,10 +75,13 @@ final class Follower: Sendable {
         }
     }
 
+    /// Ends a deferral: the thread works at its usual pace until it has caught up.
+    func resume() { news.withLock { ($0.isWanted = true, notify: false) } }
+
     /// Takes the next step without finishing the pause.
     func hurry() {
         news.withLock { news in
-            (news.isNews, news.isUrgent) = (true, true)
+            (news.isNews, news.isUrgent, news.isWanted) = (true, true, true)
             return ((), notify: true)
         }
     }
@@ -92,12 +101,20 @@ final class Follower: Sendable {
     ) {
         var pause = Duration.zero
         var shortage = ProcessorShortage()
-        while let applied = wait(for: news, after: pause) {
+        var deferral = Deferral(limit: pace.deferral)
+        while let (applied, isWanted) = wait(for: news, after: pause) {
             let start = monotonicNanoseconds()
             let isShort = shortage.look()
+            if isWanted || work.isAwaited { deferral.cancel() }
+            if deferral.defers(isShort: isShort, now: start) {
+                pause = deferralPause
+                news.withLock { ($0.isNews = true, notify: false) }
+                continue
+            }
             do throws(StorageError) {
                 let taken = try work.step(through: applied, isShort: isShort)
                 let spent = Duration.nanoseconds(monotonicNanoseconds() - start)
+                deferral.stepped(isCaughtUp: taken != nil)
                 if let taken {
                     pause = pace.rest
                     // What was applied may not be where it is read from yet.
@@ -125,15 +142,17 @@ final class Follower: Sendable {
 
     /// Blocks for the pause and until there is news, and gives what was applied; nil when it is
     /// time to end.
-    private static func wait(for news: Monitor<News>, after pause: Duration) -> UInt64? {
+    private static func wait(for news: Monitor<News>, after pause: Duration) -> (
+        applied: UInt64, isWanted: Bool
+    )? {
         let (seconds, attoseconds) = pause.components
         let due = monotonicNanoseconds() + seconds * 1_000_000_000 + attoseconds / 1_000_000_000
         return news.wait { news, now in
             if news.isClosing { return .ready(nil) }
             if now < due, !news.isUrgent { return .waitUntil(due) }
             guard news.isNews else { return .wait }
-            (news.isNews, news.isUrgent) = (false, false)
-            return .ready(news.applied)
+            defer { (news.isNews, news.isUrgent, news.isWanted) = (false, false, false) }
+            return .ready((news.applied, news.isWanted))
         }
     }
 }

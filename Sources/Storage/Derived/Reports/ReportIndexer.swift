@@ -34,7 +34,7 @@ public final class ReportIndexer: Sendable {
         let search = SearchIndexer.Limits()
         let pace = Follower.Pace(
             rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
-            yieldParts: search.yieldParts)
+            yieldParts: search.yieldParts, deferral: search.deferral)
         let work = ReportWork(
             store: store, reader: reader, changes: changes, waiters: waiters, pause: pause,
             batchRows: limits.batchRows)
@@ -60,6 +60,7 @@ public final class ReportIndexer: Sendable {
     /// Makes the thread look at its files again after its rest, even if disk space is low.
     public func poke() {
         pause.isPoked.store(true, ordering: .relaxed)
+        follower.resume()
         follower.applied(0)
     }
 

@@ -15,6 +15,8 @@ public final class SearchIndexer: Sendable {
         /// How long it rests, in such parts and up to two seconds, while the node's loop is short
         /// of a processor: a burst of webhooks comes first, and its words are found later.
         public var yieldParts = 50
+        /// How long it may stop for a burst that it cannot keep up with.
+        public var deferral: Duration = .seconds(60)
         /// How long it leaves a file alone that can't be read or written.
         public var failurePause: Duration = .seconds(5)
         /// How long deleted words may stay in the index, unless merging it takes long.
@@ -32,7 +34,7 @@ public final class SearchIndexer: Sendable {
     ) {
         let pace = Follower.Pace(
             rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
-            yieldParts: limits.yieldParts)
+            yieldParts: limits.yieldParts, deferral: limits.deferral)
         let work = SearchWork(
             store: store, reader: reader, batchRows: limits.batchRows,
             sweep: SearchSweep(mergeInterval: nanoseconds(limits.mergeInterval)))
@@ -41,6 +43,9 @@ public final class SearchIndexer: Sendable {
 
     /// The log was applied up to an index. Its rows come to state.db a little later.
     public func applied(_ index: UInt64) { follower.applied(index) }
+
+    /// A search or an erasure needs the index, so the thread must not stop for a burst.
+    public func resume() { follower.resume() }
 
     /// Ends the thread; blocks until then.
     public func close() { follower.close() }
