@@ -573,6 +573,7 @@ paths:
         - `signedOut`: The sign-in has ended. The node then closes the connection.
         - `draining`: The node is about to stop. Connect again, through the load balancer or to another node. The agent
           stays online meanwhile.
+        - `watching` (`all`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
         - `pong`: The response to a `ping`.
 
         The client can send these types:
@@ -582,6 +583,15 @@ paths:
           displayed; omit it or send `"0"` to opt out. A client that reports `shown` must send it every 5 seconds while
           the value grows. A visible tab that has not displayed an assignment for 60 seconds is stale and no longer
           makes its agent eligible for new sessions.
+        - `watch` (`sessions`, `all`, optional `after`): Limits the stream to what the client displays, until the next
+          `watch`. Without it, a connection gets every change. An invalid `watch` closes the connection with code 1008.
+          Nodes before 0.3.0 ignore it.
+          - `sessions` lists up to 200 session IDs. Only these get `item` messages.
+          - With `all: false`, changes of an unlisted session that is assigned to a colleague are withheld, unless
+            they change its state or owner, or it is or was alerted or overdue. A later `watch` that lists the session
+            or has `all: true` brings it up to date. A new connection does not, so reload the lists in that case.
+          - `after` is the highest `index` received. The node replays recent items after it for newly listed sessions,
+            so the client can request their history at once without missing an item.
         - `away` (`away`): Sets the caller's away status.
         - `ping`: Asks for a `pong`. Browsers cannot send the WebSocket protocol's own ping.
       parameters:

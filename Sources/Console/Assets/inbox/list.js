@@ -10,8 +10,8 @@ import { alertNotLoaded, inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    BY_WAIT, LISTS, hasTargets, isEditedLate, listed, manages, may, newsOf, orderOf, session,
-    shownCount, state, unansweredCount, waitOf,
+    BY_WAIT, LISTS, hasTargets, isEditedLate, listChanged, listed, manages, newsOf, orderOf,
+    seesAll, session, shownCount, state, unansweredCount, waitOf,
 } from '../state/store.js';
 
 const ICONS = {
@@ -26,10 +26,8 @@ const SEARCH_LENGTH = 66;
 /** The lists that have a tab for this agent. */
 export function offeredLists() {
     const { area } = state.route;
-    const seesAll = state.me.agent.isAdmin
-        || state.me.projects.some((each) => may(each.id, 'view', 'manage'));
     const isOffered = {
-        all: seesAll, alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
+        all: seesAll(), alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
         snoozed: area === 'snoozed' || countOf('snoozed') > 0,
     };
     return LISTS.filter((name) => isOffered[name] ?? true);
@@ -117,6 +115,8 @@ export function openList({ onOpened }) {
         const isSearching = Boolean(search?.draw());
         if (rows.node.hidden !== isSearching) rows.node.hidden = isSearching;
         if (isSearching) state.selection = null;
+        if (state.isSearching !== isSearching) listChanged();
+        state.isSearching = isSearching;
         selection?.draw();
         const total = countOf(area) ?? 0;
         const isNearEnd = rows.draw(total) && !isSearching;

@@ -11,8 +11,9 @@ import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
     clearSessions, dropSessionsBefore, forgetSession, isAlerted, isEdited, isEditedLate, isIdle,
     isMine, itemsOf, newer,
-    project, session, state, talk,
+    project, session, state, talk, watch,
 } from './store.js';
+import { Watching } from './watching.js';
 
 const PAGE = 50;
 /** Conversations kept in memory for quick switching. */
@@ -21,6 +22,7 @@ const KEPT_TALKS = 30;
 const SETTLE_AGAIN = 2_000;
 
 let live = null;
+let watching = null;
 let detailTimer = null;
 let wasLost = false;
 let onArrival = () => {};
@@ -45,6 +47,7 @@ export async function begin() {
     if (state.project !== chosen) names.filter((name) => name !== 'mine').forEach(beginList);
     state.missesAfter = Math.min(index, ...indexes.filter(Number.isFinite));
     live = new Live({ message: received, state: linked, probe: check });
+    watching = new Watching(live, refresh);
     live.start(state.missesAfter);
     loadRestOfMine();
     for (const name of watched()) if (!names.includes(name)) loadList(name);
@@ -54,6 +57,7 @@ export async function begin() {
 export function end() {
     live?.stop();
     live = null;
+    watching = null;
     clearTimeout(detailTimer);
     detailTimer = null;
 }
@@ -82,6 +86,7 @@ export async function loadTalk(id) {
     one.isLoading = true;
     one.problem = null;
     trim(id);
+    watching?.update();
     try {
         await Promise.all([loadDetail(one), loadHistory(one)]);
         one.isLoaded = true;
@@ -170,7 +175,10 @@ function trim(keep) {
     }
 }
 
+watch(() => watching?.update());
+
 function received(message) {
+    watching.received(message);
     switch (message.type) {
     case 'hello':
         if (wasLost) catchUp();

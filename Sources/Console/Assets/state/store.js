@@ -33,6 +33,8 @@ export const state = {
     lastMiss: 0,
     /** The selected sessions by ID, while several are being selected; otherwise null. */
     selection: null,
+    /** Whether search results replace the list. */
+    isSearching: false,
 };
 
 /** The sorted lists by name and project. Each is built on first use and then kept current. */
@@ -269,6 +271,10 @@ export const hasTargets = () => state.me.projects.some((each) => each.replyTarge
 /** Whether this agent manages a project; without one, any. */
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
     ? may(projectID, 'manage') : state.me.projects.some((each) => may(each.id, 'manage')));
+
+/** Whether this agent sees colleagues' sessions in any project. */
+export const seesAll = () => state.me.agent.isAdmin
+    || state.me.projects.some((each) => may(each.id, 'view', 'manage'));
 
 /** Whether it got no first reply, which a manager of its project is told. */
 export const isAlerted = (each) => Boolean(each.isAlerted) && each.state !== 'completed'

@@ -1,0 +1,99 @@
+"""The `watch` message, which limits the live feed to what a client displays."""
+
+import pytest
+from desk import Desk, new_user
+from driver.websocket import Closed, LiveFeed
+
+
+@pytest.fixture
+def desk(new_cluster):
+    """Ana gets every session, and Mia sees them."""
+    desk = Desk(new_cluster(nodes=1), None, ["Ana", "Mia"])
+    desk.admin.put(f"/api/v1/projects/{desk.id}/members", [
+        {"agent": desk.ids[name], "permissions": each, "inScope": True}
+        for name, each in (("Ana", ["reply"]), ("Mia", ["view"]))])
+    desk.open_console("Ana")
+    return desk
+
+
+def watch(feed, sessions=(), shows_all=False, **more):
+    """Sends `watch`, and keeps only the events that arrive from then on."""
+    feed.events.clear()
+    feed.socket.send_json({"type": "watch", "sessions": list(sessions), "all": shows_all, **more})
+    confirmation = feed.wait_for("watching", lambda event: event["type"] == "watching")
+    assert confirmation == {"type": "watching", "all": shows_all}
+
+
+def previews(feed):
+    return [e["session"]["lastMessage"]["text"] for e in feed.events if e["type"] == "session"]
+
+
+def items(feed):
+    return [e["item"].get("text") for e in feed.events if e["type"] == "item"]
+
+
+def new_session(desk, text, *feeds):
+    """Opens a session, which every feed gets after all earlier changes."""
+    user = new_user()
+    desk.write(user, text)
+    for feed in feeds:
+        feed.wait_for(text, lambda _, feed=feed: text in previews(feed))
+    return user, desk.session_of(user)["id"]
+
+
+def test_a_feed_gets_only_what_it_displays_or_counts(desk):
+    ana, mia, plain = desk.feeds["Ana"], *(LiveFeed(desk.browser("Mia")) for _ in range(2))
+    watch(ana)
+    watch(mia)
+    user, session = new_session(desk, "First", ana, mia, plain)
+    desk.write(user, "Second")
+    new_session(desk, "Other", ana, mia, plain)
+    assert previews(mia) == ["First", "Other"]
+    assert "Second" in previews(ana)
+    assert "Second" in previews(plain)
+    assert "Second" in items(plain)
+    assert items(ana) == items(mia) == []
+
+    watch(mia, shows_all=True)
+    assert previews(mia) == ["Second"]
+    desk.write(user, "Third")
+    mia.wait_for("the preview", lambda _: "Third" in previews(mia))
+    watch(mia)
+    desk.browser("Ana").post(
+        f"/api/v1/sessions/{session}/complete", {"version": desk.session_of(user)["version"]})
+    mia.wait_for("the completion", lambda e: e.get("session", {}).get("state") == "completed")
+
+
+def test_naming_a_session_replays_its_items_after_an_index(desk):
+    mia = LiveFeed(desk.browser("Mia"))
+    watch(mia)
+    user, session = new_session(desk, "First", mia)
+    after = mia.events[-1]["index"]
+    desk.write(user, "Second")
+    new_session(desk, "Other", mia)
+    newest = mia.events[-1]["index"]
+    watch(mia, [session], after=after)
+    assert previews(mia) == items(mia) == ["Second"]
+    assert all(int(event.get("index", newest)) >= int(newest) for event in mia.events)
+    desk.write(user, "Third")
+    mia.wait_for("the item", lambda _: items(mia) == ["Second", "Third"])
+
+
+def test_naming_a_session_needs_the_permission_to_see_it(desk):
+    desk.admin.put(f"/api/v1/projects/{desk.id}/members", [
+        {"agent": desk.ids[name], "permissions": ["reply"], "inScope": True}
+        for name in ("Ana", "Mia")])
+    user, session = new_session(desk, "First")
+    mia = LiveFeed(desk.browser("Mia"))
+    watch(mia)
+    desk.write(user, "Second")
+    watch(mia, [session], shows_all=True, after="0")
+    assert previews(mia) == items(mia) == []
+
+
+def test_an_invalid_watch_closes_the_connection_with_a_reason(desk):
+    for fields in ({"sessions": ["1"] * 201}, {"sessions": [1]}, {"all": None}, {"after": "x"}):
+        feed = LiveFeed(desk.browser("Mia"))
+        feed.socket.send_json({"type": "watch", "sessions": [], "all": False, **fields})
+        with pytest.raises(Closed, match="1008 watch needs sessions"):
+            feed.wait_for("the end", lambda event: event["type"] == "watching")
