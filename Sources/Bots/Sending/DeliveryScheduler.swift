@@ -14,6 +14,9 @@ final class DeliveryScheduler {
         static let callsPerBot = 32
         /// After this many messages of agents, one automatic message goes first.
         static let agentRun = 19
+        /// With this many messages of a bot pending, automatic ones leave room in its rate limit.
+        /// They would otherwise take every place as it becomes free, and each reply would wait.
+        static let flood = 16
         /// The longest pause for a bot with queued messages, in nanoseconds. It covers changes that
         /// name no bot, such as a withdrawn message or a file's node that is back.
         static let recheck: Int64 = 1_000_000_000
@@ -227,6 +230,12 @@ final class DeliveryScheduler {
         let run = agentRuns[project, default: 0]
         let isAutomaticTurn = run >= Limits.agentRun
         for lane in isAutomaticTurn ? [OutboxLane.automatic, .agent] : [.agent, .automatic] {
+            if lane == .automatic, !isAutomaticTurn,
+                pass.state.outboxCount(of: project) >= Limits.flood,
+                !isOpen(project, pace.admits(project, yields: true, now: now))
+            {
+                continue
+            }
             let found = pass.state.outboxFirst(of: project, in: lane, at: time) { message in
                 if underWay.contains(message.id) { return false }
                 if let file = message.file, !(turns.mayBegin(file) && mayUpload) { return false }

@@ -31,6 +31,8 @@ struct SendingPace {
         static let interval = span / Int64(calls)
         /// Messages of one bot that are chosen at once after a pause.
         static let burst: Int64 = 5
+        /// The same for messages that yield. One would lose the time by which a timer is late.
+        static let yieldingBurst: Int64 = 2
         /// Messages of one bot that wait for their commit or for a new connection.
         static let chosen = 15
         /// From one call for a chat to the next, in nanoseconds.
@@ -86,13 +88,15 @@ struct SendingPace {
     /// nanoseconds.
     mutating func beganOffice(now: Int64) { opensAt = now + Limits.officePause }
 
-    /// Whether a bot has a place for a message; takes none.
-    func admits(_ project: ProjectID, now: Int64) -> Answer {
+    /// Whether a bot has a place for a message; takes none. A message that yields leaves the last
+    /// place and most of the burst to other messages.
+    func admits(_ project: ProjectID, yields: Bool = false, now: Int64) -> Answer {
         let bot = bots[project] ?? Bot()
-        let spread = bot.evenAt - (Limits.burst - 1) * Limits.interval
+        let burst = yields ? Limits.yieldingBurst : Limits.burst
+        let spread = bot.evenAt - (burst - 1) * Limits.interval
         let free = max(opensAt, bot.heldUntil, bot.doubtedUntil, spread)
         if free > now { return .wait(free - now) }
-        let places = Limits.calls - bot.chosen - bot.uploads.count
+        let places = Limits.calls - bot.chosen - bot.uploads.count - (yields ? 1 : 0)
         guard bot.chosen < Limits.chosen, places > 0 else { return .waitForOthers }
         guard bot.calls.count >= places else { return .go }
         let expiry = bot.calls[bot.calls.count - places] + Limits.span

@@ -121,6 +121,9 @@ struct Outbox: Equatable, Sendable {
         pending[project].map { ($0.count, messages[$0.first!]!) }
     }
 
+    /// How many of a project's messages are queued or being sent.
+    func count(of project: ProjectID) -> Int { pending[project]?.count ?? 0 }
+
     /// The messages with files of a node that wait or are being sent, in order.
     func held(by holder: UInt64) -> [OutboxID] { held[holder]?.ascending() ?? [] }
 

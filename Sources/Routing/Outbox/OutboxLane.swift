@@ -17,6 +17,9 @@ extension RoutingState {
     /// Whether a project has a chat whose next message is queued.
     public func hasQueuedMessages(_ project: ProjectID) -> Bool { outgoing.hasQueued(project) }
 
+    /// How many of a project's messages are queued or being sent.
+    public func outboxCount(of project: ProjectID) -> Int { outgoing.count(of: project) }
+
     /// The first message of a lane that is due, is its chat's next, and is accepted. Retries come
     /// first, then the other messages from the oldest on.
     public func outboxFirst(

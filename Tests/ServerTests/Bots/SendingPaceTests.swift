@@ -76,6 +76,24 @@ import Testing
         }
     }
 
+    @Test func `A flood of messages that yield keeps its rate and delays no reply`() {
+        var pace = SendingPace()
+        var (chats, replies): (Int64, Int) = (0, 0)
+        func send(at now: Int64) -> Bool {
+            guard pace.choose(Self.chat(chats), now: now) == .go else { return false }
+            pace.called(Self.chat(chats), now: now)
+            chats += 1
+            return true
+        }
+        for step in 0..<Int64(10_000) {
+            let now = step * Self.millisecond
+            if step % 170 == 0, send(at: now) { replies += 1 }
+            while pace.admits(ProjectID(1), yields: true, now: now) == .go, send(at: now) {}
+        }
+        #expect(replies == 59)
+        #expect(chats >= 240)
+    }
+
     @Test func `A chat's second counts from its last call, not from when it was chosen`() {
         var pace = SendingPace()
         let chat = Self.chat(7)
