@@ -40,6 +40,8 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     var moderators: [ProjectID: Moderator] = [:]
     /// Links clicked lately, by path; all dropped when a link or a project changes.
     var preparedLinks: [[UInt8]: PreparedLink] = [:]
+    /// Each link as it was at its last event.
+    private var seenLinks: [LinkID: Link] = [:]
     var typing = TypingPace()
     var routes = Router()
     var loginIndex = LoginIndex()
@@ -84,11 +86,24 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     package var subscriptions: Set<EventKind> { [.project, .link] }
 
     package func applied(_ event: Event) {
+        if case .linkChanged(let id) = event, onlyCountsChanged(of: id) { return }
         preparedLinks = [:]
         guard case .projectChanged(let id) = event else { return }
         webhookSecrets[id] = nil
         activeProjects.remove(id)
         moderators[id] = nil
+    }
+
+    /// Every click and every `/start` changes a link's counts, which no redirect depends on.
+    private func onlyCountsChanged(of id: LinkID) -> Bool {
+        let (old, new) = (seenLinks[id], node.state.link(id))
+        if let old, let new, old.lifecycle == new.lifecycle, old.settings == new.settings,
+            old.terms == new.terms
+        {
+            return true
+        }
+        seenLinks[id] = new
+        return false
     }
 
     package func keysChanged() {
@@ -101,5 +116,5 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
 
     package func membersChanged(count: Int) { passwordGate.share(among: count) }
 
-    package func retire() { (preparedLinks, moderators) = ([:], [:]) }
+    package func retire() { (preparedLinks, seenLinks, moderators) = ([:], [:], [:]) }
 }

@@ -4,6 +4,12 @@ import Wire
 extension RoutingState {
     /// All projects in order of creation.
     public var projects: [Project] { rooms.map(\.project) }
+    /// The active projects in order of creation.
+    public var activeProjectIDs: [ProjectID] {
+        rooms.indices.compactMap {
+            rooms[$0].project.lifecycle == .active ? rooms[$0].project.id : nil
+        }
+    }
     /// A project.
     public func project(_ id: ProjectID) -> Project? { roomSlots[id].map { rooms[$0].project } }
     /// All agents in order of creation.

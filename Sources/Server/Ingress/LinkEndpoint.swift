@@ -194,9 +194,9 @@ extension APIServer {
 
     /// The projects to whose bots a token of a link may lead: those that the link names first.
     func mayLeadTo(_ link: LinkID) -> [ProjectID] {
+        let state = state
         let named = state.link(link).map { [$0.settings.project] + $0.terms.rules.map(\.project) }
-        let others = state.projects.filter { $0.lifecycle == .active }.map(\.id)
-        return ((named ?? []) + others).prefix(StartToken.maxProjects).map(\.self)
+        return Array(((named ?? []) + state.activeProjectIDs).prefix(StartToken.maxProjects))
     }
 
     /// What tells a visitor from another, of no more than is kept anyway.
