@@ -433,6 +433,8 @@ struct Loaded: Sendable {
             found.close()
             throw beyond ?? error
         }
+        // The allocator would keep what loading has freed, and the rows of a retired node.
+        Heap.returnFreeMemory()
         return Loaded(found: found, state: state, nanoseconds: EventLoop.clock() - started)
     }
 

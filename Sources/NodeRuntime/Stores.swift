@@ -25,6 +25,8 @@ package final class Stores: Sendable {
     let keeper: JournalKeeper
     /// spool.db's writer.
     package let spool: SpoolWriter
+    /// Returns the files' free pages to the file system.
+    let reclaimer: SpaceReclaimer
     /// Where they are.
     let directory: DataDirectory
     /// The state file in force.
@@ -53,9 +55,12 @@ package final class Stores: Sendable {
         StoreIdentity(cluster: configuration.cluster, node: configuration.node)
     }
 
+    /// A start loads this much of the log, about as many entries as Raft keeps in memory.
+    private static let tailBytes = 1 << 20
+
     /// Opens and verifies the log alone.
     static func openLog(
-        _ directory: DataDirectory, _ configuration: NodeConfiguration, tailBytes: Int = 32 << 20
+        _ directory: DataDirectory, _ configuration: NodeConfiguration
     ) throws(StorageError) -> (store: LogStore, stored: StoredLog) {
         try LogStore.open(
             path: directory.logPath, identity: identity(configuration), tailBytes: tailBytes,
@@ -72,11 +77,11 @@ package final class Stores: Sendable {
         do throws(StorageError) {
             let state = try directory.openState(log: log, stored: stored, identity: identity)
             opened = state
-            if let first = stored.tail.first, first.index > state.applied.index.next {
-                // state.db is far behind: all that it has not seen must be in memory.
-                log.close()
-                (log, stored) = try openLog(directory, configuration, tailBytes: .max)
-            }
+            // Raft needs every entry from the last applied one on in memory.
+            let from = max(state.applied.index, stored.base.index.next)
+            let through =
+                stored.tail.first.map { LogIndex($0.index.rawValue - 1) } ?? stored.last.index
+            stored.tail = try log.read(from: from, through: through, maxBytes: .max) + stored.tail
             let spool = try ClickSpool.open(path: directory.spoolPath, identity: identity)
             return Found(
                 directory: directory, identity: identity, log: log, stored: stored, state: state,
@@ -132,6 +137,10 @@ package final class Stores: Sendable {
                 kept: { entry in try JournalTape.kept(of: entry) },
                 time: { mark in Replica.Mark.Meta(mark.meta)?.time }, resetsTime: resetsTime),
             limits: settings.journal, onFailure: { error in relay.journalFailed(error) })
+        reclaimer = SpaceReclaimer(
+            state: found.state, search: search, reports: reports, journal: journal,
+            onRefusal: { file, reason in relay.reclaimFailed(file, reason) },
+            onStateFailure: { error in relay.stateFailed(error) })
     }
 
     /// From here on nothing that the threads tell reaches a node.
@@ -139,6 +148,7 @@ package final class Stores: Sendable {
 
     /// Writes what is queued and closes everything. Blocks until then.
     func close() {
+        reclaimer.close()
         keeper.close()
         log.close()
         indexer.close()
@@ -205,6 +215,14 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
         loop.post {
             self.node?.log.warning(
                 "routing journal error", ["reason": .text(error.description)])
+        }
+    }
+    /// The free pages of a file keep their disk space.
+    func reclaimFailed(_ file: String, _ reason: String) {
+        loop.post {
+            self.node?.log.warning(
+                "failed to return free pages to the file system",
+                ["file": .text(file), "reason": .text(reason)])
         }
     }
     /// A write found no room and is tried again.

@@ -40,6 +40,10 @@ int linux_pipe(int ends[2]);
 /// Lets the kernel begin to write a file's changed pages to the disk, and does not wait for it;
 /// 0, or -1. A hint: nothing is durable by it.
 int linux_begin_writeback(int fd);
+/// Frees the disk blocks of a part of a file, which then reads as zeros; 0, or -1.
+int linux_punch_hole(int fd, int64_t offset, int64_t count);
+/// Returns the allocator's free pages to the system.
+void linux_trim_heap(void);
 /// Names the calling thread (15 bytes at most).
 void linux_name_thread(const char *name);
 /// From now on `signal` writes its number as one byte to `fd` (a pipe's end, non-blocking).

@@ -101,7 +101,7 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         let stores = node.stores
         stores.log.clearFreePages()
         stores.state.emptyWAL { _ in }
-        stores.state.wipeStoredPages()
+        stores.state.wipeStoredPages(isFinal: node.state.level >= .fourth)
         stores.reportIndexer.emptyWAL(after: stores.state.writtenIndex.rawValue)
         stores.keeper.expire(at: node.logTime, applied: node.appliedIndex.rawValue)
     }

@@ -122,6 +122,14 @@ extension Node {
             "roundhouse_disk_free_bytes", free,
             help: "Free space on the data directory's disk; -1 if unknown.")
         out.gauge("roundhouse_disk_reserve_bytes", disk.held, help: "Size of the reserve file.")
+        let usage = stores.reclaimer.usage
+        out.gauge(
+            "roundhouse_disk_used_bytes", series: usage.map { (["file": $0], $1.bytes) },
+            help: "Disk space of a database file, without its WAL.")
+        out.gauge(
+            "roundhouse_disk_reclaimable_bytes",
+            series: usage.map { (["file": $0], $1.reclaimableBytes) },
+            help: "The part of that space in free pages, not yet returned to the file system.")
         out.gauge(
             "roundhouse_scrub_rows", scrub.rows, help: "Rows verified in the current scrub pass.")
         out.gauge(

@@ -2,6 +2,8 @@ import Synchronization
 
 /// A connection to a file that is made from others, and that a node can do without.
 protocol DerivedConnection: Sendable {
+    /// The writing connection.
+    var database: Database { get }
     /// Opens the file, or makes it.
     static func open(
         _ path: String, identity: StoreIdentity, options: StoreOptions
@@ -80,6 +82,20 @@ final class DerivedFile<Connection: DerivedConnection>: Sendable {
             guard error.kind.speaksAgainstFile else { throw error }
             removeFile(path)
             return try Connection.open(path, identity: identity, options: options)
+        }
+    }
+}
+
+extension DerivedFile: Reclaimable {
+    func withWriter(_ body: (Database) throws(StorageError) -> Void) throws(StorageError) {
+        try connection.withLock { (connection) throws(StorageError) in
+            guard let database = connection?.database else { return }
+            do throws(StorageError) {
+                try body(database)
+            } catch {
+                if error.kind.speaksAgainstFile { forget(&connection) }
+                throw error
+            }
         }
     }
 }

@@ -40,6 +40,8 @@ final class Database: @unchecked Sendable {
     private var wipes = StoreOptions.Wiping.no
     /// The WAL, opened once more for `writeBack`; -1 until then.
     private var wal: Int32 = -1
+    /// See `rawDescriptor`; -1 until then.
+    private var descriptor: Int32 = -1
     /// How far the WAL was handed to the disk.
     private var handedPages = 0
 
@@ -157,6 +159,31 @@ final class Database: @unchecked Sendable {
         handle = nil
         if wal >= 0 { Glibc.close(wal) }
         wal = -1
+        if descriptor >= 0 { Glibc.close(descriptor) }
+        descriptor = -1
+    }
+
+    /// A descriptor for reading and writing the file directly. It stays open as long as the
+    /// connection, because closing any descriptor of a file drops SQLite's locks on it.
+    func rawDescriptor() throws(StorageError) -> Int32 {
+        if descriptor < 0 { descriptor = open(file, O_RDWR | O_CLOEXEC) }
+        guard descriptor >= 0 else { throw systemError(file, "opening") }
+        return descriptor
+    }
+
+    /// Makes the file durable, without its WAL.
+    func syncFile() throws(StorageError) {
+        guard fdatasync(try rawDescriptor()) == 0 else { throw systemError(file, "syncing") }
+    }
+
+    /// The first value of a query that is not worth a lasting statement; 0 without a row.
+    func integer(from sql: String) throws(StorageError) -> Int64 {
+        var handle: OpaquePointer?
+        try check(sqlite3_prepare_v2(self.handle, sql, -1, &handle, nil), sql)
+        guard let handle else { return 0 }
+        defer { sqlite3_finalize(handle) }
+        let statement = Statement(handle, of: self, named: sql)
+        return try statement.step() ? statement.integer(0) : 0
     }
 
     /// Runs statements without results.

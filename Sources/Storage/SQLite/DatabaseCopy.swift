@@ -38,7 +38,7 @@ final class DatabaseCopy: @unchecked Sendable {
                 "PRAGMA journal_mode=OFF; PRAGMA synchronous=FULL;"
                 + "PRAGMA cache_size=-\(DatabaseCopy.cacheKiB)"
             try check(sqlite3_exec(target, settings, nil, nil, nil), settings)
-            wiper = PageWiper(target, maxPages: options.maxPages)
+            wiper = PageWiper(target, maxPages: options.maxPages, isSparse: true)
             backup = sqlite3_backup_init(target, "main", source.handle, "main")
             descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
             guard descriptor >= 0 else { throw systemError(path, "opening") }

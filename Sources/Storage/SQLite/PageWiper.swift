@@ -20,6 +20,7 @@ struct PageWiper {
         var table: sqlite3_io_methods
         let original: UnsafePointer<sqlite3_io_methods>
         let maxPages: Int
+        let isSparse: Bool
     }
 
     // Both pointers are valid until `detach`, which precedes the closing of the connection.
@@ -27,7 +28,8 @@ struct PageWiper {
     private let methods: UnsafeMutablePointer<Methods>
 
     /// Attaches to a connection whose file never exceeds `maxPages`; nil if no file is open.
-    init?(_ connection: OpaquePointer?, maxPages: Int) {
+    /// With `isSparse`, appending a page of zeros only extends the file, which takes no disk space.
+    init?(_ connection: OpaquePointer?, maxPages: Int, isSparse: Bool = false) {
         var found: UnsafeMutablePointer<sqlite3_file>?
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_FILE_POINTER, &found)
         guard let file = found, let original = file.pointee.pMethods else { return nil }
@@ -37,7 +39,8 @@ struct PageWiper {
         }
         self.file = file
         methods = .allocate(capacity: 1)
-        methods.initialize(to: Methods(table: table, original: original, maxPages: maxPages))
+        methods.initialize(
+            to: Methods(table: table, original: original, maxPages: maxPages, isSparse: isSparse))
         file.pointee.pMethods = UnsafePointer(methods.pointer(to: \.table))
     }
 
@@ -78,6 +81,12 @@ struct PageWiper {
         let methods = UnsafeRawPointer(file.pointee.pMethods).assumingMemoryBound(to: Methods.self)
         let original = methods.pointee.original
         let page = UnsafeRawBufferPointer(start: bytes, count: Int(count))
+        var size: Int64 = 0
+        if methods.pointee.isSparse, page.allSatisfy({ $0 == 0 }),
+            original.pointee.xFileSize(file, &size) == SQLITE_OK, offset >= size
+        {
+            return original.pointee.xTruncate(file, offset + Int64(count))
+        }
         guard page.count == pageBytes, offset % Int64(pageBytes) == 0,
             let gap = staleGap(in: page, methods.pointee.maxPages)
         else { return original.pointee.xWrite(file, bytes, count, offset) }

@@ -32,6 +32,10 @@ public struct AppliedMark: Hashable, Sendable {
 public final class StateStore: Sendable {
     /// How long `emptyWAL` holds up writes to let the node's own short reads finish.
     private static let readerWaitMilliseconds: Int32 = 50
+    /// The page cache during `load`.
+    private static let loadCacheKiB = 256
+    /// The `application_id` of a file that needs no further pass of `wipeStored`.
+    private static let wipedID: Int64 = 1
 
     /// The file.
     public let path: String
@@ -81,7 +85,10 @@ public final class StateStore: Sendable {
     ) throws(StorageError) {
         try file.withLock { (file) throws(StorageError) in
             guard file != nil else { throw self.closed }
+            // Each page is read once, so a full cache would only cost memory.
+            try file!.database.execute("PRAGMA cache_size=-\(StateStore.loadCacheKiB)")
             try file!.load(visit)
+            try file!.database.execute("PRAGMA cache_size=-\(self.options.cacheKiB)")
         }
     }
 
@@ -130,9 +137,20 @@ public final class StateStore: Sendable {
         }
     }
 
-    /// See `Database.wipeStored`; its failures leave this store alone.
-    func wipeStored(_ pages: Range<Int>) throws(StorageError) -> Bool {
-        try withFile { (file) throws(StorageError) in try file.database.wipeStored(pages) }
+    /// See `Database.wipeStored`; its failures leave this store alone. The file remembers the end
+    /// of a pass that `isFinal`, and later passes end at once.
+    func wipeStored(_ pages: Range<Int>, isFinal: Bool) throws(StorageError) -> Bool {
+        try withFile { (file) throws(StorageError) in
+            let database = file.database
+            if try database.integer(from: "PRAGMA application_id") == Self.wipedID { return false }
+            if try database.wipeStored(pages) { return true }
+            if isFinal {
+                // The wiped pages must be on the disk before the record of them.
+                try database.syncFile()
+                try database.execute("PRAGMA application_id=\(Self.wipedID)")
+            }
+            return false
+        }
     }
 
     /// Begins a copy of the file; the copy's failures leave this store alone.
@@ -216,5 +234,15 @@ public final class StateStore: Sendable {
 
     private var closed: StorageError {
         StorageError(.closed, file: path, "closed, or an earlier write failed")
+    }
+}
+
+extension StateStore: Reclaimable {
+    func withWriter(_ body: (Database) throws(StorageError) -> Void) throws(StorageError) {
+        do throws(StorageError) {
+            try keepingAlive { (file) throws(StorageError) in try body(file.database) }
+        } catch  where error.kind == .closed {
+            // The writer reports the failure that closed it.
+        }
     }
 }

@@ -15,7 +15,7 @@ struct JournalFile: DerivedConnection {
         /// Its term.
         var term: UInt64 = 0
     }
-    private let database: Database
+    let database: Database
     private(set) var progress: Progress
     /// From the oldest on.
     private(set) var bases: [JournalBaseMark]

@@ -17,6 +17,7 @@ public final class JournalStore: Sendable {
     }
 
     private let file: DerivedFile<JournalFile>
+    var reclaimable: any Reclaimable { file }
     var path: String { file.path }
 
     /// A store at a path; the file is opened, or made, when it is first needed.

@@ -36,7 +36,7 @@ struct ReportFile: DerivedConnection {
     private(set) var erased: Int64 = 0
     private(set) var aggregates: [any ReportAggregate] = []
     private var round: Round?
-    private let database: Database
+    let database: Database
     private let getSources: Statement
     private let putSource: Statement
     private let deleteSource: Statement

@@ -2,6 +2,7 @@
 /// state.db, and rebuilds it if it is missing or corrupt. Usable from any thread.
 public final class ReportStore: Sendable {
     private let file: DerivedFile<ReportFile>
+    var reclaimable: any Reclaimable { file }
 
     /// The file is opened or created on first use.
     public init(path: String, identity: StoreIdentity) {

@@ -26,7 +26,7 @@ struct SearchFile: DerivedConnection {
         var merges: Int64 = 0
     }
 
-    private let database: Database
+    let database: Database
     private(set) var progress: Progress
     private var words = SearchWords()
     private let begin: Statement

@@ -5,6 +5,7 @@ import Wire
 /// by its `SearchIndexer`, and anew whenever it is gone or does not read. Usable from any thread.
 public final class SearchStore: Sendable {
     private let file: DerivedFile<SearchFile>
+    var reclaimable: any Reclaimable { file }
     var path: String { file.path }
 
     /// A store at a path; the file is opened, or made, when it is first needed.
