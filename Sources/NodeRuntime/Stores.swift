@@ -152,9 +152,9 @@ package final class Stores: Sendable {
         keeper.close()
         log.close()
         indexer.close()
-        reportIndexer.close()
         reader.close()
         state.close()
+        reportIndexer.close()
         spool.close()
     }
 }

@@ -78,6 +78,20 @@ final class IndexedWorld {
         changes = ChangedRows(after: index, limit: changeLimit)
     }
 
+    /// Stops in order and starts again. `meanwhile` writes rows that the indexer never hears of.
+    func stopAndStart(meanwhile: () throws -> Void = {}) throws {
+        store.close(saving: changes, reader)
+        try meanwhile()
+        changes = ChangedRows(after: index, limit: changeLimit)
+    }
+
+    /// The number of steps until a round is complete.
+    func stepsOfRound() throws -> Int {
+        var steps = 1
+        while try store.step(changes, reader, rows: 1_000) == nil { steps += 1 }
+        return steps
+    }
+
     /// Replaces state.db with another file, as a snapshot does.
     func install(_ world: World) throws {
         reader.close()

@@ -32,6 +32,7 @@ import Testing
             if round >= 5 { deleteSomeSessions(in: &world, &dice) }
             try files.write(world)
             switch round {
+            case 0, 4: try files.stopAndStart()
             case 1: files.restart()
             case 2:
                 files.restart()

@@ -22,11 +22,14 @@ final class ChangedRows: Sendable {
         var index: UInt64
     }
 
+    /// The applied index after which changes are noted.
+    let start: UInt64
     private let limit: Int
     private let batch: Mutex<Batch>
 
     /// `index` is the applied index of state.db.
     init(after index: UInt64, limit: Int) {
+        start = index
         self.limit = limit
         batch = Mutex(Batch(index: index))
     }

@@ -6,7 +6,8 @@ import Wire
 ///
 /// The table `sources` has the checksum of every row of state.db that the aggregates include. A
 /// new connection compares the two files and reads the rows that differ. That one mechanism covers
-/// the first build, a crash, a snapshot install and an overflow of `ChangedRows`.
+/// the first build, a crash, a snapshot install and an overflow of `ChangedRows`. After an orderly
+/// stop, a `ReportBacklog` names those rows instead.
 struct ReportFile: DerivedConnection {
     /// The work that brings the file up to a log index.
     private struct Round {
@@ -50,6 +51,7 @@ struct ReportFile: DerivedConnection {
                 "CREATE TABLE layout(body BLOB NOT NULL)",
                 "CREATE TABLE sources(kind INTEGER, major INTEGER, minor INTEGER,"
                     + " crc INTEGER NOT NULL, PRIMARY KEY(kind, major, minor)) WITHOUT ROWID",
+                ReportBacklog.schema,
             ] + kinds.flatMap { $0.schema }
         let layout = Array((schema + kinds.map { "\($0.version)" }).joined(separator: ";").utf8)
         let database = try Database(path: path, role: .writer(options))
@@ -105,15 +107,30 @@ struct ReportFile: DerivedConnection {
 
     private func begin(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) -> Round
     {
+        let backlog = index == nil ? try ReportBacklog.take(from: database) : nil
         let batch = changes.take()
         let mark = try reader.erasureMark()
         var round = Round(index: batch.index, erased: mark <= batch.index ? mark : nil)
         if index != nil, let keys = batch.keys {
             round.keys = keys[...]
+        } else if let backlog, let keys = batch.keys, backlog.index == changes.start,
+            try backlog.stamp == reader.stamp()
+        {
+            round.keys = Set(backlog.keys + keys).sorted()[...]
         } else {
             round.tables = ReportChange.tables[...]
         }
         return round
+    }
+
+    /// Stores the rows that are still to be read, if they are known. Close the connection next.
+    func saveBacklog(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) {
+        let round: Round
+        if let begun = self.round { round = begun } else { round = try begin(changes, reader) }
+        let batch = changes.take()
+        guard round.tables.isEmpty, let keys = batch.keys else { return }
+        try ReportBacklog(stamp: reader.stamp(), index: batch.index, keys: Array(round.keys) + keys)
+            .save(in: database)
     }
 
     /// Finds the rows that differ among the next keys of a table.

@@ -73,7 +73,7 @@ public final class ReportIndexer: Sendable {
     /// While disk space is low, the file is only updated for a waiting report or after a `poke`.
     public func setLowOnSpace(_ isLow: Bool) { pause.isLowOnSpace.store(isLow, ordering: .relaxed) }
 
-    /// Ends the thread; blocks until then.
+    /// Ends the thread; blocks until then. Close the writer of state.db first.
     public func close() { follower.close() }
 }
 
@@ -146,7 +146,7 @@ private struct ReportWork: Following {
 
     func close() {
         waiters.release(through: .max)
-        store.close()
+        store.close(saving: changes, reader)
         reader.close()
     }
 }

@@ -62,6 +62,13 @@ public final class ReportStore: Sendable {
         try file.use { (file) throws(StorageError) in try file.emptyWAL() }
     }
 
+    /// Closes the file for an orderly stop; see `ReportBacklog`.
+    func close(saving changes: ChangedRows, _ reader: StateReader) {
+        // After a failure, the next start compares the files. The file itself is as good as before.
+        try? file.use { (file) throws(StorageError) in _ = try? file.saveBacklog(changes, reader) }
+        file.close()
+    }
+
     /// Closes the file; the next use opens it again.
     func close() { file.close() }
 }

@@ -1,0 +1,67 @@
+"""Running nodes return the disk space of deleted sessions to the file system."""
+
+import re
+
+from desk import Desk, new_user
+from driver.api import request
+from driver.waiting import wait_until
+from markers import back_up
+from setup_folders import roundhouse
+
+MIB = 1 << 20
+# 16 KiB of characters that search does not index.
+LONG_TEXT = "\N{PARTY POPPER}" * 4096
+
+
+def on_disk(path):
+    return path.stat().st_blocks * 512
+
+
+def gauge(node, name):
+    """A gauge's values by file."""
+    text = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
+    found = re.findall(rf'^roundhouse_disk_{name}_bytes{{file="(.*)"}} (\d+)$', text, re.MULTILINE)
+    return {file: int(value) for file, value in found}
+
+
+def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
+    cluster = new_cluster()
+    desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply"))
+    kept = new_user()
+    desk.write(kept, "This session stays open")
+    for _ in range(20):
+        user = new_user()
+        for _ in range(12):
+            desk.write(user, LONG_TEXT)
+        session = desk.session_of(user)
+        desk.admin.post(
+            f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+    cluster.wait_level()
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"sessionRetentionSeconds": 1})
+
+    def is_returned(node):
+        # The file has had its full length since the checkpoint that precedes the holes.
+        path = node.data / "state.db"
+        return path.stat().st_size > 3 * MIB and on_disk(path) < 1.5 * MIB
+
+    for node in cluster.nodes:
+        wait_until("the space is returned", lambda n=node: is_returned(n), 60)
+        wait_until("the metrics agree", lambda n=node: (
+            0 < gauge(n, "used")["state.db"] < 1.5 * MIB
+            and gauge(n, "reclaimable")["state.db"] < MIB))
+        assert set(gauge(node, "used")) == {"state.db", "search.db", "reports.db", "journal.db"}
+    backup = back_up(cluster[1])
+    assert on_disk(backup) < 1.5 * MIB
+    roundhouse("backup", "verify", backup)
+
+    # New rows fill the holes, also across a crash.
+    for _ in range(10):
+        desk.write(kept, LONG_TEXT)
+    cluster[2].kill()
+    cluster[2].start()
+    cluster[2].wait_ready()
+    assert len({status["digest"] for status in cluster.wait_level()}) == 1
+    history = desk.browser("Ana", 2).history(desk.session_of(kept)["id"])
+    assert [item["text"] for item in history if item["from"] == "customer"] == [
+        "This session stays open", *[LONG_TEXT] * 10]
+    roundhouse("backup", "verify", back_up(cluster[2]))
