@@ -6,8 +6,9 @@ import Wire
 /// Customers and agents who talk: each session has five messages, three of its customer and two of
 /// its agent, which Telegram has taken.
 struct Conversations {
-    /// Sessions that are talked in at a time.
-    static let wave = 2_000
+    /// Sessions that are talked in at a time. So few stay in the processor's cache, and most reach
+    /// state.db only in their last version.
+    static let wave = 250
     /// As often the agents' consoles renew their leases, in nanoseconds.
     static let renewal: UInt64 = 10_000_000_000
     /// The first customer's number; Telegram's have as many digits.

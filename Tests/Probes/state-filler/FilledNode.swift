@@ -22,6 +22,7 @@ final class FilledNode {
         static let patience: Duration = .seconds(60)
     }
 
+    private let logStore: LogStore
     private let log: LogWriter
     private let state: StateWriter
     private let durable = DispatchSemaphore(value: 0)
@@ -62,6 +63,7 @@ final class FilledNode {
                 index: applied.index, term: applied.term, digest: applied.digest,
                 meta: applied.meta),
             limits: Replica.Limits(), seed: 1, now: Self.realNow, wall: Self.realWall)
+        self.logStore = logStore
         cutThrough = stored.base.index
         base = Mutex(nil)
         let durable = durable
@@ -188,13 +190,14 @@ final class FilledNode {
     }
 
     /// Writes what is queued and closes the files; gives a line of JSON for who started this.
-    func close() -> String {
+    func close() throws -> String {
         let status = replica.status
         flush(status.applied)
-        cut()
         let durable = DispatchSemaphore(value: 0)
         state.makeDurable { _ in durable.signal() }
         durable.wait()
+        // The log ends as long as the trail, so that restarts are comparable.
+        while try logStore.cut(through: status.applied, keeping: Limits.trail) != nil {}
         log.close()
         state.close()
         var json = JSONWriter()
