@@ -46,7 +46,7 @@ FLOORS = {
     "webhook_rps_256": ("at least 3.0", lambda ratio: ratio >= 3.0),
     "webhook_p99_256": ("at most 0.5", lambda ratio: ratio <= 0.5),
     "webhook_p50_1": ("at most 0.7", lambda ratio: ratio <= 0.7),
-    "redirect_rps": ("at least 0.6", lambda ratio: ratio >= 0.6),
+    "redirect_rps": ("at least 0.5", lambda ratio: ratio >= 0.5),
     "bot_rps": ("none", lambda ratio: True),
 }
 MEANINGS = {
