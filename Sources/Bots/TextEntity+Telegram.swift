@@ -27,7 +27,7 @@ extension MessageEntity {
 
 extension Enclosure {
     /// The place or the person that a message consists of; nil: it is none of these, or not told.
-    package init?(_ message: Message) {
+    package init?(_ message: borrowing Message) {
         if let place = message.location {
             self = .location(
                 Location(

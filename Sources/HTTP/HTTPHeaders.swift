@@ -128,9 +128,11 @@ public struct HTTPHeaders: Sendable {
     private func isField(_ index: Int, named name: String) -> Bool {
         let field = fields[index]
         guard field.name.count == name.utf8.count else { return false }
-        return storage.withUnsafeBytes { bytes in
-            zip(bytes.part(field.name), name.utf8)
-                .allSatisfy { Characters.lowercased($0) == Characters.lowercased($1) }
+        var name = name
+        return name.withUTF8 { name in
+            storage.withUnsafeBytes {
+                $0.part(field.name).equalsIgnoringCase(UnsafeRawBufferPointer(name))
+            }
         }
     }
 

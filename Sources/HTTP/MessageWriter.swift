@@ -1,6 +1,7 @@
 /// The lines that requests and responses are written with.
 enum MessageWriter {
     static func appendStatusLine(_ status: Int, into out: inout [UInt8]) {
+        if status == 200 { return out.append("HTTP/1.1 200 OK\r\n") }
         out.append("HTTP/1.1 ")
         appendDecimal(status, into: &out)
         out.append(0x20)
@@ -11,6 +12,7 @@ enum MessageWriter {
     static func appendFields(
         of headers: HTTPHeaders, keepingConnection: Bool, into out: inout [UInt8]
     ) {
+        if headers.isEmpty { return }
         if headers.isWireFormat && !headers.hasFramingField {
             out.append(contentsOf: headers.storage)
             return
@@ -37,6 +39,7 @@ enum MessageWriter {
     }
 
     static func appendContentLength(_ count: Int, into out: inout [UInt8]) {
+        if count == 0 { return out.append("Content-Length: 0\r\n") }
         out.append("Content-Length: ")
         appendDecimal(count, into: &out)
         out.append("\r\n")

@@ -26,7 +26,8 @@ public struct PreparedResponse: Sendable {
     ) {
         out.reserveCapacity(out.count + beginning.count + ending.count + 96)
         out.append(contentsOf: beginning)
-        for byte in ending { out.append(Characters.isFieldValue(byte) ? byte : 0x20) }
+        let isClean = ending.allSatisfy(Characters.isFieldValue)
+        out += isClean ? ending : ending.map { Characters.isFieldValue($0) ? $0 : 0x20 }
         MessageWriter.appendLineEnd(into: &out)
         if let date { MessageWriter.appendField("Date: ", date.utf8, into: &out) }
         MessageWriter.appendContentLength(0, into: &out)

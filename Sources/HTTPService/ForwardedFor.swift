@@ -30,10 +30,11 @@ enum ForwardedFor {
     /// An address as proxies write it, with or without a port: `192.0.2.1`, `192.0.2.1:80`,
     /// `2001:db8::1`, `[2001:db8::1]`, `[2001:db8::1]:80`.
     private static func address(_ text: String) -> SocketAddress? {
+        if let plain = SocketAddress(ip: text, port: 0) { return plain }
         if text.hasPrefix("["), text.hasSuffix("]") {
             let inner = text.dropFirst().dropLast()
             return inner.contains(":") ? SocketAddress(ip: String(inner), port: 0) : nil
         }
-        return SocketAddress(ip: text, port: 0) ?? SocketAddress(text)
+        return SocketAddress(text)
     }
 }

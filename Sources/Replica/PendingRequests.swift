@@ -74,8 +74,12 @@ struct PendingRequests: Sendable {
             head = 0
         }
         // The heap's first is always one that waits; others may have been answered meanwhile.
-        while let first = deadlines.first, self[first.sequence] == nil { deadlines.removeFirst() }
+        while let first = deadlines.first, !isWaiting(first.sequence) { deadlines.removeFirst() }
         return pending
+    }
+
+    private func isWaiting(_ sequence: UInt64) -> Bool {
+        sequence >= base && sequence < next && slots[head + Int(sequence - base)] != nil
     }
 
     /// The earliest deadline of those that wait.

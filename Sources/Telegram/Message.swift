@@ -32,7 +32,11 @@ public struct User: Hashable, Sendable {
     public var name: Text {
         if lastName.isEmpty { return firstName }
         if firstName.isEmpty { return lastName }
-        return Text(firstName.utf8 + [0x20] + lastName.utf8)
+        var name = ByteWriter(capacity: firstName.utf8.count + 1 + lastName.utf8.count)
+        name.raw(firstName.utf8)
+        name.u8(UInt8(ascii: " "))
+        name.raw(lastName.utf8)
+        return Text(name.bytes)
     }
 
     /// The next value, when it is an object with an `id`.

@@ -40,6 +40,7 @@ public struct Update: Hashable, Sendable {
     /// How deep an update may nest, what is passed over included. Customers can forward messages of
     /// nested lists, and one update that is refused is sent for a day and holds up the others.
     private static let depthLimit = 256
+    private static let messageKind: Text = "message"
 
     /// The update in a webhook's body, or in one element of `getUpdates`.
     public static func decode(_ body: [UInt8]) throws(TelegramError) -> Update {
@@ -71,7 +72,7 @@ public struct Update: Hashable, Sendable {
                 // An update has one content; repetitions would multiply the work.
                 try json.skipValue()
             } else if json.keyIs("message") {
-                content = try MessageDecoder.decode(&json, kind: "message")
+                content = try MessageDecoder.decode(&json, kind: messageKind)
                     .map { .message($0) }
             } else if json.keyIs("edited_message") {
                 content = try MessageDecoder.decode(&json, kind: "edited_message")

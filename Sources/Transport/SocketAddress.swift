@@ -174,15 +174,32 @@ public struct SocketAddress: Hashable, Sendable, CustomStringConvertible {
 
     /// The address as text, without the port.
     public var ip: String {
+        guard isIPv6 else { return dottedQuad }
         var buffer = [CChar](repeating: 0, count: Int(INET6_ADDRSTRLEN))
-        if isIPv6 {
-            var address = six
-            inet_ntop(AF_INET6, &address, &buffer, socklen_t(buffer.count))
-        } else {
-            var address = in_addr(s_addr: UInt32(words.0))
-            inet_ntop(AF_INET, &address, &buffer, socklen_t(buffer.count))
-        }
+        var address = six
+        inet_ntop(AF_INET6, &address, &buffer, socklen_t(buffer.count))
         return text(of: buffer)
+    }
+
+    /// An IPv4 address as text. Every click through a proxy needs it, and `inet_ntop` is slow.
+    private var dottedQuad: String {
+        // Four numbers of up to three digits and three dots fit the buffer.
+        String(unsafeUninitializedCapacity: 15) { buffer in
+            var count = 0
+            func put(_ byte: UInt8) {
+                buffer[count] = byte
+                count += 1
+            }
+            let zero = UInt8(ascii: "0")
+            for place in 0..<4 {
+                let part = UInt8(truncatingIfNeeded: number >> (24 - 8 * place))
+                if place > 0 { put(UInt8(ascii: ".")) }
+                if part >= 100 { put(zero + part / 100) }
+                if part >= 10 { put(zero + part / 10 % 10) }
+                put(zero + part % 10)
+            }
+            return count
+        }
     }
 
     /// `127.0.0.1:8080` or `[::1]:8080`.

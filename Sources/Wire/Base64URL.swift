@@ -14,20 +14,20 @@ public enum Base64URL {
 
     /// The characters for these bytes.
     public static func encode(_ bytes: [UInt8]) -> [UInt8] {
-        var out: [UInt8] = []
-        out.reserveCapacity((bytes.count * 4 + 2) / 3)
-        var held: UInt32 = 0
-        var bits: UInt32 = 0
-        for byte in bytes {
-            held = held << 8 | UInt32(byte)
-            bits += 8
-            while bits >= 6 {
-                bits -= 6
-                out.append(alphabet[Int((held >> bits) & 63)])
+        let alphabet = alphabet
+        return Array(capacity: (bytes.count * 4 + 2) / 3) { out in
+            var held: UInt32 = 0
+            var bits: UInt32 = 0
+            for byte in bytes {
+                held = held << 8 | UInt32(byte)
+                bits += 8
+                while bits >= 6 {
+                    bits -= 6
+                    out.append(alphabet[Int((held >> bits) & 63)])
+                }
             }
+            if bits > 0 { out.append(alphabet[Int((held << (6 - bits)) & 63)]) }
         }
-        if bits > 0 { out.append(alphabet[Int((held << (6 - bits)) & 63)]) }
-        return out
     }
 
     /// The characters for these bytes, as a string.

@@ -128,6 +128,16 @@ public struct ByteReader: Sendable {
     @inlinable public mutating func text(limit: Int = .max) throws(WireError) -> Text {
         Text(try blob(limit: limit))
     }
+
+    /// A counted text. If it equals `usual`, it shares that text's storage instead of a new one.
+    public mutating func text(usually usual: Text) throws(WireError) -> Text {
+        let length = try count()
+        guard length == usual.utf8.count, length <= remaining,
+            (0..<length).allSatisfy({ bytes[position + $0] == usual.utf8[$0] })
+        else { return Text(try raw(count: length)) }
+        position += length
+        return usual
+    }
 }
 
 extension [UInt8] {

@@ -33,15 +33,12 @@ public struct ByteWriter: Sendable {
     }
 
     @usableFromInline mutating func longVarint(_ value: UInt64) {
-        let count = (value.bitWidth - value.leadingZeroBitCount + 6) / 7
-        bytes.append(addingCapacity: count) { room in
-            var rest = value
-            while rest >= 0x80 {
-                room.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-                rest >>= 7
-            }
-            room.append(UInt8(truncatingIfNeeded: rest))
+        var rest = value
+        while rest >= 0x80 {
+            bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
+            rest >>= 7
         }
+        bytes.append(UInt8(truncatingIfNeeded: rest))
     }
 
     /// A signed number as a varint that is short near zero on both sides.
@@ -53,18 +50,20 @@ public struct ByteWriter: Sendable {
     @inlinable public mutating func bool(_ value: Bool) { bytes.append(value ? 1 : 0) }
 
     /// The bytes alone; the reader must know how many.
-    @inlinable public mutating func raw(_ value: [UInt8]) { bytes.append(contentsOf: value) }
+    @inlinable public mutating func raw(_ value: [UInt8]) {
+        // Appending the array itself would retain and release it.
+        value.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
+    }
 
     /// The bytes alone; the reader must know how many.
     @inlinable public mutating func raw(_ value: ArraySlice<UInt8>) {
-        bytes.append(contentsOf: value)
+        value.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
     }
 
     /// A varint count and the bytes.
     @inlinable public mutating func blob(_ value: [UInt8]) {
         varint(UInt64(value.count))
-        if value.isEmpty { return }
-        bytes.append(contentsOf: value)
+        if !value.isEmpty { raw(value) }
     }
 
     /// A varint count and the text's bytes.

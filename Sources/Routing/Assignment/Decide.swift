@@ -66,7 +66,8 @@ extension RoutingState {
         for session: Session, giver: AgentID?, in slot: Int, at time: LogTime
     ) -> [Candidate] {
         let exclusions = session.exclusions
-        let pool = rooms[slot].poolBit(session.pool)
+        // Asked only with a pool, since the room is copied for the call.
+        let pool = session.pool.map { rooms[slot].poolBit($0) } ?? ProjectRoom.ownPoolBit
         var candidates: [Candidate] = []
         candidates.reserveCapacity(rooms[slot].roster.count)
         for place in rooms[slot].roster {

@@ -160,9 +160,17 @@ extension RoutingState {
 
     /// Keeps a changed session.
     mutating func store(_ session: Session) {
-        var session = session
         let slot = roomSlots[session.project]!
+        // Without a reply target, the session need not be copied to update its timer.
+        if session.targetTimer == nil, rooms[slot].project.settings.replyTargetMilliseconds == nil {
+            return store(timed: session, in: slot)
+        }
+        var session = session
         runTargetTimer(of: &session, in: slot)
+        store(timed: session, in: slot)
+    }
+
+    private mutating func store(timed session: Session, in slot: Int) {
         sessions.put(session)
         draft.sessions.note(session.id)
         if rooms[slot].unanswered.update(session),

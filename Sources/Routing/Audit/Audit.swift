@@ -67,6 +67,8 @@ extension RoutingState {
     /// Does a command, and writes a line into the audit log if the configuration is otherwise
     /// since. The only place that does.
     mutating func performAudited(_ command: Command) -> Outcome {
+        // An update is never audited, and its traits take a copy of its message.
+        if case .update = command { return perform(command) }
         let traits = command.traits
         guard level >= .second, let audited = traits.audit else { return perform(command) }
         let before = facts(of: audited.subject, changedBy: audited.act)

@@ -100,9 +100,13 @@ extension Command {
             writer.put(.setMembersHandingOver, id, by, members, successor)
         case .createLink(let by, let settings): writer.put(.createLink, by, settings)
         case .updateLink(let id, let by, let settings): writer.put(.updateLink, id, by, settings)
-        case .update(let update): writer.put(.update, update)
+        case .update(let update):
+            writer.u8(CommandTag.update.rawValue)
+            writer.put(update)
         case .clicks(let clicks) where clicks.haveFingerprints:
-            writer.put(.clicksWithFingerprints, clicks.map(FingerprintedClick.init))
+            writer.u8(CommandTag.clicksWithFingerprints.rawValue)
+            writer.varint(UInt64(clicks.count))
+            for click in clicks { writer.put(FingerprintedClick(click)) }
         case .clicks(let clicks): writer.put(.clicks, clicks)
         case .renewLeases(let node, let incarnation, let leases) where leases.tellHiddenTimes:
             writer.put(.renewHiddenLeases, node, incarnation, leases)

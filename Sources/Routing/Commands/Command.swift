@@ -4,7 +4,8 @@ import Wire
 /// gives its outcome. Tags are never reused.
 ///
 /// A new command belongs in a `CommandFamily`. The direct cases are the frequent commands, which
-/// avoid the cost of an existential, and older ones.
+/// avoid the cost of an existential, and older ones. Large payloads are `indirect`, because every
+/// command is copied at the size of the largest.
 public enum Command: Hashable, Sendable {
     /// A command of one feature; see `CommandFamily`.
     indirect case family(FamilyCommand)
@@ -19,31 +20,31 @@ public enum Command: Hashable, Sendable {
         by: AgentID?, login: Text, name: Text, passwordHash: Text, isAdmin: Bool,
         loginKey: UInt64? = nil)
     /// Changes the given fields of an agent; nil leaves a field.
-    case updateAgent(AgentID, by: AgentID?, AgentChange)
+    indirect case updateAgent(AgentID, by: AgentID?, AgentChange)
     /// A browser signed in: `tokenHash` is SHA-256 of its cookie. `details` need level 3.
-    case signIn(
+    indirect case signIn(
         AgentID, tokenHash: [UInt8], idleMilliseconds: Int64, absoluteMilliseconds: Int64,
         details: SignInDetails? = nil)
     /// The browser signed out, or was signed out.
     case signOut(AgentID, tokenHash: [UInt8])
 
     /// A new project; the outcome carries its id. `sealed` fields are encrypted by the ingress.
-    case createProject(by: AgentID?, ProjectSettings)
+    indirect case createProject(by: AgentID?, ProjectSettings)
     /// Replaces a project's settings.
-    case updateProject(ProjectID, by: AgentID?, ProjectSettings)
+    indirect case updateProject(ProjectID, by: AgentID?, ProjectSettings)
     /// Replaces a project's ordered list of members, in one command.
     /// The sessions of who leaves go back to the queue, or to `handOver`.
     case setMembers(ProjectID, by: AgentID?, [Member], handOver: AgentID? = nil)
     /// A new named pool of a project; the outcome carries its id.
-    case createPool(by: AgentID?, ProjectID, PoolSettings)
+    indirect case createPool(by: AgentID?, ProjectID, PoolSettings)
     /// Replaces a pool's settings.
-    case updatePool(PoolID, by: AgentID?, PoolSettings)
+    indirect case updatePool(PoolID, by: AgentID?, PoolSettings)
     /// A pool is no more; what was for it is for the whole project.
     case removePool(PoolID, by: AgentID?)
     /// A new link; refused as `alreadyExists` when the code is taken.
-    case createLink(by: AgentID?, LinkSettings)
+    indirect case createLink(by: AgentID?, LinkSettings)
     /// Replaces a link's settings.
-    case updateLink(LinkID, by: AgentID?, LinkSettings)
+    indirect case updateLink(LinkID, by: AgentID?, LinkSettings)
 
     /// A Telegram update, decoded at the ingress. Idempotent by (project, update id).
     case update(InboundUpdate)
@@ -75,7 +76,7 @@ public enum Command: Hashable, Sendable {
     /// it saw: refused if that is another now.
     case bar(TelegramID, of: ProjectID, by: AgentID, Bool, version: UInt64? = nil)
     /// A node tells what a project's hours are in UTC.
-    case resolveHours(ProjectID, Hours, OpenTimes)
+    indirect case resolveHours(ProjectID, Hours, OpenTimes)
     /// End a session.
     case complete(SessionID, by: AgentID, version: UInt64)
     /// Open a completed session again for the agent who asks (undo).
@@ -86,7 +87,7 @@ public enum Command: Hashable, Sendable {
     /// The sender is about to call the Bot API for these messages.
     case startSending([OutboxID], epoch: UInt64)
     /// What became of a call; ignored unless the message is `sending` in this epoch.
-    case finishSending(OutboxID, epoch: UInt64, DeliveryResult)
+    indirect case finishSending(OutboxID, epoch: UInt64, DeliveryResult)
     /// A person asks to repeat a `failed` or `uncertain` message.
     case resend(OutboxID, by: AgentID)
 
@@ -113,29 +114,29 @@ public enum Command: Hashable, Sendable {
     /// Sets and removes tags of a session.
     case setTags(SessionID, by: AgentID, add: [Text], remove: [Text])
     /// Replaces what a project's desk says and files by.
-    case setDeskBook(ProjectID, by: AgentID?, DeskBook)
+    indirect case setDeskBook(ProjectID, by: AgentID?, DeskBook)
     /// Replaces what a project does not want said.
     case setModeration(ProjectID, by: AgentID?, [ModerationRule])
     /// An agent changes or deletes a message of theirs that is at Telegram. The node that took it
     /// in has read in the history whose it is.
-    case revise(SessionID, by: AgentID, SentMessage, Revision, Verdict?)
+    indirect case revise(SessionID, by: AgentID, SentMessage, Revision, Verdict?)
     /// An agent changes or withdraws a message of theirs that has not gone yet.
-    case reviseQueued(OutboxID, by: AgentID, Revision, Verdict?)
+    indirect case reviseQueued(OutboxID, by: AgentID, Revision, Verdict?)
     /// A node holds no agents' files any more but those that came to one incarnation of it (nil:
     /// none). Idempotent.
     case forgetFiles(holder: UInt64, but: UInt64?)
     /// Records that a moderation rule blocked an agent's message or edit.
     case refuseReply(SessionID, by: AgentID, Verdict)
     /// A new link with terms; refused as `alreadyExists` when the code is taken.
-    case makeLink(by: AgentID?, LinkSettings, LinkTerms)
+    indirect case makeLink(by: AgentID?, LinkSettings, LinkTerms)
     /// Replaces a link's settings and terms; compare-and-set on its version if one is given.
-    case editLink(LinkID, by: AgentID?, version: UInt64?, LinkSettings, LinkTerms)
+    indirect case editLink(LinkID, by: AgentID?, version: UInt64?, LinkSettings, LinkTerms)
     /// A node tells its public URL; empty: it has none any more.
     case tellURL(node: UInt64, Text)
     /// A project's webhook points somewhere else now, or is about to.
-    case pointWebhook(ProjectID, WebhookPoint)
+    indirect case pointWebhook(ProjectID, WebhookPoint)
     /// Records what a node has learned about a project's webhook or polling.
-    case reportIntake(ProjectID, IntakeReport)
+    indirect case reportIntake(ProjectID, IntakeReport)
     /// A configuration command that an API token's holder gives; the audit log names the token.
     indirect case through(APITokenID, Command)
     /// A command on a setting, or an answer that claims a waiting session, that is done if nothing

@@ -48,7 +48,10 @@ extension Command {
     public var actor: AgentID? { traits.actor }
 
     /// Whether applying the command twice changes nothing the second time.
-    public var isIdempotent: Bool { traits.isIdempotent }
+    public var isIdempotent: Bool {
+        // An update is the most frequent command, and its traits take a copy of its message.
+        if case .update = self { true } else { traits.isIdempotent }
+    }
 
     /// The existing setting that the command changes.
     public var setting: Setting? {

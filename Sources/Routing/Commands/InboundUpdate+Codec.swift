@@ -4,11 +4,14 @@ extension InboundUpdate: Coded {
     func encode(into writer: inout ByteWriter) {
         writer.put(project)
         writer.zigzag(updateID)
+        var extras = MessageExtras()
         switch content {
         case .message(let message):
+            extras = message.extras
             writer.u8(message.extras.tag(8, more: 10, context: 12) ?? (verdict == nil ? 1 : 6))
             writer.put(message)
         case .edit(let message):
+            extras = message.extras
             writer.u8(message.extras.tag(9, more: 11, context: 13) ?? (verdict == nil ? 2 : 7))
             writer.put(message)
         case .blocked(let user, let isBlocked):
@@ -23,7 +26,7 @@ extension InboundUpdate: Coded {
             writer.u8(5)
             writer.text(kind)
         }
-        if let extras {
+        if !extras.isEmpty {
             if extras.context != nil {
                 writer.put(ContextExtras(extras))
             } else if extras.hasMore {
@@ -119,12 +122,18 @@ extension InboundMessage: Coded {
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            user: try reader.take(), name: try reader.text(), username: try reader.text(),
-            language: try reader.text(), messageID: try reader.zigzag(),
-            kind: try reader.text(), text: try reader.text(), fileID: try reader.text(),
-            start: try reader.take())
+        user = try reader.take()
+        name = try reader.text()
+        username = try reader.text()
+        language = try reader.text()
+        messageID = try reader.zigzag()
+        kind = try reader.text(usually: Self.usualKind)
+        text = try reader.text()
+        fileID = try reader.text()
+        start = try reader.take()
     }
+
+    private static let usualKind: Text = "text"
 }
 
 extension Start: Coded {

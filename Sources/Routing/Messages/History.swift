@@ -5,15 +5,19 @@ extension RoutingState {
     mutating func record(
         _ what: HistoryItem.What, _ decision: Decision? = nil, in session: inout Session
     ) {
-        let item = HistoryItem(index: now.index, at: now.time, what: what, decision: decision)
-        if decision != nil { session.decisionOrdinal = session.historyCount }
-        write(item, session.id, ordinal: session.historyCount)
+        if case .some = decision { session.decisionOrdinal = session.historyCount }
+        let row = HistoryItem.encoded(index: now.index, at: now.time, what, decision)
+        write(historyRow: row, session.id, ordinal: session.historyCount)
         session.historyCount += 1
     }
 
     /// Writes, or writes again, one item of a session's history.
     mutating func write(_ item: HistoryItem, _ session: SessionID, ordinal: Int64) {
-        draft.applied.write(.history, session.rawValue, ordinal, as: item.encoded())
+        write(historyRow: item.encoded(), session, ordinal: ordinal)
+    }
+
+    private mutating func write(historyRow row: [UInt8], _ session: SessionID, ordinal: Int64) {
+        draft.applied.write(.history, session.rawValue, ordinal, as: row)
         draft.applied.events.append(.historyAdded(session, ordinal: ordinal))
     }
 }
@@ -29,11 +33,13 @@ extension Session.Preview {
     }
 
     /// The beginning of a customer's message. Lists do not show a text that moderation withholds.
-    init(of message: InboundMessage, _ verdict: Verdict?, at: LogTime, level: FeatureLevel) {
+    init(
+        of message: borrowing InboundMessage, _ verdict: Verdict?, at: LogTime, level: FeatureLevel
+    ) {
         let isWithheld = verdict?.action == .confirm
         self.init(
             of: isWithheld ? "" : message.text, kind: isWithheld ? "withheld" : message.kind,
             at: at, from: .customer, level: level)
-        isForwarded = message.extras.context?.forwardedFrom != nil
+        if !message.extras.isEmpty { isForwarded = message.extras.context?.forwardedFrom != nil }
     }
 }

@@ -15,6 +15,9 @@ public struct Moderator: Sendable {
     /// `rules` in the same order, `RuleGroup.capacity` in each group.
     private let groups: [RuleGroup]
 
+    /// Whether any text can have a verdict.
+    public var hasRules: Bool { !rules.isEmpty }
+
     /// Of these rules.
     public init(_ moderation: Moderation) {
         version = moderation.version

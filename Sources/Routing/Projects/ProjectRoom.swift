@@ -74,9 +74,14 @@ struct ProjectRoom: Equatable, Sendable {
 
     /// The bit in `Place.pools` of the pool in force for a session.
     func poolBit(_ id: PoolID?) -> UInt64 {
-        guard let id, let index = poolIndex(id), pools[index].isManned else { return 1 }
+        guard let id, let index = poolIndex(id), pools[index].isManned else {
+            return Self.ownPoolBit
+        }
         return 2 << UInt64(index)
     }
+
+    /// The bit of sessions that are for the whole project.
+    static let ownPoolBit: UInt64 = 1
 
     /// Works out the rule reasons, tags and pools of every member anew.
     mutating func seat(desks: [AgentDesk], slots: [AgentID: Int]) {

@@ -1,5 +1,15 @@
 import Wire
 
+extension Session {
+    /// A new session that begins with a customer's message.
+    fileprivate init(openedBy message: borrowing InboundMessage, in chat: Chat, at now: Moment) {
+        self.init(
+            id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
+            username: message.username, language: message.language, openedAt: now.time,
+            place: now.time)
+    }
+}
+
 // What customers do: write, press Start, edit, press buttons, block the bot.
 extension RoutingState {
     /// A Telegram update. Seen twice, it is applied once.
@@ -108,35 +118,30 @@ extension RoutingState {
             && now.time < session.completedAt!.adding(milliseconds: span)
     }
 
-    /// A customer's session, which begins with a message.
+    /// Makes a new session the customer's latest, and continues what their previous one counted.
     private mutating func begin(
-        _ message: InboundMessage, _ chat: Chat, after previous: Session?, in slot: Int
-    ) -> Session {
-        let flood = previous?.flood ?? Flood()
-        var session = Session(
-            id: SessionID(now.index), project: chat.project, user: chat.user, name: message.name,
-            username: message.username, language: message.language, openedAt: now.time,
-            place: now.time)
-        session.flood = flood
-        session.toldClosedAt = previous?.toldClosedAt
-        if level >= .second {
-            session.earlier = previous?.touchesForNext
-            session.previous = previous?.id
-        } else if let previous {
-            retention.predecessors[session.id] = previous.id
+        _ session: inout Session, _ extras: MessageExtras, after previous: Session?, in slot: Int
+    ) {
+        if let previous {
+            session.flood = previous.flood
+            session.toldClosedAt = previous.toldClosedAt
+            if level >= .second {
+                session.earlier = previous.touchesForNext
+                session.previous = previous.id
+            } else {
+                retention.predecessors[session.id] = previous.id
+            }
         }
-        if flood == Flood() {
-            _ = isFlooding(&session, message.extras, in: slot)
-        }
-        latest[chat] = session.id
+        if session.flood == Flood() { _ = isFlooding(&session, extras, in: slot) }
+        latest[Chat(project: session.project, user: session.user)] = session.id
         rooms[slot].sessions.insert(session.id)
-        return session
     }
 
     /// A barred customer without any session writes: it is kept in one that is over from the
     /// start, so that nothing opens and nobody is asked.
     private mutating func keep(_ arrival: Arrival, _ chat: Chat, in slot: Int) -> SessionID {
-        var session = begin(arrival.message, chat, after: nil, in: slot)
+        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        begin(&session, arrival.message.extras, after: nil, in: slot)
         session.state = .completed
         session.completedAt = now.time
         listCompleted(session.id, lastOwner: nil, in: slot)
@@ -148,7 +153,8 @@ extension RoutingState {
     private mutating func open(
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
     ) -> SessionID {
-        var session = begin(arrival.message, chat, after: previous, in: slot)
+        var session = Session(openedBy: arrival.message, in: chat, at: now)
+        begin(&session, arrival.message.extras, after: previous, in: slot)
         let id = session.id
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
         let decision = arrive(&session, cause: .new, in: slot)

@@ -47,7 +47,7 @@ struct SeenIntervals: Equatable, Sendable {
     mutating func insertFresh(_ number: Int64, at time: LogTime) -> Change {
         let stale = forget(at: time)
         var change = insert(number, at: time)
-        change.deleted = stale + change.deleted
+        if !stale.isEmpty { change.deleted = stale + change.deleted }
         return change
     }
 

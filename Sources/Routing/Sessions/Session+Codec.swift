@@ -21,7 +21,7 @@ extension Session {
         if owner == nil, lastOwner != nil { fields.insert(.lastOwner) }
         if assignedAt != nil { fields.insert(.assignedAt) }
         if completedAt != nil { fields.insert(.completedAt) }
-        if last != nil { fields.insert(.last) }
+        if case .some = last { fields.insert(.last) }
         if decisionOrdinal != nil { fields.insert(.decision) }
         if isAnswered { fields.insert(.answered) }
         if isBlocked { fields.insert(.blocked) }

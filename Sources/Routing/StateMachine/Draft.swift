@@ -113,7 +113,7 @@ extension RoutingState {
             draft.cursors.removeAll(keepingCapacity: true)
         }
         draft.sessions.removeAll(keepingCapacity: true)
-        draft.candidates.removeAll(keepingCapacity: true)
+        if !draft.candidates.isEmpty { draft.candidates.removeAll(keepingCapacity: true) }
         if !draft.watches.isEmpty || !draft.gone.isEmpty { writeWatchRows() }
         writeOutboxRows()
         if !draft.waits.isEmpty { writeWaits() }

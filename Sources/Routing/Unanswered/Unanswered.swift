@@ -36,7 +36,7 @@ struct UnansweredSessions: Equatable, Sendable {
         }
     }
 
-    private var entries = ShardedDictionary<SessionID, Entry>(shards: 16)
+    private var entries = ShardedDictionary<SessionID, Entry>()
     /// Those that have an agent, longest wait first.
     private(set) var assigned = OrderedSet<QueuePlace>()
     /// The same by agent, with those in the queue under nil. No set is empty.
@@ -76,7 +76,7 @@ struct UnansweredSessions: Equatable, Sendable {
 
 extension UnansweredSessions.Entry {
     /// The entry of a session; nil if its customer is not waiting.
-    init?(_ session: Session) {
+    init?(_ session: borrowing Session) {
         guard let since = session.unansweredSince else { return nil }
         self.init(
             place: QueuePlace(since: since, session: session.id), owner: session.owner,

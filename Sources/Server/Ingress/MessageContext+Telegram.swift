@@ -9,7 +9,7 @@ extension MessageContext {
     private static let lateSeconds: ClosedRange<Int64> = 5...604_800
 
     /// The context of a message that arrives at `now`; nil if there is nothing to keep.
-    init?(_ message: Message, now: LogTime) {
+    init?(_ message: borrowing Message, now: LogTime) {
         let writtenAt = Self.lateTime(message.editDate ?? message.date, now: now)
         guard writtenAt != nil || message.topic != 0 || message.references != nil else {
             return nil

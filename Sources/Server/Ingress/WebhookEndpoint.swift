@@ -54,7 +54,7 @@ extension APIServer {
         }
         var inbound = InboundUpdate(
             project: project, updateID: update.id, content: content(of: update, in: project))
-        if let text = inbound.content.text {
+        if mayModerate(project), let text = inbound.content.text {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
         let (id, sequel, isTruncated) = (update.id, Sequel(of: update), update.isTruncated)

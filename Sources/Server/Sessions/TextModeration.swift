@@ -14,6 +14,9 @@ extension APIServer {
         count(moderator(of: project).verdict(on: text, way))
     }
 
+    /// False if the project is known to have no rules.
+    func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasRules ?? true }
+
     private func moderator(of project: ProjectID) -> Moderator {
         if let known = moderators[project] { return known }
         let moderator = Moderator(state.moderation(of: project))
