@@ -99,7 +99,9 @@ final class ChangeStream {
         guard count > 0 else { return }
         droppedThrough = records[count - 1].index
         for record in records[..<count] { bytes -= record.change.bytes }
-        records = Array(records[count...])
+        records.removeFirst(count)
+        // A stream that has become quiet gives its memory back.
+        if records.isEmpty { records = [] }
     }
 
     private func position(after index: LogIndex) -> Int {

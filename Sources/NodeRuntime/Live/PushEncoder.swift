@@ -68,20 +68,21 @@ final class PushEncoder {
     )
         -> [UInt8]?
     {
-        guard node.state.canSee(viewer, id) else {
+        let state = node.state
+        guard state.canSee(viewer, id) else {
             guard change.hasLeft else { return nil }
             // A deleted session has no project any more. Only those who saw it get its departure.
-            if let project = node.state.project(of: id),
-                !node.state.permissions(of: viewer, in: project).contains(.reply)
+            if let project = state.project(of: id),
+                !state.permissions(of: viewer, in: project).contains(.reply)
             {
                 return nil
             }
             return cached(.gone(id, index)) { LiveMessage.gone(id, index: index) }
         }
-        let canClaim = node.state.canClaim(viewer, id, at: node.logTime)
+        let canClaim = state.canClaim(viewer, id, at: node.logTime)
         return cached(.session(id, canClaim: canClaim, changedAt: change.changedAt)) {
-            guard let session = node.state.session(id) else { return nil }
-            return LiveMessage.session(node.state.view(session, for: viewer, at: node.logTime))
+            guard let session = state.session(id) else { return nil }
+            return LiveMessage.session(state.view(session, for: viewer, at: node.logTime))
         }.map { LiveMessage.indexed($0, index) }
     }
 
@@ -89,12 +90,13 @@ final class PushEncoder {
         _ key: ChangeStream.ItemKey, _ source: PushBatch.ItemSource, for viewer: AgentID,
         index: LogIndex
     ) -> [UInt8]? {
-        guard node.state.canSee(viewer, key.session) else { return nil }
+        let state = node.state
+        guard state.canSee(viewer, key.session) else { return nil }
         let reader = source.note == nil ? nil : viewer
         return cached(.item(key, changedAt: source.changedAt, reader: reader)) {
-            let queued = source.outbox.flatMap { node.state.outbox($0) }?.historyItem
+            let queued = source.outbox.flatMap { state.outbox($0) }?.historyItem
             guard let item = queued ?? (try? HistoryItem(value: source.row)) else { return nil }
-            var view = node.state.view(item, ordinal: key.ordinal)
+            var view = state.view(item, ordinal: key.ordinal)
             if case .noted(let author) = item.what, author == reader, let note = source.note {
                 view.text = try? PrivateNote(author: author, index: item.index, value: note)
                     .text.string

@@ -1,12 +1,12 @@
 /// A token bucket that may be overdrawn: work is charged afterwards, and the next work waits until
 /// the debt is paid. All times are nanoseconds on the loop's clock.
 struct PushPace {
-    /// One console: 40 pushes at once, and 200 pushes or 5,000 messages per second under load.
+    /// One console: 100 pushes at once, and 500 pushes or 10,000 messages per second under load.
     static let console = PushPace(burst: 200_000_000)
     /// What a console is charged for a push.
-    static let pushCost: Int64 = 5_000_000
+    static let pushCost: Int64 = 2_000_000
     /// What a console is charged for each message in a push.
-    static let messageCost: Int64 = 200_000
+    static let messageCost: Int64 = 100_000
 
     /// The charge that is possible without a wait.
     let burst: Int64

@@ -13,9 +13,9 @@ final class Pusher {
         static let backlog = 20_000
         /// The shortest time between two `refresh` messages to one console.
         static let reloadPause: Int64 = 1_000_000_000
-        /// The backlog limit at the end of the pause after an overflow. More changes than a console
-        /// can be sent in that time mean that the overload continues.
-        static let backlogAfterOverflow = Int(reloadPause / PushPace.messageCost)
+        /// The backlog limit at the end of the pause after an overflow. More changes in that time
+        /// mean that the overload continues.
+        static let backlogAfterOverflow = 5_000
         /// No further message is started after this time in one event-loop iteration.
         static let slice: Int64 = 2_000_000
         /// The estimated cost of a socket write, which happens after the slice.
@@ -25,7 +25,7 @@ final class Pusher {
         /// Replaces `share` while the node is saturated.
         static let saturatedShare: Int64 = 20
         /// A node that applies log entries at shorter intervals counts as saturated.
-        static let saturatedInterval: Int64 = 200_000
+        static let saturatedInterval: Int64 = 125_000
     }
 
     private unowned let node: Node

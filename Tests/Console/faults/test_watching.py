@@ -53,9 +53,9 @@ def mia(office):
     office.add_agent("Mia", permissions=("view", "manage"))
     office.desk_of("Ana")
     tap = Tap(office.desk_of("Mia", at="#/all"))
+    tap.wait_for_watch(shows_all=True)
     office.customer_writes("Marta Kowalska", "First question", 77)
     expect(row(tap)).to_contain_text("First question")
-    tap.wait_for_watch(shows_all=True)
     show(tap, "mine")
     tap.wait_for_watch(shows_all=False)
     return tap

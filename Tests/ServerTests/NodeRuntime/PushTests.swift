@@ -25,7 +25,7 @@ import Testing
             pace.charge(PushPace.pushCost + 3 * PushPace.messageCost, now: now)
             now += 10_000_000
         }
-        for _ in 0..<50 { pace.charge(PushPace.pushCost, now: now) }
+        for _ in 0..<150 { pace.charge(PushPace.pushCost, now: now) }
         let wait = pace.wait(now: now)
         #expect(wait > 0 && pace.wait(now: now + wait) == 0)
     }
