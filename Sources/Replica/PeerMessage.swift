@@ -177,6 +177,8 @@ struct FrameWriter: Sendable {
         writer.u64(forward.client)
         writer.varint(forward.settledBelow)
         writer.varint(UInt64(forward.commands.count))
+        let size = forward.commands.reduce(0) { $0 + $1.command.count + 16 }
+        writer.bytes.reserveCapacity(writer.bytes.count + size)
         for one in forward.commands {
             writer.varint(one.sequence)
             writer.u8(one.flags)

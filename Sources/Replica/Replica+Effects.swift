@@ -100,7 +100,7 @@ extension Replica {
         var digest = Digest64(mark.digest)
         // What a message that opens a session makes.
         applied.rows.reserveCapacity(5 * entries.count)
-        effects.events.reserveCapacity(2 * entries.count)
+        effects.events.reserveCapacity(3 * entries.count)
         for entry in entries {
             if entry.kind == .command {
                 guard apply(entry, &digest, into: &effects) else { break }

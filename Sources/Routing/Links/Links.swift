@@ -111,7 +111,7 @@ extension RoutingState {
             let isErased = started[click.key].flatMap { sessions[$0] }?.isErased ?? false
             draft.applied.write(
                 .click, Int64(bitPattern: click.key.epoch), Int64(bitPattern: click.key.sequence),
-                as: (isErased ? click.withoutVisitor : click).encodedAsRow())
+                as: isErased ? click.withoutVisitor.encodedAsRow() : click.encodedAsRow())
             guard let slot = linkSlots[click.link] else { continue }
             if click.flag == .human {
                 linkList[slot].humanClicks += 1

@@ -56,6 +56,9 @@ public struct MessageExtras: Hashable, Sendable {
         set { parts.context = newValue?.isEmpty == false ? newValue : nil }
     }
 
+    /// The topic of the context, without a copy of the context; 0 outside topics.
+    var topic: Int64 { isEmpty ? 0 : parts.context?.topic ?? 0 }
+
     /// The longest name of an album that is kept, in bytes.
     public static let maxAlbumBytes = 64
 

@@ -227,7 +227,7 @@ extension RoutingState {
         session.unread &+= 1
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
-        session.topic = message.extras.context?.topic ?? 0
+        session.topic = message.extras.topic
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }

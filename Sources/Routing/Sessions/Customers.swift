@@ -60,7 +60,8 @@ extension RoutingState {
     mutating func isFlooding(
         _ session: inout Session, _ extras: MessageExtras, in slot: Int
     ) -> Bool {
-        isTooMuch(&session, \.flood, extras.album, extras.context?.writtenAt, in: slot)
+        if extras.isEmpty { return isTooMuch(&session, \.flood, "", nil, in: slot) }
+        return isTooMuch(&session, \.flood, extras.album, extras.context?.writtenAt, in: slot)
     }
 
     /// The same for what joins a history and opens no session: changes of messages and pressed

@@ -147,8 +147,8 @@ struct StartToken: Hashable {
     }
 
     private static func put(_ value: UInt64, bytes count: Int, into bytes: inout [UInt8]) {
-        for shift in (0..<count).reversed() {
-            bytes.append(UInt8(truncatingIfNeeded: value >> UInt64(shift * 8)))
+        withUnsafeBytes(of: value.bigEndian) {
+            bytes.append(contentsOf: UnsafeRawBufferPointer(rebasing: $0.suffix(count)))
         }
     }
     private static func get(_ bytes: [UInt8], _ offset: Int, bytes count: Int) -> UInt64 {
