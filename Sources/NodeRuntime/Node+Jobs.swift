@@ -14,6 +14,7 @@ extension Node {
             compaction,
             disk,
             hours,
+            Evictor(node: self),
             Forgetting(node: self),
             ErasureWatch(node: self),
             PrivacySweep(node: self),

@@ -55,6 +55,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
     private(set) lazy var processMetrics = ProcessMetrics(node: self, pool: workers.disk)
     private(set) var hours: HoursResolver!
+    private var restorer: Restorer!
+    private(set) var borrowed: BorrowedSessions!
     /// Handles the requests of the listeners; set by `start`.
     private(set) var delegate: (any NodeDelegate)!
     /// Just before the first entry in log.db.
@@ -105,6 +107,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         repair = Repair(node: self)
         disk = DiskWatch(node: self, pool: workers.disk)
         hours = HoursResolver(node: self)
+        restorer = Restorer(node: self)
+        borrowed = BorrowedSessions(node: self)
     }
 
     /// Connects the parts and begins.
@@ -178,7 +182,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     /// How much longer than on fast hardware a commit may take to be applied here.
     var commitLatency: Duration { core.commitLatency }
     /// Requests that wait for the cluster.
-    var waitingRequests: Int { waiting.count }
+    var waitingRequests: Int { waiting.count + restorer.count }
     /// The term in which this node leads and has begun its epoch; nil otherwise.
     private(set) var officeEpoch: UInt64?
 
@@ -186,12 +190,29 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     func submit(_ command: Command, key: RequestKey?, completion: @escaping (Answer) -> Void) {
         // The node has given way to another one, which does not know who asks.
         guard !isRetired else { return loop.later { completion(.refused(.shuttingDown)) } }
+        let patience = Duration.seconds(configuration.limits.commandSeconds)
+        let submission = Submission(
+            number: nextRequest, command: command, key: key,
+            deadline: Instant(nanoseconds: loop.now).advanced(by: patience), completion: completion)
+        nextRequest += 1
+        if restorer.mustHold(command) { restorer.hold(submission) } else { propose(submission) }
+    }
+
+    /// Gives the replica a command. An eviction that gets into the log first sends it back.
+    func propose(_ submission: Submission) {
         let request = RequestID(nextRequest)
         nextRequest += 1
-        waiting[request] = completion
-        let patience = Duration.seconds(configuration.limits.commandSeconds)
-        let deadline = Instant(nanoseconds: loop.now).advanced(by: patience)
-        input { $0.submitted(command, request: request, deadline: deadline, key: key) }
+        waiting[request] = { [unowned self] answer in
+            guard case .applied(_, .refused(.evicted)) = answer else {
+                return submission.completion(answer)
+            }
+            restorer.hold(submission)
+        }
+        input {
+            $0.submitted(
+                submission.command, request: request, deadline: submission.deadline,
+                key: submission.key)
+        }
     }
 
     /// Gives the replica a request of another kind; the completion is called once, on a later turn.
@@ -222,7 +243,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     static let leavePatience: Int64 = 3_000_000_000
 
     private func waitToLeave(until deadline: Int64) {
-        if (replica.mayLeave && waiting.isEmpty) || loop.now >= deadline {
+        if (replica.mayLeave && waitingRequests == 0) || loop.now >= deadline {
             stop(code: 0)
         } else {
             _ = loop.schedule(after: .milliseconds(10)) { [weak self] in
@@ -354,6 +375,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
             applied: AppliedMark(
                 index: mark.index, term: mark.term, digest: mark.digest, meta: mark.meta))
         metrics.count(.commandsApplied, by: effects.commandCount)
+        borrowed.applied(effects.rows)
         indexWaits.applied(mark.index)
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)

@@ -14,6 +14,8 @@ package final class Stores: Sendable {
     package let state: StateWriter
     /// state.db's reader, for the query thread.
     package let reader: StateReader
+    /// state.db's reader for the thread that reads sessions in order to restore them.
+    let restoreReader: StateReader
     /// search.db, made from state.db by a thread of its own.
     package let search: SearchStore
     package let indexer: SearchIndexer
@@ -101,6 +103,7 @@ package final class Stores: Sendable {
         statePath = found.state.path
         self.relay = relay
         reader = try found.state.reader()
+        restoreReader = try found.state.reader()
         let searched = try found.state.reader()
         let reported = try found.state.reader()
         let onFailure: @Sendable (StorageError) -> Void = { error in relay.failed(error) }
@@ -153,6 +156,7 @@ package final class Stores: Sendable {
         log.close()
         indexer.close()
         reader.close()
+        restoreReader.close()
         state.close()
         reportIndexer.close()
         spool.close()
@@ -237,6 +241,8 @@ package struct Workers {
     package let passwords: WorkerPool
     /// Reading state.db for the console.
     package let queries: WorkerPool
+    /// Reading the evicted sessions that commands wait for.
+    let restores: WorkerPool
     /// Reading reports.db, which can take seconds and must not delay other queries.
     package let reports: WorkerPool
     /// Playing the routing journal.
@@ -251,6 +257,7 @@ package struct Workers {
     init(passwordThreads: Int) throws(TransportError) {
         passwords = try WorkerPool(name: "passwords", threads: passwordThreads, queueLimit: 64)
         queries = try WorkerPool(name: "queries", threads: 1, queueLimit: 1000)
+        restores = try WorkerPool(name: "restores", threads: 1, queueLimit: 16)
         reports = try WorkerPool(name: "report-queries", threads: 1, queueLimit: 1000)
         whatIf = try WorkerPool(name: "what-if", threads: 1, queueLimit: 4)
         snapshots = try WorkerPool(name: "snapshots", threads: 1, queueLimit: 64)
@@ -260,6 +267,7 @@ package struct Workers {
         end.give()
         passwords.shutDown()
         queries.shutDown()
+        restores.shutDown()
         reports.shutDown()
         whatIf.shutDown()
         snapshots.shutDown()

@@ -62,6 +62,7 @@ extension Refusal {
             writer.u8(12)
             writer.varint(UInt64(level.rawValue))
         case .cancelled: writer.u8(13)
+        case .evicted: writer.u8(14)
         }
     }
 
@@ -85,6 +86,7 @@ extension Refusal {
         case 12:
             self = .needsLevel(FeatureLevel(UInt32(try reader.count(limit: Int(UInt32.max)))))
         case 13: self = .cancelled
+        case 14: self = .evicted
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

@@ -77,7 +77,8 @@ public struct ReplicatedState: Sendable, Equatable {
         }
         let outcome = routing.apply(
             command, at: Int64(index.rawValue), time: time, into: &applied)
-        if let key {
+        // The sender submits the request again, under the same key.
+        if let key, outcome != .refused(.evicted) {
             let owner = routing.level >= .third ? command.actor : nil
             keyedAnswers.record(key, outcome, at: index, time: time, owner: owner, rows: &rows)
         }

@@ -73,6 +73,7 @@ extension APIServer {
     ) {
         let operation = "\(String(decoding: method.bytes, as: UTF8.self)) \(pattern)"
         if APIServer.dryRunOperations.contains(operation) { dryRunHandlers[operation] = body }
+        let namesSession = pattern.hasPrefix("/api/v1/sessions/*")
         routes.add(method, pattern) { [unowned self] exchange, parts in
             whenNewEnough(exchange, about: parts.first) { [unowned self] result in
                 do throws(Problem) {
@@ -83,7 +84,10 @@ extension APIServer {
                     if method != .get { try refuseCrossSite(exchange, takes: type, by: caller) }
                     try call.hold(quotas.requests)
                     exchange.charge(to: .account(caller.agent))
-                    try body(self, call)
+                    guard namesSession else { return try body(self, call) }
+                    call.borrow(call.namedSessions) { () throws(Problem) in
+                        try body(call.server, call)
+                    }
                 } catch {
                     refuse(exchange, error)
                 }

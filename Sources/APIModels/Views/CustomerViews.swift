@@ -23,12 +23,13 @@ extension API {
 
 extension RoutingState {
     /// The sessions before one that the viewer sees, newest first, and whether there are more.
+    /// The evicted ones must be borrowed.
     package func earlierSessions(
         than session: Session, for viewer: AgentID, limit: Int
     ) -> (views: [API.EarlierSession], hasMore: Bool) {
         var views: [API.EarlierSession] = []
         var next = sessionBefore(session)
-        while let earlier = next, views.count < limit {
+        while views.count < limit, let earlier = next.flatMap(self.session) {
             views.append(
                 API.EarlierSession(
                     id: "\(earlier.id)", openedAt: earlier.openedAt.text,

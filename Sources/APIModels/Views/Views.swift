@@ -93,7 +93,7 @@ extension RoutingState {
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
-            previous: sessionBefore(session).map { "\($0.id)" },
+            previous: sessionBefore(session).map { "\($0)" },
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
             overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,

@@ -172,6 +172,7 @@ extension NodeLimits {
         try set(\.journalDays, "journalDays", 1...366)
         try set(\.journalMiB, "journalMiB", 8...65_536)
         try set(\.erasureMinutes, "erasureMinutes", 0...10_080)
+        try set(\.evictionSeconds, "evictionSeconds", 0...31_536_000)
         try set(\.clickSweepSeconds, "clickSweepSeconds", 1...86_400)
         try set(\.electionTimeoutMilliseconds, "electionTimeoutMilliseconds", 50...3_000)
         try set(\.clockJumpHours, "clockJumpHours", 1...87_600)

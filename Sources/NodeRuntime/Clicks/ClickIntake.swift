@@ -196,7 +196,7 @@ package final class ClickIntake: Job, @unchecked Sendable {
     static func cleared(_ clicks: [Click], in state: RoutingState) -> [Click] {
         clicks.map { click in
             guard let session = state.session(startedBy: click.key),
-                state.session(session)?.isErased == true
+                state.isErased(session) == true
             else { return click }
             return click.withoutVisitor
         }

@@ -27,7 +27,9 @@ package struct NodeHandle {
 
     /// The routing state as applied on this node. Each read copies the struct, so the webhook and
     /// click paths avoid it.
-    package var state: RoutingState { _read { yield node.state } }
+    package var state: RoutingState { _read { yield node.borrowed.state } }
+    /// A loan that keeps evicted sessions readable in `state`.
+    package func makeLoan() -> SessionLoan { SessionLoan(from: node.borrowed) }
     /// The cluster keys.
     package var secrets: Keyring { node.secrets }
     /// The fingerprints of a member's keys, the active one first; empty while unknown.

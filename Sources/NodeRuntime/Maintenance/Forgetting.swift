@@ -73,7 +73,9 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         // First, because an erasure does not find the histories of deleted sessions.
         let tombstones = node.state.tombstones
         if !tombstones.isEmpty { return purge(tombstones) }
-        if let erasure = node.state.erasureUnderWay { return findSessions(erasure, after: 0, []) }
+        if let erasure = node.state.erasureUnderWay {
+            return eraseNext(erasure, node.state.sessions(of: erasure)[...])
+        }
         if let project = node.state.projectWithTotalsToDrop { return dropTotals(of: project) }
         let (projects, now) = (node.state.projects, node.loop.now)
         let keepsAll = projects.allSatisfy { $0.settings.clickRetentionDays == 0 }
@@ -144,28 +146,6 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
 
     // MARK: Customers
 
-    /// The sessions of who is erased, through the whole table: they are in no index.
-    private func findSessions(_ erasure: Erasure, after: Int64, _ found: [SessionID]) {
-        guard let user = erasure.user else { return look(after: Limits.look) }
-        let (project, pseudonym, end) = (erasure.project, erasure.pseudonym, erasure.id.rawValue)
-        read { reader throws(StorageError) in
-            let rows = try reader.scan(.session, after: (after, 0), limit: Limits.rows)
-            let ids = rows.compactMap { row -> SessionID? in
-                // The row's checksum held: what can't be read is of a release that is newer.
-                guard row.major < end,
-                    let session = try? Session(SessionID(row.major), row: row.value),
-                    session.project == project, session.user == user || session.user == pseudonym
-                else { return nil }
-                return session.id
-            }
-            let isLast = rows.count < Limits.rows || (rows.last?.major ?? end) >= end
-            return (ids, isLast ? nil : rows.last?.major)
-        } then: { [self] (ids: [SessionID], last: Int64?) in
-            guard let last else { return eraseNext(erasure, (found + ids)[...]) }
-            findSessions(erasure, after: last, found + ids)
-        }
-    }
-
     private func eraseNext(_ erasure: Erasure, _ sessions: ArraySlice<SessionID>) {
         guard let session = sessions.first else {
             return put(.erasure(.finishErasure(erasure.id))) { [self] in
@@ -234,7 +214,22 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     private func expire(_ pass: ExpirySchedule.Pass) {
         guard let time = node.replica.retentionTime else { return look(after: Limits.look) }
         let start = EventLoop.clock()
-        let (ids, next) = node.state.expiredSessions(in: pass.project, at: time, after: pass.after)
+        SessionLoan(from: node.borrowed).borrow { [node] in
+            let state = node.borrowed.state
+            let expired = state.expiredSessions(in: pass.project, at: time, after: pass.after)
+            return state.expiryCandidates(in: pass.project, after: pass.after)
+                + state.unreadSessions(after: expired.sessions)
+        } completion: { [weak self] isRead in
+            guard let self, !node.isStopping else { return }
+            guard isRead else { return fail("cannot read evicted sessions") }
+            expire(pass, in: node.borrowed.state, at: time, since: start)
+        }
+    }
+
+    private func expire(
+        _ pass: ExpirySchedule.Pass, in state: RoutingState, at time: LogTime, since start: Int64
+    ) {
+        let (ids, next) = state.expiredSessions(in: pass.project, at: time, after: pass.after)
         let advance = { [self] (last: SessionID?) in
             expiry.advance(pass, to: last, now: node.loop.now)
             rest(since: start)
@@ -243,9 +238,9 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         guard let collector = collector(for: pass.project) else {
             return put(.retention(.expireSessions(ids, at: time))) { advance(next) }
         }
-        let (batch, others) = node.state.expiry(of: ids, in: pass.project, at: time)
+        let (batch, others) = state.expiry(of: ids, in: pass.project, at: time)
         let last = others.isEmpty ? next : ids.dropLast(others.count).last
-        let sessions = node.state.expiringSessions(batch)
+        let sessions = state.expiringSessions(batch)
         guard !sessions.isEmpty else { return advance(last) }
         read { reader throws(StorageError) in
             try collector.update(for: sessions, reader)

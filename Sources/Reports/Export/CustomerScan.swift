@@ -77,6 +77,9 @@ package final class CustomerScan: @unchecked Sendable {
         return lastSession != nil || !found.isEmpty
     }
 
+    /// The sessions that `show` needs.
+    package var sessionsToShow: [SessionID] { piece.map { [$0.session.id] } ?? [] }
+
     /// Shows what the last step read; on the loop, whose state has the names.
     package func show(in state: RoutingState) {
         guard let piece else { return }

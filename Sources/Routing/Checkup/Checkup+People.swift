@@ -36,15 +36,19 @@ extension RoutingState {
         return findings.isEmpty ? [.noPageOpen] : findings
     }
 
+    /// The completed sessions that a checkup examines. The evicted ones must be borrowed.
+    public func completedForCheckup(in project: ProjectID) -> [SessionID] {
+        completed(in: project, limit: Checkup.sessionsLookedAt)
+    }
+
     func completed(in slot: Int) -> [Checkup.SessionFinding] {
         var findings: [Checkup.SessionFinding] = []
-        let ended = rooms[slot].completed.descending(limit: Checkup.sessionsLookedAt)
-        for id in ended {
-            let session = sessions[id]!
+        let ended = completedForCheckup(in: rooms[slot].project.id).compactMap { sessions[$0] }
+        for session in ended {
             guard let last = session.last, last.from == .customer,
                 session.completedAt! < last.at, !session.isEditedAfterCompletion
             else { continue }
-            findings.append(.writtenAfter(id, at: last.at))
+            findings.append(.writtenAfter(session.id, at: last.at))
         }
         for place in rooms[slot].queue.ascending(limit: Checkup.sessionsLookedAt)
         where sessions[place.session]!.lastOwner != nil {

@@ -29,6 +29,7 @@ public struct FamilyCommand: Hashable, Sendable {
     /// Every family. A new one needs an entry here and nothing else outside its own file.
     static let families: [any CommandFamily.Type] = [
         ErasureCommand.self,
+        EvictionCommand.self,
         FileCommand.self,
         HookCommand.self,
         KeyCommand.self,

@@ -20,6 +20,7 @@ extension RoutingState {
         switch Scalar(rawValue: key) {
         case .epoch: epoch = try reader.varint()
         case .level: level = try reader.take()
+        case .outdatedBefore: restorations.outdatedBefore = try reader.take()
         case .twoFactorRequired: twoFactors.isRequired = try reader.bool()
         case .drainPending: isDrainPending = try reader.bool()
         case .leaving:
@@ -111,7 +112,7 @@ extension RoutingState {
         if let earlier = latest.updateValue(session.id, forKey: session.chat),
             session.previous == nil
         {
-            retention.predecessors[session.id] = earlier
+            retention.link(session.id, to: earlier)
         }
         if session.isErased { erasures.sessions.insert(session.id, of: session.chat) }
         for touch in session.startingTouches {
@@ -123,13 +124,16 @@ extension RoutingState {
         }
         unplacedSessions.append(
             UnplacedSession(
-                id: session.id, project: session.project, lastOwner: session.lastOwner,
+                id: session.id, chat: session.chat, lastOwner: session.lastOwner,
                 isOpen: session.state != .completed))
     }
 
     /// Puts a session where it belongs: a queue, its agent's desk, the completed ones.
     private mutating func place(_ unplaced: UnplacedSession) throws(WireError) {
-        guard let slot = roomSlots[unplaced.project] else { throw Self.orphan }
+        guard let slot = roomSlots[unplaced.chat.project] else { throw Self.orphan }
+        if sessions.evicted.latest(of: unplaced.chat) != nil {
+            latest.removeValue(forKey: unplaced.chat)
+        }
         rooms[slot].sessions.insert(unplaced.id)
         // A completed one need not be read again.
         guard unplaced.isOpen, let session = sessions[unplaced.id] else {
@@ -159,7 +163,7 @@ extension RoutingState {
 /// A session that was loaded and is not in its project yet.
 struct UnplacedSession: Sendable {
     var id: SessionID
-    var project: ProjectID
+    var chat: Chat
     var lastOwner: AgentID?
     var isOpen: Bool
 }

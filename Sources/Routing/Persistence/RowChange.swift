@@ -118,4 +118,18 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case keptTotals = 142
     /// What retention has kept and lost of a project's reports: (project).
     case retentionLedger = 143
+    /// The rows of `session` whose sessions are evicted: (session).
+    case evictedSession = 146
+    /// The rows of `tags` whose sessions are evicted: (session).
+    case evictedTags = 147
+    /// Pages of evicted sessions: (project or 0 for all, first session).
+    case evictedByProject = 148
+    /// Pages of the evicted sessions that agents owned last: (agent, first session).
+    case evictedByAgent = 149
+    /// Pages of the customers whose latest sessions are evicted: (project, first customer).
+    case evictedByCustomer = 150
+    /// Pages of the clicks that started evicted sessions: (spool epoch, first sequence).
+    case evictedByClick = 151
+    /// When a session in memory was restored: (session).
+    case restoration = 152
 }

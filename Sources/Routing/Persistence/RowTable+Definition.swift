@@ -219,6 +219,23 @@ extension RowTable {
                 state.retention.ledgers[ProjectID(row.major)] =
                     try RetentionLedger(alone: row.value)
             }
+        case .evictedSession, .evictedTags: .onDisk(.major, customerData: true)
+        case .evictedByProject:
+            .evictionPages(customerData: false) {
+                $0.major == 0 ? .all : .project(ProjectID($0.major))
+            }
+        case .evictedByAgent:
+            .evictionPages(customerData: false) { row throws(WireError) in
+                .agent(AgentID(row.major), ProjectID(try PackedPairs.firstValue(in: row.value)))
+            }
+        case .evictedByCustomer: .evictionPages(customerData: true) { .latest(ProjectID($0.major)) }
+        case .evictedByClick:
+            .evictionPages(customerData: false) { .starts(epoch: UInt64(bitPattern: $0.major)) }
+        case .restoration:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.restorations.ofSession[SessionID(row.major)] =
+                    try Restoration(alone: row.value)
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

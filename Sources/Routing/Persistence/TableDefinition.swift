@@ -55,6 +55,17 @@ struct TableDefinition: Sendable {
         Self(key: key, loading: .afterOwners(load), journal: journal, hasCustomerData: customerData)
     }
 
+    /// A table with pages of `EvictionIndex`.
+    static func evictionPages(
+        customerData: Bool,
+        _ list: @escaping @Sendable (LoadedRow) throws(WireError) -> EvictionIndex.List
+    ) -> Self {
+        loaded(.majorAndMinor, journal: .omit, customerData: customerData) {
+            state, row throws(WireError) in
+            try state.sessions.evicted.load(row, into: try list(row))
+        }
+    }
+
     /// A table that stays on disk, so that no decision depends on it.
     static func onDisk(_ key: Key, customerData: Bool) -> Self {
         Self(key: key, loading: .never, journal: .omit, hasCustomerData: customerData)

@@ -23,14 +23,16 @@ extension RoutingState {
     }
 
     /// The session that a click's token opened first.
-    public func session(startedBy click: ClickKey) -> SessionID? { started[click] }
+    public func session(startedBy click: ClickKey) -> SessionID? {
+        sessions.evicted.isEmpty ? started[click] : sessions(startedBy: click).first
+    }
 
     /// Clicks that a node found to be too old, or an erased customer's, without their visitors.
     /// Whether they are so is decided here: by log time, and by whose session they led to.
     mutating func forget(_ clicks: [Click]) -> Outcome {
         var count: Int64 = 0
         for click in clicks where mayForget(click) {
-            let session = started[click.key]
+            let session = session(startedBy: click.key)
             if session == nil, let link = link(click.link) {
                 noteLoss(\.clicksLostBefore, in: link.settings.project, at: click.at)
             }
@@ -45,12 +47,13 @@ extension RoutingState {
     /// Whether a click has expired, lost its session or is an erased customer's, and comes without
     /// its visitor.
     func mayForget(_ click: Click) -> Bool {
-        let session = started[click.key].flatMap { sessions[$0] }
+        let session = session(startedBy: click.key)
         let since = clicksKeptSince(on: click.link, at: now.time)
         let isTooOld = since.map { click.at < $0 } ?? false
         // Retention finds the clicks that a deleted session did not list in its history.
         let isOrphan = level >= .fourth && session == nil && !retention.tombstones.isEmpty
-        return click == click.withoutVisitor && (isTooOld || isOrphan || session?.isErased == true)
+        return click == click.withoutVisitor
+            && (isTooOld || isOrphan || session.flatMap(isErased) == true)
     }
 }
 

@@ -50,7 +50,7 @@ extension RoutingState {
     public func keeps(_ trace: CustomerTrace, of index: Int64, at time: LogTime) -> Bool {
         switch trace {
         case .customer(let chat): hasSession(of: chat, openedBy: index)
-        case .session(let id): sessions[id].map { !$0.isErased } ?? false
+        case .session(let id): isErased(id) == false
         case .click(let link, let at): !hasExpired(clickOn: link, at: at, now: time)
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)
@@ -64,9 +64,14 @@ extension RoutingState {
 
     /// Retention deletes a customer's sessions oldest first, so the remaining ones form a chain.
     private func hasSession(of chat: Chat, openedBy index: Int64) -> Bool {
-        var next = latest[chat]
+        var next = latestSession(project: chat.project, user: chat.user)
         for _ in 0..<Self.maxTracedSessions {
-            guard let id = next, let session = sessions[id], session.chat == chat else { break }
+            guard let id = next else { break }
+            // The chain cannot be followed beyond an evicted session.
+            guard let session = sessions[id] else {
+                return isErased(id) == false && id.rawValue <= index
+            }
+            guard session.chat == chat else { break }
             if id.rawValue <= index { return true }
             next = session.previous ?? retention.predecessors[id]
         }

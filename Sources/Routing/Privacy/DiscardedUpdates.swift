@@ -23,7 +23,8 @@ extension RoutingState {
     public func discards(_ update: InboundUpdate) -> Bool {
         guard let chat = update.chat else { return false }
         return lifecycle(of: .project(update.project)) != .active
-            || (!update.mayOpenSession && latest[chat] == nil)
+            || (!update.mayOpenSession
+                && latestSession(project: chat.project, user: chat.user) == nil)
     }
 
     /// An update that has the same effect on this state, without the parts that are not stored.

@@ -22,6 +22,13 @@ struct ErasedSessions: Equatable, Sendable {
 }
 
 extension RoutingState {
+    /// The sessions of an erasure under way, oldest first, including those that it has reached.
+    public func sessions(of erasure: Erasure) -> [SessionID] {
+        [erasure.chat, Chat(project: erasure.project, user: erasure.pseudonym)]
+            .flatMap { $0.flatMap { erasures.sessions[$0] }?.ascending() ?? [] }
+            .filter { $0.rawValue < erasure.id.rawValue }.sorted()
+    }
+
     /// Lists the sessions before a customer's latest one, when an erasure begins.
     mutating func listSessionsToErase(before last: Session) {
         var session = last

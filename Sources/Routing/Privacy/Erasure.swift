@@ -124,6 +124,10 @@ extension RoutingState {
                     && session.id.rawValue < $0.id.rawValue
             }
     }
+    /// Whether a session's customer was erased; nil if there is no such session.
+    public func isErased(_ id: SessionID) -> Bool? {
+        sessions[id]?.isErased ?? sessions.evicted.stub(of: id)?.isErased
+    }
     /// Up to which log index a node has told that what was erased before is in none of its files.
     public func erasedThrough(at node: UInt64) -> Int64 { erasures.told[node] ?? 0 }
 
@@ -217,7 +221,7 @@ extension RoutingState {
     /// found (see `attach`): the click goes as a whole.
     private mutating func forgetClick(of item: HistoryItem) {
         guard case .inbound(let message) = item.what, let touch = message.touch,
-            touch.via == .own, started[touch.key] == nil
+            touch.via == .own, session(startedBy: touch.key) == nil
         else { return }
         draft.applied.write(
             .click, Int64(bitPattern: touch.key.epoch), Int64(bitPattern: touch.key.sequence),

@@ -112,7 +112,8 @@ extension RoutingState {
     /// Applies `TotalsCommand.foldClicks`. The outcome counts the clicks.
     mutating func fold(_ clicks: [Click], into update: TotalsUpdate) -> Outcome {
         let areDue = clicks.allSatisfy { click in
-            link(click.link)?.settings.project == update.project && started[click.key] == nil
+            link(click.link)?.settings.project == update.project
+                && session(startedBy: click.key) == nil
                 && mayForget(click)
         }
         guard isCurrent(update), areDue, !clicks.isEmpty else { return .done(id: 0) }

@@ -62,16 +62,27 @@ extension RoutingState {
         }
     }
 
+    /// The evicted sessions that `expiringSessions` needs and that are not borrowed yet. Borrowing
+    /// them can reveal more.
+    public func unreadSessions(after expired: [SessionID]) -> [SessionID] {
+        expired.compactMap { sessions[$0] }.filter { $0.lastTouch != nil }.compactMap { session in
+            latestSession(project: session.project, user: session.user).flatMap {
+                firstUnread(from: $0, limit: Self.maxLaterSessions, oldest: session.id)
+            }
+        }
+    }
+
     private func tokens(of session: Session, deleting chosen: Set<SessionID>) -> [Touch] {
         var seen: Set<ClickKey> = []
         return session.startingTouches.filter { touch in
-            started[touch.key] == session.id && seen.insert(touch.key).inserted
-                && retention.laterStarts[touch.key]?.ascending().allSatisfy(chosen.contains) ?? true
+            let holders = sessions(startedBy: touch.key)
+            return holders.first == session.id && seen.insert(touch.key).inserted
+                && holders.dropFirst().allSatisfy(chosen.contains)
         }
     }
 
     private func hasLaterTouch(_ session: Session) -> Bool {
-        var next = latest[session.chat]
+        var next = latestSession(project: session.project, user: session.user)
         for _ in 0..<Self.maxLaterSessions {
             guard let id = next, id > session.id, let later = sessions[id] else { break }
             if later.lastTouch != nil { return true }

@@ -13,8 +13,16 @@ struct Retention: Equatable, Sendable {
     var laterStarts = ShardedDictionary<ClickKey, OrderedSet<SessionID>>(shards: 256)
     /// Stands in for `Session.previous` in sessions that were opened at feature level 1.
     var predecessors = ShardedDictionary<SessionID, SessionID>()
+    /// The sessions on either side of `predecessors`. A restart finds those pairs only among the
+    /// sessions in memory, so they are never chosen for eviction.
+    var linked: Set<SessionID> = []
     /// Only from level 4 on. A project without one has neither kept nor lost anything.
     var ledgers: [ProjectID: RetentionLedger] = [:]
+
+    mutating func link(_ session: SessionID, to predecessor: SessionID) {
+        predecessors[session] = predecessor
+        linked.formUnion([session, predecessor])
+    }
 
     /// A state that is loaded during an erasure finds other predecessors. They only concern erased
     /// sessions, for which they are ignored.
@@ -49,18 +57,29 @@ extension RoutingState {
         retention.tombstones.keys.sorted().map { ($0, retention.tombstones[$0]!) }
     }
 
-    /// Examines the next completed sessions of a project. Returns the expired ones, oldest first,
-    /// and the session to continue after, or nil if no later session can have expired.
+    /// The completed sessions that `expiredSessions` examines.
+    public func expiryCandidates(in project: ProjectID, after: SessionID?) -> [SessionID] {
+        guard let slot = roomSlots[project] else { return [] }
+        let limit = RetentionLimits.candidates
+        let evicted = sessions.evicted[.project(project)]
+            .ascending(after: after?.rawValue, limit: limit).map(SessionID.init)
+        let ids = rooms[slot].completed.ascending(after: after, limit: limit) + evicted
+        return Array(ids.sorted().prefix(limit))
+    }
+
+    /// Examines the next completed sessions of a project; the evicted ones must be borrowed. Returns
+    /// the expired ones, oldest first, and the session to continue after, or nil if no later session
+    /// can have expired.
     public func expiredSessions(
         in project: ProjectID, at time: LogTime, after: SessionID? = nil
     ) -> (sessions: [SessionID], next: SessionID?) {
         guard let slot = roomSlots[project],
             let since = rooms[slot].project.settings.sessionsKeptSince(at: time)
         else { return ([], nil) }
-        let ids = rooms[slot].completed.ascending(after: after, limit: RetentionLimits.candidates)
+        let ids = expiryCandidates(in: project, after: after)
         var expired: [SessionID] = []
         for id in ids {
-            let session = sessions[id]!
+            guard let session = sessions[id] else { continue }
             // IDs ascend with time, except that `resetTime` can leave sessions in the future.
             if (since...max(time, now.time)).contains(session.openedAt) { return (expired, nil) }
             if hasExpired(session, at: time) { expired.append(id) }
@@ -83,8 +102,8 @@ extension RoutingState {
     /// session for the customer's latest.
     func earlierSession(_ session: Session) -> SessionID? {
         let legacy = session.isErased ? nil : retention.predecessors[session.id]
-        return (session.previous ?? legacy).flatMap {
-            sessions[$0]?.chat == session.chat ? $0 : nil
+        return (session.previous ?? legacy).flatMap { id in
+            (sessions[id].map { $0.chat == session.chat } ?? isEvicted(id)) ? id : nil
         }
     }
 
@@ -107,24 +126,24 @@ extension RoutingState {
 
     /// Deletes a completed session, and leaves a tombstone for its history.
     mutating func delete(_ session: Session) {
-        let (id, slot) = (session.id, roomSlots[session.project]!)
+        let id = session.id
         // Feature level 1 kept the failed messages of completed sessions.
         forgetUndelivered(in: session)
-        unlistCompleted(session, in: slot)
-        rooms[slot].sessions.remove(id)
-        sessions.remove(id)
-        erasures.sessions.remove(id, of: session.chat)
+        // An erasure finds a customer's clicks only through their sessions.
+        var keys: [ClickKey] = []
+        for key in session.startingTouches.map(\.key) where sessions(startedBy: key) == [id] {
+            keys.note(key)
+        }
+        for key in keys {
+            draft.applied.write(
+                .click, Int64(bitPattern: key.epoch), Int64(bitPattern: key.sequence), as: nil)
+        }
+        removeMentions(in: id)
+        removeFromMemory(session)
         // Erased sessions of feature level 1 go in any order. A restart finds the newest one left.
         if latest[session.chat] == id {
             latest[session.chat] = session.isErased ? erasures.sessions[session.chat]?.last : nil
         }
-        retention.predecessors.removeValue(forKey: id)
-        for touch in session.startingTouches { forgetStart(touch.key, of: id) }
-        removeMentions(in: id)
-        if records.tags.removeValue(forKey: id) != nil {
-            draft.applied.write(.tags, id.rawValue, as: nil)
-        }
-        draft.applied.write(.session, id.rawValue, as: nil)
         setTombstone(id, items: session.historyCount)
         draft.applied.events.append(
             .sessionDeleted(id, of: session.project, lastOwner: session.lastOwner))
@@ -136,6 +155,13 @@ extension RoutingState {
         draft.applied.write(.tombstone, id.rawValue, as: items > 0 ? items.encodedAlone() : nil)
     }
 
+    /// All sessions that a click's token started, oldest first.
+    func sessions(startedBy key: ClickKey) -> [SessionID] {
+        let later = retention.laterStarts[key]?.ascending() ?? []
+        let inMemory = started[key].map { [$0] + later } ?? []
+        return (inMemory + sessions.evicted.sessions(startedBy: key)).sorted()
+    }
+
     /// Records that a click's token, which has started a session before, came back in this one.
     mutating func noteLaterStart(_ key: ClickKey, in id: SessionID) {
         guard started[key] != id else { return }
@@ -143,18 +169,12 @@ extension RoutingState {
     }
 
     /// Passes a token on to the oldest remaining session that has it, as a restart would.
-    private mutating func forgetStart(_ key: ClickKey, of id: SessionID) {
+    mutating func forgetStart(_ key: ClickKey, of id: SessionID) {
         var later = retention.laterStarts.removeValue(forKey: key) ?? OrderedSet()
         later.remove(id)
         if started[key] == id {
             started[key] = later.first
-            if let heir = later.first {
-                later.remove(heir)
-            } else {
-                // An erasure finds a customer's clicks only through their sessions.
-                draft.applied.write(
-                    .click, Int64(bitPattern: key.epoch), Int64(bitPattern: key.sequence), as: nil)
-            }
+            if let heir = later.first { later.remove(heir) }
         }
         if !later.isEmpty { retention.laterStarts[key] = later }
     }

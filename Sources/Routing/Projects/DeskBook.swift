@@ -169,7 +169,9 @@ extension RoutingState {
     /// What a project's desk says and files by.
     public func deskBook(of project: ProjectID) -> DeskBook { records.books[project] ?? DeskBook() }
     /// A session's tags, in the order in which they were set.
-    public func tags(of session: SessionID) -> [Text] { records.tags[session] ?? [] }
+    public func tags(of session: SessionID) -> [Text] {
+        records.tags[session] ?? sessions.borrowed[session]?.decodedTags ?? []
+    }
 
     /// Replaces a project's book.
     mutating func setDeskBook(_ id: ProjectID, by: AgentID?, _ book: DeskBook) -> Outcome {

@@ -129,7 +129,7 @@ extension RoutingState {
                 session.earlier = previous.touchesForNext
                 session.previous = previous.id
             } else {
-                retention.predecessors[session.id] = previous.id
+                retention.link(session.id, to: previous.id)
             }
         }
         if session.flood == Flood() { _ = isFlooding(&session, extras, in: slot) }

@@ -7,11 +7,15 @@ import Wire
 /// about a microsecond. So a node can't know more of a session than it would after a restart.
 struct SessionTable: Sendable {
     private var rows = ShardedDictionary<SessionID, [UInt8]>()
+    /// The sessions that exist only on disk.
+    var evicted = EvictionIndex()
+    /// Rows of evicted sessions, in a copy of the state that is only read.
+    var borrowed: [SessionID: EvictedSession] = [:]
 
     /// A row with more bytes than these to spare is copied before it is kept.
     private static let spareBytes = 32
 
-    /// How many there are.
+    /// How many are in memory.
     var count: Int { rows.count }
     /// All ids, ascending; costs a sort.
     var sortedKeys: [SessionID] { rows.sortedKeys }
@@ -23,11 +27,13 @@ struct SessionTable: Sendable {
 
     /// Where the session stands, and whose it is or was last, without reading its texts.
     func standing(of id: SessionID) -> (state: Session.State, agent: AgentID?)? {
-        read(id, Session.standing)
+        read(id, Session.standing) ?? evicted.stub(of: id).map { (.completed, $0.lastOwner) }
     }
 
     /// The session's project, without reading its texts.
-    func project(of id: SessionID) -> ProjectID? { read(id, Session.project(in:)) }
+    func project(of id: SessionID) -> ProjectID? {
+        read(id, Session.project(in:)) ?? evicted.stub(of: id)?.project
+    }
 
     /// The row of the session with this id; nil when there is none.
     func row(of id: SessionID) -> [UInt8]? { rows[id] }
@@ -52,7 +58,7 @@ struct SessionTable: Sendable {
     private func read<Value>(
         _ id: SessionID, _ decode: ([UInt8]) throws(WireError) -> Value
     ) -> Value? {
-        guard let row = rows[id] else { return nil }
+        guard let row = rows[id] ?? borrowed[id]?.row else { return nil }
         do {
             return try decode(row)
         } catch {
@@ -64,6 +70,7 @@ struct SessionTable: Sendable {
 extension SessionTable: Equatable {
     /// Equal rows are equal sessions: only those that differ are read.
     static func == (a: SessionTable, b: SessionTable) -> Bool {
-        a.count == b.count && a.rows.allSatisfy { id, row in row == b.rows[id] || a[id] == b[id] }
+        a.count == b.count && a.evicted == b.evicted
+            && a.rows.allSatisfy { id, row in row == b.rows[id] || a[id] == b[id] }
     }
 }

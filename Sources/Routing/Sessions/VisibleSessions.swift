@@ -5,24 +5,41 @@
 public struct VisibleSessions: Sendable {
     /// Disjoint and not empty.
     private var sets: [OrderedSet<SessionID>] = []
+    fileprivate var evicted = EvictionIndex()
+    /// The lists of `evicted` that belong to them.
+    private var lists: Set<EvictionIndex.List> = []
 
     /// No sessions.
     public init() {}
 
     /// Whether a session is among them.
-    public func contains(_ id: SessionID) -> Bool { sets.contains { $0.contains(id) } }
+    public func contains(_ id: SessionID) -> Bool {
+        if sets.contains(where: { $0.contains(id) }) { return true }
+        guard !lists.isEmpty, let stub = evicted.stub(of: id) else { return false }
+        return lists.contains(.project(stub.project))
+            || stub.lastOwner.map { lists.contains(.agent($0, stub.project)) } ?? false
+    }
 
     /// At most `limit` of them, newest first, from the end or from before an id.
     public func newest(before: SessionID?, limit: Int) -> [SessionID] {
         var found: [SessionID] = []
-        for set in sets {
+        func merge(_ ids: [SessionID]) {
             let oldest = found.count == limit ? found.last : nil
-            let newer = set.descending(before: before, limit: limit).prefix { id in
-                oldest.map { id > $0 } ?? true
-            }
+            let newer = ids.prefix { id in oldest.map { id > $0 } ?? true }
             if !newer.isEmpty { found = Array((found + newer).sorted(by: >).prefix(limit)) }
         }
+        for set in sets { merge(set.descending(before: before, limit: limit)) }
+        // The order of the lists does not affect the result.
+        for list in lists {
+            merge(
+                evicted[list].descending(before: before?.rawValue, limit: limit).map(SessionID.init)
+            )
+        }
         return found
+    }
+
+    fileprivate mutating func add(_ list: EvictionIndex.List) {
+        if !evicted[list].isEmpty { lists.insert(list) }
     }
 
     fileprivate mutating func add(_ set: OrderedSet<SessionID>?) {
@@ -55,19 +72,39 @@ extension RoutingState {
         seenBy agent: AgentID, in projects: [ProjectID], completedOnly: Bool = false
     ) -> VisibleSessions {
         var visible = VisibleSessions()
+        visible.evicted = sessions.evicted
         guard let desk = deskSlots[agent] else { return visible }
         for project in projects {
             guard let slot = roomSlots[project] else { continue }
             if seesAllSessions(agent, of: project) {
                 visible.add(completedOnly ? rooms[slot].completed : rooms[slot].sessions)
+                visible.add(.project(project))
             } else if canReply(agent, project) {
                 visible.add(desks[desk].completed[project])
+                visible.add(.agent(agent, project))
                 if completedOnly { continue }
                 visible.add(rooms[slot].queue.sessions)
                 visible.add(desks[desk].openSessions(in: project))
             }
         }
         return visible
+    }
+
+    /// All sessions of a project, or only the completed ones.
+    func sessions(in project: ProjectID, completedOnly: Bool) -> VisibleSessions {
+        var all = VisibleSessions()
+        guard let slot = roomSlots[project] else { return all }
+        all.evicted = sessions.evicted
+        all.add(completedOnly ? rooms[slot].completed : rooms[slot].sessions)
+        all.add(.project(project))
+        return all
+    }
+
+    /// The oldest session of a project.
+    public func oldestSession(in project: ProjectID) -> SessionID? {
+        let evicted = sessions.evicted[.project(project)].firstKey.map(SessionID.init)
+        return [roomSlots[project].flatMap { rooms[$0].sessions.first }, evicted]
+            .compactMap { $0 }.min()
     }
 
     /// Counts the sessions that an agent may see in a project, without visiting any session.
@@ -82,10 +119,12 @@ extension RoutingState {
         counts.waiting = rooms[slot].queue.count
         if permissions.isDisjoint(with: [.view, .manage]) {
             counts.completed = desks[desk].completed[project]?.count ?? 0
+            counts.completed += sessions.evicted[.agent(agent, project)].count
             counts.all = counts.mine + counts.snoozed + counts.waiting + counts.completed
         } else {
-            counts.completed = rooms[slot].completed.count
-            counts.all = rooms[slot].sessions.count
+            let evicted = sessions.evicted[.project(project)].count
+            counts.completed = rooms[slot].completed.count + evicted
+            counts.all = rooms[slot].sessions.count + evicted
         }
         if permissions.contains(.manage) { counts.alerted = rooms[slot].alerted.count }
         return counts

@@ -72,6 +72,8 @@ enum Scalar: Int64, CaseIterable, Sendable {
     case level = 4
     /// Those of `leaving` that the first level does not know.
     case leavingMore = 5
+    /// `Restorations.outdatedBefore`; no row means 0.
+    case outdatedBefore = 6
     /// `isTwoFactorRequired`; no row means false.
     case twoFactorRequired = 125
 }
@@ -201,6 +203,7 @@ extension RoutingState {
         switch scalar {
         case .epoch: writer.varint(epoch)
         case .level: writer.put(level)
+        case .outdatedBefore: writer.put(restorations.outdatedBefore)
         case .twoFactorRequired:
             guard isTwoFactorRequired else { return nil }
             writer.bool(true)

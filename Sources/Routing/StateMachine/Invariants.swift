@@ -8,6 +8,7 @@ extension RoutingState {
         checkLifecycles()
         checkRetention()
         checkMentions()
+        checkEviction()
         var waiting = 0
         var owned = 0
         var completed = 0

@@ -40,6 +40,8 @@ public enum Refusal: Hashable, Sendable {
     case needsLevel(FeatureLevel)
     /// Level 4: the client cancelled the request by its idempotency key.
     case cancelled
+    /// Level 4: the command needs an evicted session. Its sender restores that and submits it again.
+    case evicted
 }
 
 /// Why an agent is refused a session: every reason that applies.

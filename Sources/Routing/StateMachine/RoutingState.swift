@@ -32,9 +32,10 @@ public struct RoutingState: Sendable {
     var codes = LinkCodes()
 
     var sessions = SessionTable()
-    /// The latest session of each customer.
+    var restorations = Restorations()
+    /// The latest session of each customer, unless it is evicted.
     var latest = ShardedDictionary<Chat, SessionID>()
-    /// The session in which each click's token came back first.
+    /// The session in which each click's token came back first, of those in memory.
     var started = ShardedDictionary<ClickKey, SessionID>(shards: 256)
     var seenClicks = SeenClicks()
     var signIns: [Text: SignIn] = [:]
@@ -98,7 +99,8 @@ public struct RoutingState: Sendable {
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
         if !draft.woken.isEmpty { rerouteWoken() }
-        let outcome = performAudited(command)
+        let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
+        let outcome = isReady ? performAudited(command) : .refused(.evicted)
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
@@ -220,7 +222,7 @@ extension RoutingState: Equatable {
             && a.poolRooms == b.poolRooms && a.roomSlots == b.roomSlots
             && a.deskSlots == b.deskSlots
             && a.linkSlots == b.linkSlots && a.logins == b.logins && a.codes == b.codes
-            && a.cleanups == b.cleanups
+            && a.cleanups == b.cleanups && a.restorations == b.restorations
             && a.sessions == b.sessions && a.latest == b.latest && a.started == b.started
             && a.seenClicks == b.seenClicks && a.signIns == b.signIns
             && a.tokens == b.tokens && a.twoFactors == b.twoFactors

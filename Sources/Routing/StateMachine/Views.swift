@@ -47,17 +47,18 @@ extension RoutingState {
         deskSlots[agent].map { desks[$0].signIns.map { signIns[$0]! } } ?? []
     }
 
-    /// A session, open or completed.
+    /// A session, open or completed; nil if it is evicted and not borrowed.
     public func session(_ id: SessionID) -> Session? { sessions[id] }
     /// Where a session stands, and whose it is or was last: for who needs nothing else of it.
     public func standing(of id: SessionID) -> (state: Session.State, agent: AgentID?)? {
         sessions.standing(of: id)
     }
     /// How many sessions there are, open or completed.
-    public var sessionCount: Int { sessions.count }
+    public var sessionCount: Int { sessions.count + evictedSessionCount }
     /// The latest session of a customer with a project.
     public func latestSession(project: ProjectID, user: TelegramID) -> SessionID? {
-        latest[Chat(project: project, user: user)]
+        let chat = Chat(project: project, user: user)
+        return latest[chat] ?? sessions.evicted.latest(of: chat)
     }
     /// The open sessions of an agent, by project and id.
     public func openSessions(of agent: AgentID) -> [SessionID] {
@@ -95,11 +96,11 @@ extension RoutingState {
     }
     /// The customer's session before another one; nil: there is none, it is not known, or it was
     /// erased.
-    public func sessionBefore(_ session: Session) -> Session? {
-        guard let previous = session.previous.flatMap({ sessions[$0] }),
-            previous.chat == session.chat, !isForgotten(previous)
-        else { return nil }
-        return previous
+    public func sessionBefore(_ session: Session) -> SessionID? {
+        guard let id = session.previous else { return nil }
+        // An erasure restores all of its customer's sessions before it begins.
+        guard let previous = sessions[id] else { return isErased(id) == false ? id : nil }
+        return previous.chat == session.chat && !isForgotten(previous) ? id : nil
     }
     /// Whether an agent may read a session because they see a later one of the same customer: the
     /// history is shown together.
@@ -113,15 +114,13 @@ extension RoutingState {
     public func completed(
         in project: ProjectID, before: SessionID? = nil, limit: Int
     ) -> [SessionID] {
-        roomSlots[project].map { rooms[$0].completed.descending(before: before, limit: limit) }
-            ?? []
+        sessions(in: project, completedOnly: true).newest(before: before, limit: limit)
     }
     /// All sessions of a project, newest first, from the end or from before an id.
     public func sessions(
         in project: ProjectID, before: SessionID? = nil, limit: Int
     ) -> [SessionID] {
-        roomSlots[project].map { rooms[$0].sessions.descending(before: before, limit: limit) }
-            ?? []
+        sessions(in: project, completedOnly: false).newest(before: before, limit: limit)
     }
 
     /// A message not known to be delivered; delivered ones are in the history alone. Where there

@@ -88,7 +88,7 @@ public struct JournalBase: Sendable {
 }
 
 extension Session {
-    fileprivate var forJournal: Session {
+    var forJournal: Session {
         var session = self
         session.name = ""
         session.username = ""

@@ -17,6 +17,10 @@ extension APIServer {
 
     private func checkup(_ call: APICall) throws(Problem) {
         let project = try activeProject(call)
+        call.borrow(state.completedForCheckup(in: project.id)) { [self] in inquire(project, call) }
+    }
+
+    private func inquire(_ project: Project, _ call: APICall) {
         guard let token = secrets.open(project.settings.sealedToken, for: .botToken) else {
             return respondCheckup(project.id, (bot: .noToken, webhook: .noToken), call)
         }

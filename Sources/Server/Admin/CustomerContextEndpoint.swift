@@ -18,6 +18,14 @@ extension APIServer {
 
     func showCustomerContext(_ call: APICall) throws(Problem) {
         let id = try visibleSession(call)
+        call.borrow { [self] in
+            state.firstUnread(from: id, limit: Self.maxEarlierSessions + 1).map { [$0] } ?? []
+        } then: { [self] in
+            readClick(of: id, call)
+        }
+    }
+
+    private func readClick(of id: SessionID, _ call: APICall) {
         // The click behind a shared or foreign token is somebody else's.
         guard let touch = state.session(id)?.touches.last, touch.via == .own else {
             return respondContext(id, click: nil, call)

@@ -19,9 +19,13 @@ extension APIServer {
             server, call throws(Problem) in
             let project = try server.managedProject(call).id
             let user = try call.customer
-            call.respond(
-                server.state.summary(
-                    of: user, in: project, for: call.caller.agent, at: server.logTime))
+            call.borrow {
+                server.state.latestSession(project: project, user: user).map { [$0] } ?? []
+            } then: {
+                call.respond(
+                    server.state.summary(
+                        of: user, in: project, for: call.caller.agent, at: server.logTime))
+            }
         }
         api(.get, "/api/v1/sessions/*/customer", &routes) { server, call throws(Problem) in
             try server.showCustomerContext(call)
@@ -97,12 +101,14 @@ extension APIServer {
         read(call) { reader throws(StorageError) in
             try scan.step(reader)
         } completion: { [self] goesOn in
-            scan.show(in: state)
-            if goesOn { return readOn(call, scan) }
-            guard let data = API.CustomerData(index: "\(appliedIndex)", scan, in: state) else {
-                return call.respond(Problem.notFound)
+            call.borrow(scan.sessionsToShow) { [self] in
+                scan.show(in: state)
+                if goesOn { return readOn(call, scan) }
+                guard let data = API.CustomerData(index: "\(appliedIndex)", scan, in: state) else {
+                    return call.respond(Problem.notFound)
+                }
+                respondLarge(call) { JSON.encode(data) }
             }
-            respondLarge(call) { JSON.encode(data) }
         }
     }
 }

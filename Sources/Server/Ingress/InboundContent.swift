@@ -67,6 +67,18 @@ extension APIServer {
         inbound.text.utf8 += footnotes.utf8
     }
 
+    /// The evicted session that must be borrowed before `content` can convert an update.
+    func unreadSession(completing update: Update, in project: ProjectID) -> SessionID? {
+        switch update.content {
+        case .message(let message), .editedMessage(let message):
+            guard message.isFromBot,
+                let id = state.latestSession(project: project, user: TelegramID(message.from.id))
+            else { return nil }
+            return state.firstUnread(from: id, limit: 1)
+        case .reaction, .callbackQuery, .myChatMember, .other: return nil
+        }
+    }
+
     /// A message from the bot must not reset the customer's language, name or topic.
     private func keepCustomer(of inbound: inout InboundMessage, in project: ProjectID) {
         guard let id = state.latestSession(project: project, user: inbound.user),

@@ -52,6 +52,14 @@ extension APIServer {
             metrics.count(.updatesRefused)
             return finish(source, APIServer.unavailable("busy"))
         }
+        if let id = unreadSession(completing: update, in: project) {
+            return node.makeLoan().borrow {
+                [id]
+            } completion: { [self] isRead in
+                guard isRead else { return finish(source, APIServer.unavailable("busy")) }
+                receive(update, of: project, from: source)
+            }
+        }
         var inbound = InboundUpdate(
             project: project, updateID: update.id, content: content(of: update, in: project))
         if mayModerate(project), let text = inbound.content.text {

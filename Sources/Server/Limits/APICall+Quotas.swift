@@ -5,6 +5,7 @@ import NodeRuntime
 /// The tickets of one API request.
 final class HeldTickets {
     fileprivate var tickets: [Quota.Ticket] = []
+    var sessions: SessionLoan?
 }
 
 extension APICall {

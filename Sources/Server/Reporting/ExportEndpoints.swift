@@ -30,10 +30,12 @@ extension APIServer {
             try export.step(reader)
         } completion: { [self] goesOn in
             if goesOn { return readOn(call, export) }
-            let page = API.Page(
-                index: "\(appliedIndex)", items: export.found.compactMap(exported),
-                next: export.next.map { "\($0)" })
-            respondLarge(call) { JSON.encode(page) }
+            call.borrow(export.found.map(\.session)) { [self] in
+                let page = API.Page(
+                    index: "\(appliedIndex)", items: export.found.compactMap(exported),
+                    next: export.next.map { "\($0)" })
+                respondLarge(call) { JSON.encode(page) }
+            }
         }
     }
 

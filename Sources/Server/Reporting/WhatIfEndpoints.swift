@@ -25,29 +25,17 @@ extension APIServer {
         call.decodeOffLoop(API.WhatIfBody.self) { body throws(Problem) in
             (try body.span(now: now), try body.changes(for: project))
         } completion: { [self] span, changes in
-            let first = fits ? firstSession(of: project.id)?.openedAt : nil
-            let run = WhatIfRun(
-                project: project.id,
-                sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]),
-                span: span.starting(at: first) ?? span, changes: changes,
-                isEnding: { [end = workers.end] in end.isGiven })
-            flushAndPlay(run, fits: fits, zone, call)
-        }
-    }
-
-    /// The project's oldest session, by bisection, because sessions are listed newest first.
-    private func firstSession(of project: ProjectID) -> Session? {
-        guard var oldest = state.sessions(in: project, limit: 1).first else { return nil }
-        var low: Int64 = 0
-        while low < oldest.rawValue {
-            let middle = low + (oldest.rawValue - low + 1) / 2
-            if let older = state.sessions(in: project, before: SessionID(middle), limit: 1).first {
-                oldest = older
-            } else {
-                low = middle
+            let oldest = fits ? state.oldestSession(in: project.id) : nil
+            call.borrow(oldest.map { [$0] } ?? []) { [self] in
+                let first = oldest.flatMap(state.session)?.openedAt
+                let run = WhatIfRun(
+                    project: project.id,
+                    sessions: state.sessions(seenBy: call.caller.agent, in: [project.id]),
+                    span: span.starting(at: first) ?? span, changes: changes,
+                    isEnding: { [end = workers.end] in end.isGiven })
+                flushAndPlay(run, fits: fits, zone, call)
             }
         }
-        return state.session(oldest)
     }
 
     private func flushAndPlay(_ run: WhatIfRun, fits: Bool, _ zone: Zone, _ call: APICall) {

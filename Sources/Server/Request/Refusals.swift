@@ -59,6 +59,7 @@ extension APICall {
                 hint: "Choose a specific agent, or try again later.")
         case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
+        case .evicted: return .overloaded
         case .cancelled:
             return Problem(
                 409, "cancelled", "Request cancelled",

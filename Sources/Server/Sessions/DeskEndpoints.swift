@@ -82,9 +82,12 @@ extension APIServer {
                 try? PrivateNote(author: author, index: row.minor, value: row.value)
             }
             let next = rows.count == limit ? rows.last.map { "\($0.minor)" } : nil
-            call.respond(items: notes, next: next) { [self] note in
-                let session = state.canSee(author, note.session) ? state.session(note.session) : nil
-                return API.NoteView(note, customer: session?.name)
+            call.borrow(notes.map(\.session)) { [self] in
+                call.respond(items: notes, next: next) { [self] note in
+                    let session =
+                        state.canSee(author, note.session) ? state.session(note.session) : nil
+                    return API.NoteView(note, customer: session?.name)
+                }
             }
         }
     }

@@ -63,12 +63,17 @@ extension APIServer {
         try call.hold(quotas.scans)
         stores.indexer.resume()
         var search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
-        if before == .max, let id = Self.sessionID(typed: text), let named = named(id, search) {
-            // It comes before every text, and a cursor after it leads to the first text.
-            (search.named, search.last) = (named.id, .max - 1)
-            search.limit -= 1
+        guard before == .max, let id = Self.sessionID(typed: text) else {
+            return find(search, before: before)
         }
-        find(search, before: before)
+        call.borrow([id]) { [self] in
+            if named(id, search) != nil {
+                // It comes before every text, and a cursor after it leads to the first text.
+                (search.named, search.last) = (id, .max - 1)
+                search.limit -= 1
+            }
+            find(search, before: before)
+        }
     }
 
     /// The ID in a text such as "1234" or "#1234", in the digits of any script.
@@ -97,12 +102,19 @@ extension APIServer {
     ) {
         let agent = call.caller.agent
         let ids = searched(filter, by: agent).newest(before: before, limit: SearchLimits.sessions)
+        call.borrow(ids) { [self] in respond(ids, matching: filter, limit: limit, call) }
+    }
+
+    private func respond(
+        _ ids: [SessionID], matching filter: SearchFilter, limit: Int, _ call: APICall
+    ) {
+        let agent = call.caller.agent
         let isAll = ids.count < SearchLimits.sessions
         var found: [API.Found] = []
         var last: SessionID?
         for id in ids where found.count < limit {
             last = id
-            guard let session = state.session(id),
+            guard state.canSee(agent, id), let session = state.session(id),
                 filter.matches(session, state), filter.matchesTime(session)
             else { continue }
             found.append(
@@ -172,7 +184,8 @@ extension APIServer {
             case .success(nil):
                 search.call.respond(
                     Problem.invalidParameter("text", .format, "contains no searchable words."))
-            case .success(let step?): take(step, search)
+            case .success(let step?):
+                search.call.borrow(step.hits.map(\.session)) { [self] in take(step, search) }
             }
         }
         if !started { search.call.respond(Problem.overloaded) }

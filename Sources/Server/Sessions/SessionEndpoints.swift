@@ -301,16 +301,20 @@ extension APIServer {
         } completion: { [self] in
             keepOnePage()
             let last = best.count == limit ? best.last : nil
-            // A session may have changed hands between two slices.
             respondPage(
-                best.map(\.session).filter { state.canSee(agent, $0) },
+                best.map(\.session),
                 next: last.map { "\($0.since.milliseconds)-\($0.session)" }, call)
         }
     }
 
     func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
-        call.respond(items: ids.compactMap(state.session), next: next) { [self] in
-            state.view($0, for: call.caller.agent, at: logTime)
+        call.borrow(ids) { [self] in
+            // A session may have changed hands since it was listed.
+            let sessions = ids.filter { state.canSee(call.caller.agent, $0) }.compactMap(
+                state.session)
+            call.respond(items: sessions, next: next) { [self] in
+                state.view($0, for: call.caller.agent, at: logTime)
+            }
         }
     }
 
@@ -341,7 +345,7 @@ extension APIServer {
             let previous = state.session(id).flatMap(state.sessionBefore)
             let page = API.HistoryPage(
                 index: "\(seen)", items: [], next: next.flatMap { $0 > 0 ? "\($0)" : nil },
-                previous: previous.map { "\($0.id)" })
+                previous: previous.map { "\($0)" })
             call.respond(page, with: read.rows.reversed(), holding: read.size.bytes) {
                 [self] row -> API.Item in
                 var view = state.view(row.item, ordinal: row.ordinal)

@@ -32,7 +32,7 @@ public final class StateReader: Sendable {
         _ table: RowTable, major: Int64, minor: Int64 = 0
     ) throws(StorageError) -> [UInt8]? {
         let sql = StateTable(table: table)
-        let query = "SELECT \(sql.columns) FROM \(sql.name) WHERE \(sql.key)"
+        let query = sql.select(sql.columns, where: sql.key)
         let numbers = table.hasMinorKey ? [major, minor] : [major]
         return try collect(table, query, numbers).first?.value
     }
@@ -57,17 +57,16 @@ public final class StateReader: Sendable {
     ) throws(StorageError) -> [(major: Int64, minor: Int64, value: [UInt8])] {
         let sql = StateTable(table: table)
         var numbers: [Int64] = [Int64(max(0, limit))]
-        var condition = ""
+        var condition = "TRUE"
         if let after {
             numbers.append(after.major)
-            condition = " WHERE major > ?2"
+            condition = "major > ?2"
             if table.hasMinorKey {
                 numbers.append(after.minor)
-                condition = " WHERE (major, minor) > (?2, ?3)"
+                condition = "(major, minor) > (?2, ?3)"
             }
         }
-        let query =
-            "SELECT \(sql.columns) FROM \(sql.name)\(condition) ORDER BY \(sql.order) LIMIT ?1"
+        let query = sql.select(sql.columns, where: condition) + " ORDER BY \(sql.order) LIMIT ?1"
         return try collect(table, query, numbers).map { ($0.major, $0.minor, $0.value) }
     }
 
@@ -94,8 +93,7 @@ public final class StateReader: Sendable {
         let (key, condition) =
             table.hasMinorKey
             ? ("major, minor", "(major, minor) > (?1, ?2)") : ("major, 0", "major > ?1")
-        let query =
-            "SELECT \(key), crc FROM \(sql.name) WHERE \(condition) ORDER BY \(sql.order) LIMIT ?3"
+        let query = sql.select("\(key), crc", where: condition) + " ORDER BY \(sql.order) LIMIT ?3"
         return try each(query, [after.major, after.minor, Int64(limit)]) { RowChecksum(table, $0) }
     }
 

@@ -49,10 +49,20 @@ struct StateTable {
     /// The order of the key.
     var order: String { table.hasMinorKey ? "major, minor" : "major" }
 
+    /// A query for the rows that meet a condition, to which an order and a limit can be appended.
+    /// The sessions include the evicted ones. One statement cannot miss a row that moves meanwhile.
+    func select(_ columns: String, where condition: String) -> String {
+        let tables = table == .session ? [name, StateTable(table: .evictedSession).name] : [name]
+        return tables.map { "SELECT \(columns) FROM \($0) WHERE \(condition)" }
+            .joined(separator: " UNION ALL ")
+    }
+
     /// The stored checksum of a row: signed, so that it takes four bytes at most.
     static func crc(
         _ table: RowTable, _ major: Int64, _ minor: Int64, _ value: ArraySlice<UInt8>
     ) -> Int64 {
+        // Eviction does not change a session's checksum, by which derived files notice changes.
+        let table = table == .evictedSession ? .session : table
         let key = (
             UInt64(table.rawValue).littleEndian, major.littleEndian, minor.littleEndian
         )

@@ -31,8 +31,8 @@ import Wire
         let other = world.write(project, user: 2)
         let state = world.state
         #expect(Set([first, second, third]).count == 3)
-        #expect(state.sessionBefore(state.session(third)!)?.id == second)
-        #expect(state.sessionBefore(state.session(second)!)?.id == first)
+        #expect(state.sessionBefore(state.session(third)!) == second)
+        #expect(state.sessionBefore(state.session(second)!) == first)
         #expect(state.sessionBefore(state.session(first)!) == nil)
         #expect(state.sessionBefore(state.session(other)!) == nil)
         #expect(try world.rebuilt() == world.state)

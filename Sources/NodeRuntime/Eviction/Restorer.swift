@@ -1,0 +1,105 @@
+import Jobs
+import Raft
+import Replica
+import Routing
+import Storage
+
+/// A command on its way into the log.
+struct Submission {
+    /// Ascends in the order of submission.
+    let number: UInt64
+    let command: Command
+    let key: RequestKey?
+    let deadline: Instant
+    let completion: (Answer) -> Void
+}
+
+/// Holds commands back while the evicted sessions that they need are restored. One customer's
+/// updates keep their order. Loop's thread only.
+final class Restorer {
+    private unowned let node: Node
+    /// In the order of submission.
+    private var held: [Submission] = []
+    private var heldChats: Set<Chat> = []
+    private var isRestoring = false
+
+    init(node: Node) { self.node = node }
+
+    var count: Int { held.count }
+
+    /// Whether a command must be passed to `hold` instead of being proposed.
+    func mustHold(_ command: Command) -> Bool {
+        if !heldChats.isEmpty, let chat = command.updatedChat, heldChats.contains(chat) {
+            return true
+        }
+        return !node.state.evictedSessions(neededBy: command).isEmpty
+    }
+
+    /// Proposes a command once its sessions are in memory, or refuses it.
+    func hold(_ submission: Submission) {
+        let place = held.lastIndex { $0.number < submission.number }.map { $0 + 1 } ?? 0
+        held.insert(submission, at: place)
+        if let chat = submission.command.updatedChat { heldChats.insert(chat) }
+        guard !isRestoring else { return }
+        isRestoring = true
+        node.loop.later { [self] in advance() }
+    }
+
+    /// Proposes the commands that are ready, and restores what the first of the others need.
+    private func advance() {
+        guard !node.isRetired else { return refuseAll(.shuttingDown) }
+        let (submissions, now) = (held, Instant(nanoseconds: node.loop.now))
+        (held, heldChats) = ([], [])
+        var isExpiring: [SessionID: Bool] = [:]
+        for submission in submissions {
+            guard now < submission.deadline else {
+                node.loop.later { submission.completion(.refused(.overloaded)) }
+                continue
+            }
+            let chat = submission.command.updatedChat
+            let needed = node.state.evictedSessions(neededBy: submission.command)
+            if needed.isEmpty, !(chat.map(heldChats.contains) ?? false) {
+                node.propose(submission)
+                continue
+            }
+            held.append(submission)
+            if let chat { heldChats.insert(chat) }
+            let expires = submission.command.expiringSessions != nil
+            for id in needed
+            where isExpiring.count < EvictionCommand.maxSessions || isExpiring[id] != nil {
+                isExpiring[id] = expires && isExpiring[id] ?? true
+            }
+        }
+        isRestoring = !held.isEmpty
+        if isRestoring { restore(isExpiring) }
+    }
+
+    private func restore(_ isExpiring: [SessionID: Bool]) {
+        node.readEvicted(isExpiring.keys.sorted(), for: .restoring) { [self] rows in
+            guard var rows else { return refuseAll(.overloaded) }
+            for place in rows.sessions.indices {
+                rows.sessions[place].isExpiring = isExpiring[rows.sessions[place].id] ?? false
+            }
+            guard !rows.sessions.isEmpty else { return advance() }
+            node.submit(.eviction(.restore(rows.sessions, readAt: rows.index))) { [self] answer in
+                switch answer {
+                case .applied(_, .done(id: 0)):
+                    // The rows may have been outdated. The next ones must be newer.
+                    node.stores.state.flush(through: node.appliedIndex) { _ in }
+                    advance()
+                case .applied: advance()
+                case .refused(.tooLarge): refuseAll(.overloaded)
+                case .refused(let why): refuseAll(why)
+                case .unknown, .readable: refuseAll(.noLeader)
+                }
+            }
+        }
+    }
+
+    /// None of the held commands has taken effect, whatever became of the restoration.
+    private func refuseAll(_ why: Answer.Why) {
+        let submissions = held
+        (held, heldChats, isRestoring) = ([], [], false)
+        for submission in submissions { submission.completion(.refused(why)) }
+    }
+}

@@ -1,0 +1,102 @@
+import Wire
+
+// Which evicted sessions a command or a request needs, and a state for reading them.
+extension RoutingState {
+    /// How many sessions are evicted.
+    public var evictedSessionCount: Int { sessions.evicted[.all].count }
+
+    /// Whether a session exists only on disk.
+    public func isEvicted(_ id: SessionID) -> Bool {
+        !sessions.evicted.isEmpty && sessions.row(of: id) == nil
+            && sessions.evicted.stub(of: id) != nil
+    }
+
+    /// The evicted sessions that must be restored before a command can be applied. Restoring them
+    /// can reveal more. A command that looks up a completed session must be listed here, or name it
+    /// in its `CommandTraits.target`.
+    public func evictedSessions(neededBy command: Command) -> [SessionID] {
+        guard !sessions.evicted.isEmpty else { return [] }
+        switch command {
+        case .update(let update):
+            var ids = update.chat.flatMap(sessions.evicted.latest).map { [$0] } ?? []
+            if case .message(let message) = update.content,
+                case .click(_, let key, _, _, _, _) = message.start,
+                let first = evictedStart(of: key), !ids.contains(first)
+            {
+                ids.append(first)
+            }
+            return ids
+        case .clicks(let clicks): return clicks.compactMap { evictedStart(of: $0.key) }
+        case .bar(let user, let project, _, _, _):
+            return sessions.evicted.latest(of: Chat(project: project, user: user)).map { [$0] }
+                ?? []
+        case .through(_, let command), .ifUnchanged(_, let command):
+            return evictedSessions(neededBy: command)
+        case .addNote(let id, _, _), .addRemark(let id, _, _), .setTags(let id, _, _, _),
+            .revise(let id, _, _, _, _), .refuseReply(let id, _, _):
+            return [id].filter(isEvicted)
+        case .family(let family):
+            if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
+                return [id].filter(isEvicted)
+            }
+            if case .eraseCustomer(let user, let project, _)? = family.base as? ErasureCommand {
+                let last = latestSession(project: project, user: user)
+                return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []
+            }
+            if let ids = command.expiringSessions { return ids.filter(isEvicted) }
+        default: break  // The others name their session in their traits, if they have one.
+        }
+        switch command.traits.target {
+        case .session(let id), .reply(let id): return [id].filter(isEvicted)
+        case .setting, nil: return []
+        }
+    }
+
+    private func evictedStart(of key: ClickKey) -> SessionID? {
+        sessions.evicted.sessions(startedBy: key).first.flatMap { first in
+            started[key].map { $0 < first } ?? false ? nil : first
+        }
+    }
+
+    /// Walks from a session to the customer's earlier ones, through at most `limit` sessions and
+    /// not beyond `oldest`. Returns the first that is evicted and not borrowed.
+    public func firstUnread(
+        from id: SessionID, limit: Int, oldest: SessionID = SessionID(0)
+    ) -> SessionID? {
+        var next: SessionID? = id
+        var chat: Chat?
+        for _ in 0..<limit {
+            guard let id = next, id >= oldest else { break }
+            guard let session = sessions[id] else { return isEvicted(id) ? id : nil }
+            guard chat ?? session.chat == session.chat else { break }
+            chat = session.chat
+            next = session.previous ?? retention.predecessors[id]
+        }
+        return nil
+    }
+
+    /// A copy in which these evicted sessions can be read like the others. It is only for reading:
+    /// a command would have another effect on it than on the other nodes.
+    public func borrowing(_ rows: [SessionID: EvictedSession]) -> RoutingState {
+        var state = self
+        state.sessions.borrowed = rows
+        return state
+    }
+}
+
+extension Command {
+    /// The sessions that a command of session retention deletes; nil for other commands.
+    public var expiringSessions: [SessionID]? {
+        guard case .family(let family) = self else { return nil }
+        if case .expireSessions(let ids, _)? = family.base as? RetentionCommand { return ids }
+        if case .foldSessions(let expiry, _)? = family.base as? TotalsCommand {
+            return expiry.sessions
+        }
+        return nil
+    }
+
+    /// The chat of a customer's update.
+    public var updatedChat: Chat? {
+        if case .update(let update) = self { update.chat } else { nil }
+    }
+}

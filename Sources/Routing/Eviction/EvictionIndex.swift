@@ -1,0 +1,128 @@
+import Wire
+
+/// What memory keeps of evicted sessions: enough to list and count them, to check permissions, and
+/// to know which rows a command needs.
+struct EvictionIndex: Equatable, Sendable {
+    /// What is known of an evicted session without its row.
+    struct Stub: Equatable, Sendable {
+        let project: ProjectID
+        let lastOwner: AgentID?
+        let isErased: Bool
+
+        fileprivate var value: Int64 { (lastOwner?.rawValue ?? 0) << 1 | (isErased ? 1 : 0) }
+    }
+
+    /// Names one set of pairs.
+    enum List: Hashable, Sendable {
+        /// Session and project.
+        case all
+        /// Session and `Stub.value`.
+        case project(ProjectID)
+        /// Session and project, for the sessions that an agent owned last.
+        case agent(AgentID, ProjectID)
+        /// Customer and their latest session, if that one is evicted.
+        case latest(ProjectID)
+        /// A click's sequence number and each session that its token started.
+        case starts(epoch: UInt64)
+
+        /// The table and major key of the pages. The minor key is a page's first key.
+        fileprivate var rows: (table: RowTable, major: Int64) {
+            switch self {
+            case .all: (.evictedByProject, 0)
+            case .project(let project): (.evictedByProject, project.rawValue)
+            case .agent(let agent, _): (.evictedByAgent, agent.rawValue)
+            case .latest(let project): (.evictedByCustomer, project.rawValue)
+            case .starts(let epoch): (.evictedByClick, Int64(bitPattern: epoch))
+            }
+        }
+    }
+
+    /// The pages that an entry has changed. Each is written once, however often it changed.
+    struct ChangedPages {
+        private var rows: [RowChange] = []
+        private var places: [RowChange: Int] = [:]
+
+        fileprivate mutating func note(_ list: List, _ firstKey: Int64, _ bytes: [UInt8]?) {
+            let (table, major) = list.rows
+            let key = RowChange(table: table, major: major, minor: firstKey, value: nil)
+            let place = places[key] ?? rows.count
+            if place == rows.count {
+                places[key] = place
+                rows.append(key)
+            }
+            rows[place].value = bytes
+        }
+
+        func write(to applied: inout Applied) { applied.rows += rows }
+    }
+
+    /// No list is empty.
+    private var lists: [List: PackedPairs] = [:]
+
+    var isEmpty: Bool { lists.isEmpty }
+
+    subscript(list: List) -> PackedPairs { lists[list] ?? PackedPairs() }
+
+    /// Nil unless the session is evicted.
+    func stub(of id: SessionID) -> Stub? {
+        guard !isEmpty, let project = self[.all].values(of: id.rawValue).first.map(ProjectID.init),
+            let value = self[.project(project)].values(of: id.rawValue).first
+        else { return nil }
+        return Stub(
+            project: project, lastOwner: value >> 1 == 0 ? nil : AgentID(value >> 1),
+            isErased: value & 1 == 1)
+    }
+
+    /// A customer's latest session, if it is evicted.
+    func latest(of chat: Chat) -> SessionID? {
+        guard !isEmpty else { return nil }
+        return self[.latest(chat.project)].values(of: chat.user.rawValue).first.map(SessionID.init)
+    }
+
+    /// The evicted sessions that a click's token started, oldest first.
+    func sessions(startedBy key: ClickKey) -> [SessionID] {
+        guard !isEmpty else { return [] }
+        return self[.starts(epoch: key.epoch)].values(of: Int64(bitPattern: key.sequence))
+            .map(SessionID.init)
+    }
+
+    mutating func insert(_ session: Session, isLatest: Bool, _ changed: inout ChangedPages) {
+        for (list, pair) in Self.entries(of: session, isLatest: isLatest) {
+            lists[list, default: PackedPairs()].insert(pair) { changed.note(list, $0, $1) }
+        }
+    }
+
+    mutating func remove(_ session: Session, _ changed: inout ChangedPages) {
+        for (list, pair) in Self.entries(of: session, isLatest: true) {
+            lists[list]?.remove(pair) { changed.note(list, $0, $1) }
+            if lists[list]?.isEmpty == true { lists[list] = nil }
+        }
+    }
+
+    /// Appends a stored page to a list.
+    mutating func load(_ row: LoadedRow, into list: List) throws(WireError) {
+        try lists[list, default: PackedPairs()].load(firstKey: row.minor, bytes: row.value)
+    }
+
+    private static func entries(of session: Session, isLatest: Bool) -> [(List, PackedPairs.Pair)] {
+        let (id, project) = (session.id.rawValue, session.project)
+        var entries: [(List, PackedPairs.Pair)] = [
+            (.all, (id, project.rawValue)), (.project(project), (id, session.stub.value)),
+        ]
+        if let owner = session.lastOwner {
+            entries.append((.agent(owner, project), (id, project.rawValue)))
+        }
+        if isLatest { entries.append((.latest(project), (session.user.rawValue, id))) }
+        for key in session.startingTouches.map(\.key) {
+            entries.append((.starts(epoch: key.epoch), (Int64(bitPattern: key.sequence), id)))
+        }
+        return entries
+    }
+}
+
+extension Session {
+    /// What memory keeps of the session when it is evicted.
+    var stub: EvictionIndex.Stub {
+        EvictionIndex.Stub(project: project, lastOwner: lastOwner, isErased: isErased)
+    }
+}

@@ -1,0 +1,32 @@
+import APIModels
+import NodeRuntime
+import Routing
+
+// `state.session` is nil for an evicted session, unless a request has borrowed it.
+extension APICall {
+    /// Keeps sessions readable for the rest of the request, and goes on once they are. A failure is
+    /// answered here.
+    func borrow(_ ids: [SessionID], then proceed: @escaping () throws(Problem) -> Void) {
+        borrow({ ids }, then: proceed)
+    }
+
+    /// The same for sessions that reveal each other: `wanted` is called again after each read.
+    func borrow(
+        _ wanted: @escaping () -> [SessionID], then proceed: @escaping () throws(Problem) -> Void
+    ) {
+        let loan = held.sessions ?? server.node.makeLoan()
+        held.sessions = loan
+        loan.borrow(wanted) { isRead in
+            guard isRead else {
+                return respond(server.services.repair.isUnderWay ? Problem.repairing : .overloaded)
+            }
+            do throws(Problem) { try proceed() } catch { respond(error) }
+        }
+    }
+
+    /// The sessions that a request below `/api/v1/sessions/{id}` names.
+    var namedSessions: [SessionID] {
+        [parts.first?.string, parameter("from")].compactMap { $0.flatMap { Int64($0) } }
+            .map(SessionID.init)
+    }
+}
