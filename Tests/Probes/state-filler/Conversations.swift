@@ -52,6 +52,7 @@ struct Conversations {
             let count = min(Conversations.wave, all - done)
             let openNow = (done + count) * open / all - opened
             hold(count, completing: count - openNow)
+            node.evict()
             done += count
             opened += openNow
         }

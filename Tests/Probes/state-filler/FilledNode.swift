@@ -129,6 +129,20 @@ final class FilledNode {
         return ids
     }
 
+    /// Evicts the sessions that no message can reopen, as a leader does.
+    func evict() {
+        for project in routing.projects {
+            let before = time.adding(milliseconds: -project.settings.reopenMilliseconds)
+            var after: SessionID?
+            repeat {
+                let (ids, next) = routing.evictableSessions(
+                    in: project.id, completedBefore: before, restoredBefore: time, after: after)
+                if !ids.isEmpty { _ = run([.eviction(.evict(ids))]) }
+                after = next
+            } while after != nil
+        }
+    }
+
     /// One turn of a node's loop.
     private func turn() -> [(request: RequestID, answer: Answer)] {
         replica.timeAdvanced(to: now, wall: wall)

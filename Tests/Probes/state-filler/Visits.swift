@@ -6,6 +6,8 @@ import Wire
 struct Visits {
     /// Log time moves on in steps of this many milliseconds, which a console's lease outlasts.
     private static let step: ClosedRange<Int64> = 10_000...30_000
+    /// Old sessions are evicted once in this many steps.
+    private static let evictionSteps = 100
     private static let browsers: [Text] = [
         "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 Chrome/131.0 Safari/537.36",
         "Mozilla/5.0 (iPhone; CPU iPhone OS 18_1 like Mac OS X) Version/18.1 Mobile Safari/604.1",
@@ -51,6 +53,7 @@ struct Visits {
             node.pass(milliseconds: step)
             passed = min(length, passed + step)
             take(arrivals: Int(Int64(count) * passed / length) - Int(clicks))
+            if stepNumber.isMultiple(of: Self.evictionSteps) { node.evict() }
         }
     }
 
