@@ -16,7 +16,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
-.PHONY: bench-compare soak
+.PHONY: bench-compare soak sizing
 .PHONY: install uninstall package package-test tarball-test kubernetes-test
 
 define HELP
@@ -46,7 +46,8 @@ Benchmark (see docs/internals/benchmarks.md)
   make bench-desk       measure replies and live updates with 200 agents, against the last release
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-console    compare the console with release 0.1.0: first load and script time
-  make scale            measure the restart of a node with SESSIONS=1000000 sessions
+  make scale            compare erasure, restart and memory at SESSIONS=1000000 and at a tenth
+  make sizing           the same with a catch-up, for the table of the sizing guide
   make catchup          measure how fast a node catches up on ENTRIES=1000000 missed log entries
   make crowd            compare routing speed with SESSIONS=1000000 sessions and with none
   make soak             check for MINUTES=10 that disk and memory level off with retention on
@@ -168,6 +169,10 @@ bench-console: build venv
 scale: build
 	@$(PROBES) state-filler
 	@python3 Tests/Benchmarks/scale.py --sessions $(SESSIONS)
+
+sizing: build
+	@$(PROBES) state-filler
+	@python3 Tests/Benchmarks/scale.py --sessions $(SESSIONS) --sizing
 
 catchup: build
 	@$(PROBES) webhook-load

@@ -1,4 +1,4 @@
-"""Maintains the marked result blocks of docs/internals/benchmarks.md."""
+"""Maintains the marked result blocks of the manual, by default in its benchmarks page."""
 
 import pathlib
 import textwrap
@@ -19,12 +19,12 @@ def table(header: Sequence[str], rows: Sequence[Sequence[object]]) -> list[str]:
     return [heading, "|---|" + "--:|" * (len(header) - 1), *body, ""]
 
 
-def rewrite(name: str, facts: list[str], lines: list[str]) -> None:
+def rewrite(name: str, facts: list[str], lines: list[str], path: pathlib.Path = PAGE) -> None:
     """Replaces the block `name` with the facts about the machine and the given lines."""
     begin, end = f"<!-- begin results: {name} -->", f"<!-- end results: {name} -->"
-    text = PAGE.read_text().splitlines()
+    text = path.read_text().splitlines()
     if begin not in text or end not in text[text.index(begin):]:
-        raise RuntimeError(f"{PAGE} needs the line {begin} followed by the line {end}")
+        raise RuntimeError(f"{path} needs the line {begin} followed by the line {end}")
     block = ["", *paragraph(f"Measured on {'; '.join(facts)}."), *lines]
     text[text.index(begin) + 1:text.index(end)] = block
-    PAGE.write_text("\n".join(text) + "\n")
+    path.write_text("\n".join(text) + "\n")

@@ -1,120 +1,222 @@
-"""`make scale`: how long a node takes to start over many sessions, and how much memory they take.
+"""`make scale` and `make sizing`: what a long history costs one node.
 
-A node of its own is filled by `state-filler`, which holds conversations of five messages through
-the real consensus, routing and files, in four steps; after each it is started as it is in service,
-its files out of the page cache. What a completed and an open session take is the difference of two
-steps. Prints one line of JSON at the end and updates docs/internals/benchmarks.md.
+The node has 1,000 open sessions, and first a tenth of the completed sessions, then all of them.
+Prints one line of JSON per size and one with the ratios, and updates the manual.
 """
 
 import argparse
+import dataclasses
 import json
 import os
 import pathlib
 import shutil
+import statistics
 import subprocess
 import sys
 import tempfile
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "cluster"))
 
-import machine  # noqa: E402
-import page  # noqa: E402
-from driver.configuration import make_cluster  # noqa: E402
-from driver.processes import Cluster, binary, bound_to_parent  # noqa: E402
-from driver.seeding import administrator, seed, sign_in_all  # noqa: E402
-from driver.waiting import free_ports, pause, wait_until  # noqa: E402
+import machine
+import page
+from driver.configuration import make_cluster
+from driver.processes import Cluster, binary, bound_to_parent
+from driver.seeding import administrator, seed, sign_in_all
+from driver.waiting import free_ports, pause, wait_until
 
 CLUSTER = "scale"
 AGENTS = [("ana", "Ana"), ("wei", "Wei"), ("lena", "Lena"), ("omar", "Omar"), ("ines", "Ines")]
 NO_LIMITS = {"openLimit": 0, "newPerMinute": 0}
+OPEN = 1_000
 MESSAGES = 5
-READY_SECONDS = 10.0
-# Shares of all sessions that the steps add: completed, then completed, then open, then completed.
-FIRST, CLOSED, OPEN = 0.1, 0.2, 0.1
-SAMPLED = 200
+# Restarts of each kind, and erasures, per size.
+ROUNDS = 5
+TARGET = 1.5
+TIMEOUT_SECONDS = 3_600
+# A node is idle while it uses less than this share of a core.
+IDLE = 0.05
+# A sixth of the filler's time otherwise goes to the allocator.
+FILLER_TUNABLES = "glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864"
+FILES = ("state", "search", "reports", "journal", "log")
+EXTRAPOLATED = (10_000_000, 30_000_000, 100_000_000)
+SIZING_PAGE = ROOT / "docs" / "operating" / "sizing.md"
+
+
+@dataclasses.dataclass
+class Size:
+    """The measurements at one number of completed sessions."""
+
+    sessions: int
+    warm_seconds: list[float]
+    cold_seconds: list[float]
+    resident_mib: list[float]
+    file_mib: dict[str, float]
+    erasure_cpu_seconds: list[float]
+    catch_up_seconds: float | None
+
+    def costs(self) -> dict[str, float]:
+        """The medians that have a target, by their label and unit."""
+        return {
+            "Erasing one customer, CPU seconds": statistics.median(self.erasure_cpu_seconds),
+            "Restart with a warm page cache, seconds": statistics.median(self.warm_seconds),
+            "Restart with a cold page cache, seconds": statistics.median(self.cold_seconds),
+            "Resident memory, MiB": statistics.median(self.resident_mib)}
+
+    def needs(self) -> list[float]:
+        """The columns of the sizing table."""
+        return [
+            statistics.median(self.resident_mib), sum(self.file_mib.values()) / 1024,
+            statistics.median(self.cold_seconds), self.catch_up_seconds or 0]
 
 
 class Scale:
-    """One node and what its starts showed."""
+    """One node with one project, whose history grows. The node is stopped between two sizes."""
 
-    def __init__(self, directory):
-        [make] = [make_cluster(directory, [tuple(free_ports(3))], CLUSTER)]
+    def __init__(self, directory: pathlib.Path) -> None:
+        make_cluster(directory, [tuple(free_ports(3))], CLUSTER)
         self.cluster = Cluster(directory, bound=True)
         self.node = self.cluster[1]
-        self.closed = self.open = 0
-
-    def found(self):
-        """The project and its agents, by the real way; the node is down afterwards."""
+        self.completed = 0
+        self.next_member = 2
         self.cluster.start()
-        agents = [(login, name, f"password of {login}") for login, name in AGENTS]
-        admin = administrator(self.node.url, self.cluster.admin_password)
-        seeded = seed(admin, agents, limits=NO_LIMITS)
+        self.admin = administrator(self.node.url, self.cluster.admin_password)
+        # Without a reopen window, the filler's sessions are old enough for eviction at once.
+        seeded = seed(
+            self.admin, [(login, name, f"password of {login}") for login, name in AGENTS],
+            project={"reopenSeconds": 0}, limits=NO_LIMITS)
         sign_in_all(self.node.url, seeded)
+        self.project = f"/api/v1/projects/{seeded.project}"
         self.node.stop()
 
-    def add(self, closed, opened):
-        """Holds more conversations."""
-        begun = time.monotonic()
-        done = subprocess.run(
-            bound_to_parent([
-                binary("state-filler"), str(self.node.data), CLUSTER, "1", str(closed),
-                str(opened)]),
-            capture_output=True, text=True)
-        if done.returncode != 0:
-            raise RuntimeError(f"state-filler: {done.stderr[-800:]}")
-        self.filled = json.loads(done.stdout)
-        self.closed, self.open = self.closed + closed, self.open + opened
-        if self.filled["sessions"] != self.closed + self.open:
-            raise RuntimeError(f"{self.filled} instead of {self.closed + self.open} sessions")
-        print(f"{closed:,} completed and {opened:,} open sessions added in"
-              f" {time.monotonic() - begun:.0f} s", flush=True)
-
-    def start(self, is_cold=True):
-        """Starts the node, waits until it is ready, looks at it, and ends it."""
-        if is_cold:
-            forget(self.node.data)
-        begun = time.monotonic()
-        self.node.start()
-        wait_until("the node is ready", self.node.is_ready, 300, every=0.005)
-        took = time.monotonic() - begun
-        pause(1)  # What the start needed only for itself goes back meanwhile.
-        memory = resident(self.node.pid())
-        if int(self.node.status()["applied"]) < self.filled["applied"]:
-            raise RuntimeError("the node is ready without all that was applied")
-        loaded = json.loads(next(
-            line for line in reversed(self.node.log.read_text().splitlines())
-            if '"serving"' in line))
-        start = {
-            "closed": self.closed, "open": self.open, "cold": is_cold, "ready_s": round(took, 2),
-            "load_s": int(loaded["loadMilliseconds"]) / 1000, "rss": memory["VmRSS"],
-            "peak": memory["VmHWM"],
-            "state_bytes": (self.node.data / "state.db").stat().st_size,
-        }
+    def measure(self, sessions: int, with_catch_up: bool) -> Size:
+        """Grows the history to this many completed sessions, and measures."""
+        self._fill(sessions)
+        self._start()
+        self._settle()
+        self._check()
         self.node.stop()
-        print(json.dumps(start), flush=True)
-        return start
+        file_mib = {
+            name: sum(path.stat().st_blocks for path in self.node.data.glob(f"{name}*.db")) / 2048
+            for name in FILES}
+        cold, warm, resident = [], [], []
+        for _ in range(ROUNDS):
+            drop_page_cache(self.node.data)
+            cold.append(self._start())
+            self.node.stop()
+            warm.append(self._start())
+            self._settle()
+            resident.append(resident_mib(self.node.pid()))
+            self.node.stop()
+        catch_up = self._catch_up() if with_catch_up else None
+        size = Size(sessions, warm, cold, resident, file_mib, self._erasures(), catch_up)
+        print(json.dumps(dataclasses.asdict(size)), flush=True)
+        return size
 
-    def check(self):
-        """Some conversations are there, word for word as many as were held."""
-        self.node.start()
-        self.node.wait_ready(300)
-        admin = administrator(self.node.url, self.cluster.admin_password)
-        answer = admin.get("/api/v1/export/sessions", after="0", limit=SAMPLED)
-        if len(answer["items"]) != min(SAMPLED, self.closed + self.open):
-            raise RuntimeError(f"{len(answer['items'])} sessions in the export")
-        for session in answer["items"][:20]:
-            items = admin.history(session["id"])
-            texts = [item for item in items if item["from"] in ("customer", "agent")]
-            if len(texts) != MESSAGES:
-                raise RuntimeError(f"session {session['id']} has {len(texts)} messages")
+    def _fill(self, sessions: int) -> None:
+        started = time.monotonic()
+        opened = 0 if self.completed else OPEN
+        for words in ([str(sessions - self.completed), str(opened)], ["index"]):
+            subprocess.run(
+                bound_to_parent(
+                    [binary("state-filler"), str(self.node.data), CLUSTER, "1", *words]),
+                check=True, stdout=subprocess.DEVNULL,
+                env={**os.environ, "GLIBC_TUNABLES": FILLER_TUNABLES})
+            done = "indexed" if words == ["index"] else "stored"
+            print(f"{sessions:,} sessions {done} after {time.monotonic() - started:.0f} s",
+                  file=sys.stderr, flush=True)
+        self.completed = sessions
+
+    def _start(self, environment: dict[str, str] | None = None) -> float:
+        """Starts the node, and returns the seconds until it is ready."""
+        started = time.monotonic()
+        self.node.start(environment)
+        wait_until("the node is ready", self.node.is_ready, TIMEOUT_SECONDS, every=0.005)
+        return round(time.monotonic() - started, 3)
+
+    def _settle(self) -> None:
+        """Waits until search and reports are complete, and the node is idle."""
+        applied = int(self.node.status()["applied"])
+
+        def is_indexed() -> bool:
+            searched = int(self.admin.get("/api/v1/search", text="nowhere")["searchIndex"])
+            return searched >= applied and self.admin.get(f"{self.project}/numbers")["whole"]
+
+        def is_idle() -> bool:
+            before = cpu_seconds(self.node.pid())
+            pause(1)
+            return cpu_seconds(self.node.pid()) - before < IDLE
+
+        wait_until("search and reports are complete", is_indexed, TIMEOUT_SECONDS, every=0.2)
+        wait_until("the node is idle", is_idle, TIMEOUT_SECONDS)
+
+    def _check(self) -> None:
+        """Fails unless the node has all sessions, and the oldest ones have all their messages."""
+        numbers = self.admin.get(f"{self.project}/numbers", **{"from": "2000-01-01T00:00:00Z"})
+        if numbers["all"]["sessions"] != self.completed + OPEN:
+            raise RuntimeError(f"the node has {numbers['all']['sessions']} sessions")
+        for session in self.admin.get("/api/v1/export/sessions", after="0", limit=20)["items"]:
+            items = self.admin.history(session["id"])
+            count = sum(item["from"] in ("customer", "agent") for item in items)
+            if count != MESSAGES:
+                raise RuntimeError(f"session {session['id']} has {count} messages")
+
+    def _erasures(self) -> list[float]:
+        """The node's CPU seconds for each of some customers, from the oldest to the newest."""
+        # By default, the node would confirm each erasure only after an hour.
+        self._start({"ROUNDHOUSE_LIMITS_ERASURE_MINUTES": "0"})
+        last = int(self.node.status()["applied"])
+        spent = []
+        for number in range(ROUNDS):
+            sessions = self.admin.get(
+                "/api/v1/export/sessions", after=str(last * number // ROUNDS), limit=OPEN + 100)
+            user = next(
+                each["customer"]["id"] for each in sessions["items"]
+                if each["state"] == "completed" and int(each["customer"]["id"]) > 0)
+            self._settle()
+            spent.append(self._erase(user))
         self.node.stop()
+        return spent
+
+    def _erase(self, user: str) -> float:
+        before = cpu_seconds(self.node.pid())
+        erasure = self.admin.send("DELETE", f"{self.project}/customers/{user}").json()
+        path = f"{self.project}/erasures/{erasure['id']}"
+        wait_until("the erasure is done", lambda: self.admin.get(path)["done"], TIMEOUT_SECONDS,
+                   every=0.25)
+        spent = cpu_seconds(self.node.pid()) - before
+        if self.admin.get(path)["sessions"] != 1:
+            raise RuntimeError(f"the session of customer {user} was not erased")
+        return round(spent, 3)
+
+    def _catch_up(self) -> float:
+        """The seconds until an empty node has become a voter. It is then removed again."""
+        self._start()
+        number, self.next_member = self.next_member, self.next_member + 1
+        started = time.monotonic()
+        joiner = self.cluster.join(number, free_ports(3))
+        self._members("add", str(number), joiner.configuration["peer"]["listen"])
+        wait_until("the new node is a ready voter", lambda: joiner.is_ready() and all(
+            member["isVoter"] for member in self.node.status()["membership"]), TIMEOUT_SECONDS,
+            every=0.1)
+        seconds = time.monotonic() - started
+        wait_until("the membership is committed",
+                   lambda: self.node.status()["isMembershipCommitted"])
+        self._members("remove", str(number))
+        joiner.kill()
+        shutil.rmtree(joiner.data)
+        self.node.stop()
+        return round(seconds, 1)
+
+    def _members(self, *words: str) -> None:
+        subprocess.run(
+            [binary("roundhouse"), "members", *words, "--config", str(self.node.path)],
+            check=True, stdout=subprocess.DEVNULL)
 
 
-def forget(directory):
-    """Takes a directory's files out of the page cache."""
+def drop_page_cache(directory: pathlib.Path) -> None:
+    """Removes a directory's files from the page cache."""
     for path in directory.iterdir():
         descriptor = os.open(path, os.O_RDONLY)
         os.fsync(descriptor)
@@ -122,76 +224,80 @@ def forget(directory):
         os.close(descriptor)
 
 
-def resident(pid):
-    """Bytes that a process holds in memory now, and held at most."""
-    fields = {}
-    for line in pathlib.Path(f"/proc/{pid}/status").read_text().splitlines():
-        name, _, value = line.partition(":")
-        if name in ("VmRSS", "VmHWM"):
-            fields[name] = int(value.split()[0]) * 1024
-    return fields
+def cpu_seconds(pid: int) -> float:
+    """A process's CPU time. /proc counts in steps of 10 ms, too coarse for one erasure."""
+    # The clock ID that clock_getcpuclockid(3) returns on Linux.
+    return time.clock_gettime(~pid << 3 | 2)
 
 
-def measure(directory, sessions):
-    """All steps; the figures for the JSON line."""
-    scale = Scale(directory)
-    scale.found()
-    counts = [int(sessions * share) for share in (FIRST, CLOSED, OPEN)]
-    scale.add(counts[0], 0)
-    first = scale.start()
-    scale.add(counts[1], 0)
-    second = scale.start()
-    scale.add(0, counts[2])
-    third = scale.start()
-    scale.add(sessions - sum(counts), 0)
-    cold = scale.start()
-    warm = scale.start(is_cold=False)
-    scale.check()
-    return {
-        "sessions": sessions, "messages": sessions * MESSAGES, "open": counts[2],
-        "ready_s": cold["ready_s"], "ready_warm_s": warm["ready_s"], "load_s": cold["load_s"],
-        "rss_mib": cold["rss"] >> 20, "peak_mib": cold["peak"] >> 20,
-        "bytes_per_closed": round((second["rss"] - first["rss"]) / counts[1]),
-        "bytes_per_open": round((third["rss"] - second["rss"]) / counts[2]),
-        "bytes_per_closed_at_the_end": round(
-            (cold["rss"] - third["rss"]) / (sessions - sum(counts))),
-        "state_mib": cold["state_bytes"] >> 20, "holds": cold["ready_s"] < READY_SECONDS,
-    }
+def resident_mib(pid: int) -> float:
+    status = pathlib.Path(f"/proc/{pid}/status").read_text()
+    return round(int(status.partition("VmRSS:")[2].split()[0]) / 1024, 1)
 
 
-def report(figures, facts):
-    """Writes the results to the manual."""
-    lines = page.paragraph(
-        f"The node holds {figures['sessions']:,} sessions, {figures['open']:,} of them open, and"
-        f" {figures['messages']:,} messages.")
-    lines += page.table(["Measurement", "Result"], [
-        [f"Startup, cold page cache (target: under {READY_SECONDS:.0f} s)",
-         f"{figures['ready_s']:.2f} s"],
-        ["Startup, warm page cache", f"{figures['ready_warm_s']:.2f} s"],
-        ["Resident memory", f"{figures['rss_mib']:,} MiB"],
-        ["Peak memory during startup", f"{figures['peak_mib']:,} MiB"],
-        ["Memory per completed session", f"{figures['bytes_per_closed']} bytes"],
-        ["Memory per open session", f"{figures['bytes_per_open']} bytes"],
-        ["Size of `state.db`", f"{figures['state_mib']:,} MiB"]])
-    page.rewrite("scale", facts, lines)
+def figure(value: float) -> str:
+    """Two decimals for small values, and fewer for large ones."""
+    return f"{value:,.{0 if value >= 50 else 1 if value >= 5 else 2}f}"
 
 
-def main():
-    """Ends with 1 when the bound does not hold."""
+def report_scale(small: Size, large: Size, facts: list[str]) -> None:
+    """Writes the costs and their ratios to the benchmarks page."""
+    def row(label: str, before: float, after: float, target: str = "") -> list[str]:
+        return [label, figure(before), figure(after), f"{after / before:.2f}", target]
+
+    rows = [row(label, cost, large.costs()[label], f"at most {TARGET}")
+            for label, cost in small.costs().items()]
+    rows.insert(1, row(
+        "The most expensive erasure, CPU seconds", max(small.erasure_cpu_seconds),
+        max(large.erasure_cpu_seconds)))
+    rows += [row(f"`{name}.db`, MiB", small.file_mib[name], large.file_mib[name]) for name in FILES]
+    header = ["Completed sessions", f"{small.sessions:,}", f"{large.sessions:,}", "Ratio", "Target"]
+    page.rewrite("scale", facts, page.table(header, rows))
+
+
+def report_sizing(small: Size, large: Size, facts: list[str]) -> None:
+    """Writes both sizes to the sizing guide, and extends the line through them."""
+    rows = [[f"{size.sessions:,}", *map(figure, size.needs()), "measured"]
+            for size in (small, large)]
+    for sessions in (each for each in EXTRAPOLATED if each > large.sessions):
+        steps = (sessions - large.sessions) / (large.sessions - small.sessions)
+        needs = [after + max(0, after - before) * steps
+                 for before, after in zip(small.needs(), large.needs(), strict=True)]
+        rounded = [f"{float(f'{need:.2g}'):,g}" for need in needs]
+        rows.append([f"{sessions:,}", *rounded, "extrapolated"])
+    header = ["Completed sessions", "Memory, MiB", "Disk, GiB", "Restart, s", "Catch-up, s",
+              "Source"]
+    page.rewrite("sizing", facts, page.table(header, rows), SIZING_PAGE)
+
+
+def main() -> int:
+    """Exits with 1 if a ratio misses its target. The sizing table has no targets."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--sessions", type=int, default=1_000_000)
+    parser.add_argument(
+        "--sizing", action="store_true", help="time a catch-up too, and update the sizing guide")
     parser.add_argument("--no-report", action="store_true", help="do not update the manual")
     arguments = parser.parse_args()
+    if arguments.sessions < 10 * OPEN:
+        parser.error(f"--sessions must be at least {10 * OPEN}")
     base = ROOT / ".build" / "scale"
     shutil.rmtree(base, ignore_errors=True)
     base.mkdir(parents=True)
     facts = machine.brief_facts(base)
     with tempfile.TemporaryDirectory(dir=base) as directory:
-        figures = measure(pathlib.Path(directory), arguments.sessions)
+        scale = Scale(pathlib.Path(directory))
+        try:
+            small = scale.measure(arguments.sessions // 10, arguments.sizing)
+            large = scale.measure(arguments.sessions, arguments.sizing)
+        finally:
+            scale.cluster.kill()
     if not arguments.no_report:
-        report(figures, facts)
-    print(json.dumps(figures))
-    return 0 if figures["holds"] else 1
+        (report_sizing if arguments.sizing else report_scale)(small, large, facts)
+    ratios = {label: large.costs()[label] / cost for label, cost in small.costs().items()}
+    holds = max(ratios.values()) <= TARGET
+    print(json.dumps({
+        "ratios": {label: round(ratio, 2) for label, ratio in ratios.items()}, "holds": holds}))
+    return 0 if holds or arguments.sizing else 1
 
 
 if __name__ == "__main__":
