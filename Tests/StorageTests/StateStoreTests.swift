@@ -34,7 +34,7 @@ struct StateModel: Equatable {
     init(_ store: StateStore) throws {
         applied = store.applied
         let reader = try store.reader()
-        for table in RowTable.allCases {
+        for table in RowTable.independent {
             var after: (major: Int64, minor: Int64)?
             while case let rows = try reader.scan(table, after: after, limit: 7), !rows.isEmpty {
                 for row in rows {
@@ -55,7 +55,7 @@ func stateScript(batches: Int, seed: UInt64) -> [([RowChange], AppliedMark)] {
     var index: UInt64 = 0
     return (0..<batches).map { _ in
         let changes = (0..<Int.random(in: 0...40, using: &dice)).map { _ in
-            let table = RowTable.allCases.randomElement(using: &dice) ?? .scalar
+            let table = RowTable.independent.randomElement(using: &dice) ?? .scalar
             let extremes: [Int64] = [.min, -1, 0, .max]
             let major =
                 Int.random(in: 0..<20, using: &dice) == 0
@@ -313,4 +313,9 @@ struct DataDirectoryTests {
         failure { _ = try DataDirectory.open(scratch.path + "/file") }
         failure { _ = try DataDirectory.open(scratch.path + "/file/below") }
     }
+}
+
+extension RowTable {
+    /// A scan of the sessions includes the evicted ones.
+    fileprivate static let independent = allCases.filter { $0 != .evictedSession }
 }

@@ -32,6 +32,7 @@ struct FinalCheck {
         guard try first.disk.storedState() == first.process!.replica.state else {
             throw Violation("the state rebuilt from rows differs from the one in memory")
         }
+        try checkSessions(first.disk, first.process!.replica.state.routing)
         let history = try history(first.disk)
         try checkMessages(history)
         try checkRequests(history, first.process!.replica.state.routing)

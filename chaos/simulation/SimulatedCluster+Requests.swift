@@ -4,12 +4,25 @@ import Routing
 
 /// What clients and operators ask of nodes.
 extension SimulatedCluster {
-    /// Submits a command at a node; false if it does not run.
+    /// Submits a command at a node; false if it does not run. If the command needs evicted sessions,
+    /// the node restores them and submits it again, a few times at most.
     func submit(
         _ command: Command, at id: NodeID, patience: Int64 = 2_000, key: RequestKey? = nil,
-        completion: @escaping (Answer) -> Void
+        restorations: Int = 4, completion: @escaping (Answer) -> Void
     ) throws -> Bool {
-        try request(at: id, patience: patience, completion: completion) {
+        let finish = { [self] (answer: Answer) in
+            guard case .applied(_, .refused(.evicted)) = answer else { return completion(answer) }
+            guard restorations > 0, let member = members[id],
+                let needed = member.process?.replica.state.routing.evictedSessions(
+                    neededBy: command)
+            else { return completion(.unknown) }
+            _ = try? submit(member.disk.restoration(of: needed), at: id) { [self] _ in
+                _ = try? submit(
+                    command, at: id, patience: patience, key: key, restorations: restorations - 1,
+                    completion: completion)
+            }
+        }
+        return try request(at: id, patience: patience, completion: finish) {
             $0.submitted(command, request: $1, deadline: $2, key: key)
         }
     }

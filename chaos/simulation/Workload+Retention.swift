@@ -22,17 +22,18 @@ extension Workload {
             return try submit(
                 .retention(.purgeHistories([HistoryPurge(session, from: from, items: items)])))
         }
-        let expired = view.state.expiredSessions(in: project, at: time).sessions.filter { id in
-            view.state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
+        let state = member.disk.lending(to: view.state, in: project)
+        let expired = state.expiredSessions(in: project, at: time).sessions.filter { id in
+            state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
         }
-        if !expired.isEmpty, view.state.keepsTotals(of: project),
+        if !expired.isEmpty, state.keepsTotals(of: project),
             cluster.chance.happens(permille: 800)
         {
-            return try submit(fold(expired, in: project, at: time, view.state, member.disk))
+            return try submit(fold(expired, in: project, at: time, state, member.disk))
         }
         if !expired.isEmpty { return try submit(.retention(.expireSessions(expired, at: time))) }
-        guard let id = view.state.latestSession(project: project, user: Self.forgettable),
-            let session = view.state.session(id), session.state != .completed
+        guard let id = state.latestSession(project: project, user: Self.forgettable),
+            let session = state.session(id), session.state != .completed
         else { return try write(project, as: Self.forgettable) }
         try submit(.complete(id, by: agents[0], version: session.version))
     }

@@ -25,7 +25,8 @@ extension Workload {
 
     private func reopen(_ project: ProjectID) throws {
         guard let view, let id = view.state.completed(in: project, limit: 5).last,
-            let session = view.state.session(id)
+            let session = cluster.members[view.node]?.disk.lending(to: view.state, in: project)
+                .session(id)
         else { return }
         try submit(.reopen(id, by: somebody, version: session.version))
     }

@@ -69,7 +69,8 @@ final class Workload {
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
-        case 0..<38: try message(project)
+        case 0..<36: try message(project)
+        case 36..<38: try evict(project)
         case 38..<40: try snoozeOrMention()
         case 40..<45: try read()
         case 45..<51: try repeatMessage()

@@ -174,6 +174,12 @@ extension Node {
         let loads = state.projectLoads(at: time)
         let waiting = loads.reduce(0) { $0 + $1.waitingSessions }
         out.gauge(
+            "roundhouse_sessions_in_memory", state.sessionCount - state.evictedSessionCount,
+            help: "Open sessions, and completed ones that are not evicted, cluster-wide.")
+        out.gauge(
+            "roundhouse_sessions_evicted", state.evictedSessionCount,
+            help: "Completed sessions that are only on disk, cluster-wide.")
+        out.gauge(
             "roundhouse_sessions_waiting", waiting, help: "Unassigned sessions, cluster-wide.")
         out.gauge(
             "roundhouse_agents_online", state.agentsOnline(at: time),

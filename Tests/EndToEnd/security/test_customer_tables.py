@@ -23,6 +23,8 @@ NOT_EXPORTED = {"private note", "file ID"}
 WITHOUT_TEXT = {"customer": lambda export: export["isBarred"]}
 # A block lasts until it is lifted, as docs/operating/privacy.md states.
 KEPT_BY_RETENTION = {"customer"}
+# These have rows only after an eviction; test_eviction.py covers them.
+EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer"}
 
 
 def declared_tables():
@@ -107,7 +109,7 @@ def scenario(new_cluster, standin):
             assert not kinds, f"Declare the table {table} with `customerData: true`."
         elif table in WITHOUT_TEXT:
             assert rows, f"The table {table} has no row of the customer. Add one in `Scenario`."
-        else:
+        elif table not in EVICTED:
             assert kinds - {"user ID"}, (
                 f"No row of the table {table} has a marker. Add its kinds of data to `STORED`, "
                 "or the table to `WITHOUT_TEXT` if it holds no text.")

@@ -101,9 +101,17 @@ enum Samples {
             ] + newer
     }
 
+    private static var eviction: [Command] {
+        let rows = [EvictedSession(SessionID(9), row: [1, 2], tags: [3])]
+        return [
+            .eviction(.evict([SessionID(9)])), .eviction(.restore(rows, readAt: 20)),
+            .eviction(.replayRestore(rows)),
+        ]
+    }
+
     private static var newer: [Command] {
         let parts: [[Command]] = [
-            albumsAndStoredFiles,
+            albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, snoozesAndMentions, sends, zonesAndBots,
         ]
