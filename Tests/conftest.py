@@ -3,14 +3,25 @@
 Tests talk only to this machine, so the developer's proxy variables are removed.
 """
 
+import gc
 import os
 
 import pytest
+from driver import waiting
 from driver.privileges import NeedsRoot
 
 for variable in ("http_proxy", "https_proxy", "all_proxy", "no_proxy"):
     os.environ.pop(variable, None)
     os.environ.pop(variable.upper(), None)
+
+# Each poll costs the test and the node over 2 ms: a tenth of a core at the default interval.
+waiting.longest_poll_seconds = 0.1
+gc.set_threshold(10_000)
+
+
+def pytest_collection_finish():
+    """Keeps the garbage collector from walking the imported modules again and again."""
+    gc.freeze()
 
 
 @pytest.hookimpl(wrapper=True)

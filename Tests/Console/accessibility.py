@@ -3,12 +3,16 @@
 import importlib.resources
 
 AXE = (importlib.resources.files("axe_playwright_python") / "axe.min.js").read_text()
-RUN = """async () => (await axe.run()).violations.flatMap(
+# The only default rules whose result depends on the colour scheme.
+COLOUR_RULES = ["color-contrast", "link-in-text-block"]
+RUN = """async (options) => (await axe.run(options)).violations.flatMap(
     ({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`))"""
 
 
-def violations(page) -> list[str]:
-    """The violations of axe-core's default rules, each with its element."""
+def violations(page, rules: list[str] | None = None) -> list[str]:
+    """The violations of these rules, or of axe-core's default rules, each with its element."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE + ";undefined")
-    return page.evaluate(RUN)
+    # By default, axe-core also describes every element that passes.
+    options = {"resultTypes": ["violations"], **({"runOnly": rules} if rules else {})}
+    return page.evaluate(RUN, options)

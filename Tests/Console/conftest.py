@@ -1,6 +1,7 @@
 """Fixtures for the console's tests: real nodes, the fake Bot API and browser pages."""
 
 import itertools
+import os
 import pathlib
 import sys
 
@@ -25,6 +26,13 @@ def pytest_configure(config):
     if not (config.option.collectonly or config.option.help):
         builds.update("roundhouse", "telegram-standin", "state-filler")
     config.pluginmanager.import_plugin("browsers")
+    # Parsing the system's CA bundle is a third of a node's start, and no test needs it.
+    os.environ["SSL_CERT_FILE"] = os.devnull
+
+
+def pytest_collection_modifyitems(items):
+    """Starts the longest tests first, so that no worker is left alone with them at the end."""
+    items.sort(key=lambda item: item.path.name != "test_every_page.py")
 
 
 @pytest.fixture(scope="session")

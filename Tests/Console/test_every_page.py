@@ -10,11 +10,12 @@ import pathlib
 import re
 
 import pytest
-from accessibility import violations
+from accessibility import COLOUR_RULES, violations
 from driver import history
 from driver.api import Api, request
 from driver.seeding import SECRET, TOKEN, wait_receiving
-from driver.waiting import wait_until
+from driver.standin import StandIn
+from driver.waiting import free_ports, wait_until
 from driver.websocket import LiveFeed
 from office import Office
 from playwright.sync_api import expect
@@ -36,6 +37,13 @@ ALLOW_NOTIFICATIONS = "Object.defineProperty(Notification, 'permission', { value
 # The page itself and its scrolling area must fit the window. Tables scroll in their own boxes.
 OVERFLOW = """() => [document.documentElement, ...document.querySelectorAll('.content')]
     .some((node) => node.scrollWidth > node.clientWidth + 1)"""
+
+
+@pytest.fixture
+def standin(tmp_path):
+    """A separate fake Bot API, because other tests use the demo's bot token too."""
+    with StandIn(*free_ports(1), tmp_path / "standin.log") as standin:
+        yield standin
 
 
 def chat(office, name, texts, link=None):
@@ -123,9 +131,9 @@ def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium,
             page.wait_for_timeout(100)
         if page.locator(".trouble").count() or page.evaluate(OVERFLOW):
             faults.append(f"{name} shows an error or is too wide")
-        for scheme in ("light", "dark"):
+        for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
             page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
-            faults.extend(f"{name}, {scheme}: {found}" for found in violations(page))
+            faults.extend(f"{name}, {scheme}: {found}" for found in violations(page, rules))
             if folder := os.environ.get("SCREENSHOTS"):
                 page.screenshot(path=f"{folder}/{width}-{scheme}-{name.replace('/', '-')}.png")
 

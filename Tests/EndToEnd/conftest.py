@@ -31,6 +31,8 @@ def pytest_configure(config):
     if not (config.option.collectonly or config.option.help):
         builds.update("roundhouse", "telegram-standin", "state-filler")
     config.pluginmanager.import_plugin("browsers")
+    # Parsing the system's CA bundle is a third of a node's start, and no test needs it.
+    os.environ["SSL_CERT_FILE"] = os.devnull
     config.addinivalue_line("markers", "alone: what it measures is time, so nothing runs beside it")
     if config.pluginmanager.hasplugin("timeout"):
         config.option.timeout = config.option.timeout or 180

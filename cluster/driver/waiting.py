@@ -11,6 +11,9 @@ import time
 
 # Polls without being a sleep that hopes: the condition ends the wait.
 _POLL_SECONDS = 0.02
+# A wait that goes on polls less and less often, down to this interval. The tests raise it; the
+# benchmarks, which time their waits, do not.
+longest_poll_seconds = _POLL_SECONDS
 _never = threading.Event()
 
 
@@ -19,10 +22,11 @@ def pause(seconds):
     _never.wait(max(0.0, seconds))
 
 
-def wait_until(what, condition, seconds=20.0, every=_POLL_SECONDS):
+def wait_until(what, condition, seconds=20.0, every=None):
     """Polls until the condition gives something true, and gives it. Connection errors and answers
     that can't be read mean not yet; past the deadline a TimeoutError says what was awaited."""
-    deadline = time.monotonic() + seconds
+    begun = time.monotonic()
+    deadline = begun + seconds
     last = None
     while True:
         try:
@@ -34,7 +38,8 @@ def wait_until(what, condition, seconds=20.0, every=_POLL_SECONDS):
             last = repr(error)
         if time.monotonic() >= deadline:
             raise TimeoutError(f"{what}: not within {seconds} s (last: {last})")
-        _never.wait(every)
+        interval = min(max(_POLL_SECONDS, (time.monotonic() - begun) / 10), longest_poll_seconds)
+        _never.wait(interval if every is None else every)
 
 
 # Below the range that the kernel gives to outgoing connections, so that none of those takes a
