@@ -9,6 +9,7 @@ import concurrent.futures
 import os
 import pathlib
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -29,13 +30,19 @@ BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONT
 BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS),
             builds.BUILT: "roundhouse,telegram-standin,http-probe,state-filler"}
 # A command with this prefix gets only the processor time that the other stages leave.
-IDLE = ["chrt", "--idle", "0"]
+# Linux first shares that time among sessions (autogroups), and each node and browser has its own.
+# So the command needs a session with the least weight. Ctrl-C does not reach it there.
+IDLE = ["setsid", "setpriv", "--pdeathsig", "INT", "chrt", "--idle", "0",
+        "sh", "-c", 'echo 19 2>/dev/null >/proc/self/autogroup; exec "$@"', "sh"]
 # .ci/run sets this variable: every skipped test then counts as failed.
 MAY_SKIP = not os.environ.get("ROUNDHOUSE_NO_SKIPS")
 END_TO_END = ["Tests/EndToEnd"]
-OTHER_FOLDERS = ["Tests/Conformance", "Tests/Chaos", "Tests/Packaging"]
+CONFORMANCE = ["Tests/Conformance"]
+OTHER_FOLDERS = ["Tests/Chaos", "Tests/Packaging"]
 CONSOLE = ["Tests/Console"]
 ENGINES = "Tests/Console/engines"
+# The Swift tests that only compute: they pass however long they wait for a processor.
+UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
 SHOWN_FAILURE_LINES = 60
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
 SIMULATED_SEEDS, SIMULATED_SECONDS = 100, 30
@@ -59,7 +66,7 @@ class Stage:
         self.output = ""
 
     def run(self):
-        """Runs the command, counts its tests and prints the result."""
+        """Runs the command, counts its tests and prints the result. Returns the stage."""
         begun = time.monotonic()
         if self.report:
             self.report.unlink(missing_ok=True)
@@ -81,6 +88,7 @@ class Stage:
         elif self.is_test:
             self.passed = 1
         self._print(time.monotonic() - begun, usage.ru_utime + usage.ru_stime, status, log)
+        return self
 
     def _count(self):
         if not self.report.exists():
@@ -146,15 +154,36 @@ def build_stage(name, *options, prefix=()):
     return Stage(name, [*QUICK_MALLOC, *prefix, "swift", "build", *arguments, *options])
 
 
-def rounds_after_build():
+def swift_stage(name, *options, prefix=()):
+    """Some of the Swift tests, which must be built."""
+    report = LOGS / (name.replace(" ", "-") + ".xml")
+    return Stage(
+        name,
+        [*QUICK_MALLOC, *prefix, "swift", "test", *builds.LOCATION_OF_OPTIMISED, "--skip-build",
+         "--disable-xctest", *options, "--xunit-output", report],
+        report)
+
+
+def collection_stage():
+    """Lists the tests marked `alone`. It also fills the bytecode cache, which the workers of the
+    later stages would otherwise all do at the same time."""
+    return Stage("collection", [
+        *IDLE, PYTHON, "-m", "pytest", "-q", "--collect-only", "-m", "alone",
+        *CONFORMANCE, *OTHER_FOLDERS, *END_TO_END, *CONSOLE])
+
+
+def listed_files(collection):
+    """The files of the tests that the collection stage listed."""
+    names = re.findall(r"^(\S+\.py)::", collection.output, re.MULTILINE)
+    return [f"Tests/{name}" for name in dict.fromkeys(names)]
+
+
+def rounds_after_build(timed_files):
     """The stages that need the programs. The lanes of a round run side by side: what computes,
     and what mostly waits for processes and timers."""
-    swift_report, chaos_report = LOGS / "swift.xml", LOGS / "chaos.xml"
-    units = Stage(
-        "swift test",
-        ["swift", "test", *builds.LOCATION_OF_OPTIMISED, "--skip-build", "--disable-xctest",
-         "--skip", r"^TidyTests\.", "--xunit-output", swift_report],
-        swift_report)
+    chaos_report = LOGS / "chaos.xml"
+    untimed = swift_stage("swift state machines", "--filter", UNTIMED_SWIFT, prefix=IDLE)
+    units = swift_stage("swift test", "--skip", r"^TidyTests\.", "--skip", UNTIMED_SWIFT)
     chaos = Stage(
         "chaos",
         [PYTHON, "chaos/run", "--seed", str(CHAOS_SEED), "--minutes", str(CHAOS_MINUTES),
@@ -162,27 +191,37 @@ def rounds_after_build():
         chaos_report)
     end_to_end = pytest_stage(
         "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
-    console = pytest_stage("console", ["-m", "not alone", "-n", "3", "--ignore", ENGINES], CONSOLE)
+    console = pytest_stage(
+        "console", ["-m", "not alone", "-n", "3", "--dist", "worksteal", "--ignore", ENGINES],
+        CONSOLE)
     engines = pytest_stage("firefox and webkit", ["-n", "2", "--dist", "loadgroup"], [ENGINES])
-    conformance = pytest_stage("conformance", ["-m", "not alone"], OTHER_FOLDERS)
-    alone = pytest_stage("one by one", ["-m", "alone"], OTHER_FOLDERS + END_TO_END + CONSOLE)
+    conformance = pytest_stage("conformance", ["-m", "not alone"], CONFORMANCE)
+    others = pytest_stage("checkers and packaging", ["-m", "not alone"], OTHER_FOLDERS)
+    alone = pytest_stage("one by one", ["-m", "alone"], timed_files)
     simulation = Stage(
         "simulation",
         [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",
          "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
         is_test=True)
     build = build_stage("build of tests", "--build-tests", prefix=IDLE)
+
+    def idle_lane():
+        yield build
+        # After a build that failed, the tests of the one before would pass.
+        if not build.failed:
+            yield untimed
+        yield simulation
+
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
-    yield [[end_to_end, console, engines, alone], [build, simulation]]
-    # After a build that failed, the tests of the one before would pass.
-    yield [[chaos], [conformance], [] if build.failed else [units]]
+    yield [[end_to_end, console, engines, alone], idle_lane()]
+    yield [[chaos], [conformance], [others], [] if build.failed else [units]]
 
 
 def run_side_by_side(lanes):
     """Runs the lanes at once, the stages of each in turn; gives all when the last has ended."""
     with concurrent.futures.ThreadPoolExecutor() as threads:
-        list(threads.map(lambda lane: [stage.run() for stage in lane], lanes))
-    return [stage for lane in lanes for stage in lane]
+        done = list(threads.map(lambda lane: [stage.run() for stage in lane], lanes))
+    return [stage for lane in done for stage in lane]
 
 
 def run_everything():
@@ -192,16 +231,19 @@ def run_everything():
     fuzzer = Stage(
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
     # These need no build, and the largest rooms are compiled on one core.
-    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"])]
+    collection = collection_stage()
+    beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"]), collection]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
-        for lanes in rounds_after_build():
+        for lanes in rounds_after_build(listed_files(collection) or END_TO_END):
             done += run_side_by_side(lanes)
     return done
 
 
 def main():
     """Runs the stages and gives the exit status."""
+    # Ctrl-C ends the runner at once, and with it the stages of idle priority.
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
     done = run_everything()

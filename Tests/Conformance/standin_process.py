@@ -11,7 +11,6 @@ import urllib.parse
 
 from driver.processes import binary
 
-BINARY = binary("telegram-standin")
 TOKEN = "123456:AAAA-the_secret_of_the_test_bot_0000"
 OTHER_TOKEN = "654321:BBBB-the_secret_of_another_bot_000"
 WAIT = 20
@@ -23,7 +22,7 @@ class StandIn:
     def __init__(
             self, *arguments, bots=((TOKEN, "test_bot"),), unlimited=True, strict=False,
             listeners=1):
-        command = [BINARY, "--listen", "127.0.0.1:0"]
+        command = [binary("telegram-standin"), "--listen", "127.0.0.1:0"]
         if not strict:
             command.append("--allow-http-webhooks")
         for token, username in bots:

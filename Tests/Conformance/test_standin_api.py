@@ -10,8 +10,9 @@ import urllib.parse
 
 import pytest
 
+from driver.processes import binary
 from standin_process import (
-    BINARY, OTHER_TOKEN, TOKEN, WAIT, StandIn, Webhook, form, multipart)
+    OTHER_TOKEN, TOKEN, WAIT, StandIn, Webhook, form, multipart)
 
 JSON = {"Content-Type": "application/json"}
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
@@ -356,5 +357,6 @@ def test_demo_customers_come_click_start_and_write():
     ["--listen"], ["--listen", "nowhere"], ["--fly", "1"], ["--bot", "1:a"], ["--time-scale", "0"],
     ["--tls-cert", "x"], ["--demo", "customers=0"], ["--demo", "x"], ["--chat-rate", "1/2/3"]])
 def test_bad_options_are_told(arguments):
-    done = subprocess.run([BINARY, *arguments], capture_output=True, text=True, timeout=WAIT)
+    done = subprocess.run(
+        [binary("telegram-standin"), *arguments], capture_output=True, text=True, timeout=WAIT)
     assert done.returncode == 64 and done.stderr.startswith("telegram-standin: ")
