@@ -21,4 +21,13 @@ import Testing
         let found = looks.map { shortage.look(at: $0.line, now: $0.now) }
         #expect(found == [false, false, true])
     }
+
+    @Test func `A loop with little to do is contended before it is short`() {
+        var shortage = ProcessorShortage()
+        let looks: [(line: String, now: Int64)] = [
+            ("0 0 1\n", 0), ("20 30 2\n", 1_000), ("25 500 3\n", 2_000),
+        ]
+        let found = looks.map { [shortage.look(at: $0.line, now: $0.now), shortage.isContended] }
+        #expect(found == [[false, false], [false, true], [false, false]])
+    }
 }

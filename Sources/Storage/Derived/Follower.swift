@@ -106,7 +106,7 @@ final class Follower: Sendable {
             let start = monotonicNanoseconds()
             let isShort = shortage.look()
             if isWanted || work.isAwaited { deferral.cancel() }
-            if deferral.defers(isShort: isShort, now: start) {
+            if deferral.defers(isShort: shortage.isContended, now: start) {
                 pause = deferralPause
                 news.withLock { ($0.isNews = true, notify: false) }
                 continue

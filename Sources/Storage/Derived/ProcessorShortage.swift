@@ -5,11 +5,18 @@ struct ProcessorShortage {
     /// It is when it has run, and has waited to, each for more than one part in so many of the
     /// time. An idle loop that wakes behind another thread waits as long, and lacks nothing.
     static let parts: Int64 = 20
+    /// The same for `isContended`. The loop of a node that only replicates a burst runs little, but
+    /// it still waits behind the other processes on its machine.
+    static let contendedParts: Int64 = 100
+
+    /// Whether the last look found at least a slight shortage.
+    private(set) var isContended = false
 
     private var before: (now: Int64, ran: Int64, waited: Int64)?
 
     /// Whether it was since the look before. Never where the kernel does not tell.
     mutating func look() -> Bool {
+        isContended = false
         let descriptor = open("/proc/self/schedstat", O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return false }
         defer { close(descriptor) }
@@ -27,6 +34,8 @@ struct ProcessorShortage {
         let (ran, waited) = (fields[0], fields[1])
         defer { before = (now, ran, waited) }
         guard let before else { return false }
-        return min(ran - before.ran, waited - before.waited) > (now - before.now) / Self.parts
+        let least = min(ran - before.ran, waited - before.waited)
+        isContended = least > (now - before.now) / Self.contendedParts
+        return least > (now - before.now) / Self.parts
     }
 }
