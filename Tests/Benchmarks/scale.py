@@ -15,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterable
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "cluster"))
@@ -97,9 +98,7 @@ class Scale:
         self._settle()
         self._check()
         self.node.stop()
-        file_mib = {
-            name: sum(path.stat().st_blocks for path in self.node.data.glob(f"{name}*.db")) / 2048
-            for name in FILES}
+        file_mib = {name: disk_mib(self.node.data.glob(f"{name}*.db*")) for name in FILES}
         cold, warm, resident = [], [], []
         for _ in range(ROUNDS):
             drop_page_cache(self.node.data)
@@ -170,10 +169,10 @@ class Scale:
         spent = []
         for number in range(ROUNDS):
             sessions = self.admin.get(
-                "/api/v1/export/sessions", after=str(last * number // ROUNDS), limit=OPEN + 100)
+                "/api/v1/export/sessions", after=str(last * number // ROUNDS), limit=300)
             user = next(
-                each["customer"]["id"] for each in sessions["items"]
-                if each["state"] == "completed" and int(each["customer"]["id"]) > 0)
+                each["user"] for each in sessions["items"]
+                if each["state"] == "completed" and int(each["user"]) > 0)
             self._settle()
             spent.append(self._erase(user))
         self.node.stop()
@@ -213,6 +212,10 @@ class Scale:
         subprocess.run(
             [binary("roundhouse"), "members", *words, "--config", str(self.node.path)],
             check=True, stdout=subprocess.DEVNULL)
+
+
+def disk_mib(paths: Iterable[pathlib.Path]) -> float:
+    return round(sum(path.stat().st_blocks for path in paths) / 2048, 2)
 
 
 def drop_page_cache(directory: pathlib.Path) -> None:
