@@ -70,7 +70,7 @@ extension RoutingState {
             guard let session = sessions[id] else { return isEvicted(id) ? id : nil }
             guard chat ?? session.chat == session.chat else { break }
             chat = session.chat
-            next = session.previous ?? retention.predecessors[id]
+            next = session.previous ?? legacyPredecessor(of: id)
         }
         return nil
     }

@@ -98,10 +98,16 @@ extension RoutingState {
         }
     }
 
+    /// The session that `Retention.predecessors` has before another one. An evicted one does not
+    /// count: it is erased, and only the nodes that were loaded during its erasure have the link.
+    func legacyPredecessor(of id: SessionID) -> SessionID? {
+        retention.predecessors[id].flatMap { isEvicted($0) ? nil : $0 }
+    }
+
     /// A customer's sessions are deleted oldest first. Otherwise a restart would take an older
     /// session for the customer's latest.
     func earlierSession(_ session: Session) -> SessionID? {
-        let legacy = session.isErased ? nil : retention.predecessors[session.id]
+        let legacy = session.isErased ? nil : legacyPredecessor(of: session.id)
         return (session.previous ?? legacy).flatMap { id in
             (sessions[id].map { $0.chat == session.chat } ?? isEvicted(id)) ? id : nil
         }

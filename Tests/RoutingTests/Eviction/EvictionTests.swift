@@ -164,6 +164,22 @@ extension World {
         #expect(desk.world.done(.eviction(.evict(ids))) == 0)
     }
 
+    @Test func `A restart during an erasure does not tie a new session to the erased ones`() throws
+    {
+        var desk = Desk()
+        let erased = (0..<2).map { _ in desk.finished(user: 7) }
+        let erase = Command.erasure(.eraseCustomer(TelegramID(7), of: desk.project, by: desk.ana))
+        let erasure = ErasureID(desk.world.done(erase))
+        let new = desk.finished(user: 7)
+        desk.world.state = try desk.world.rebuilt()
+        desk.world.done(.erasure(.eraseSession(erasure, erased[0], from: 0, [])))
+        desk.world.done(.erasure(.finishErasure(erasure)))
+        #expect(desk.world.done(.eviction(.evict(erased))) == 2)
+        let state = desk.world.state
+        #expect(state.evictedSessions(neededBy: erase).isEmpty)
+        #expect(state.earlierSession(try #require(state.session(new))) == nil)
+    }
+
     @Test func `The journal gets a restored session without its name, and none that expires`() {
         var desk = Desk()
         let id = desk.finished(user: 7)
