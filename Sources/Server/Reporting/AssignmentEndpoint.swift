@@ -35,10 +35,12 @@ extension APIServer {
                 return export(found, after: header, query, asOf: index, zone, call)
             }
             let last = found.count > limit ? found[limit - 1].position : nil
-            call.respond(
-                items: Array(found.prefix(limit)),
-                next: last.map { "\($0.at).\($0.session).\($0.ordinal)" }
-            ) { [self] in API.Assignment($0, in: state, zone: zone) }
+            let page = Array(found.prefix(limit))
+            call.borrow(page.map(\.sessionID)) { [self] in
+                call.respond(
+                    items: page, next: last.map { "\($0.at).\($0.session).\($0.ordinal)" }
+                ) { [self] in API.Assignment($0, in: state, zone: zone) }
+            }
         }
     }
 
@@ -47,16 +49,19 @@ extension APIServer {
         _ records: [AssignmentRecord], after header: [UInt8], _ query: AssignmentQuery,
         asOf index: UInt64, _ zone: Zone, _ call: APICall
     ) {
-        let views = records.map { API.Assignment($0, in: state, zone: zone) }
         let last = records.count < APIServer.maxAssignments ? nil : records.last?.position
-        call.offLoop {
-            header + CSV.bytes(views.map(\.row))
-        } completion: { [self] part in
-            call.respond(
-                part: part, contentType: "text/csv; charset=utf-8",
-                then: last.map { last in
-                    { self.export(query.continued(from: last), asOf: index, zone, call) }
-                })
+        call.borrow(records.map(\.sessionID)) { [self] in
+            let views = records.map { API.Assignment($0, in: state, zone: zone) }
+            call.returnSessions()
+            call.offLoop {
+                header + CSV.bytes(views.map(\.row))
+            } completion: { [self] part in
+                call.respond(
+                    part: part, contentType: "text/csv; charset=utf-8",
+                    then: last.map { last in
+                        { self.export(query.continued(from: last), asOf: index, zone, call) }
+                    })
+            }
         }
     }
 
@@ -73,6 +78,10 @@ extension APIServer {
             export(found, after: [], query, asOf: index, zone, call)
         }
     }
+}
+
+extension AssignmentRecord {
+    fileprivate var sessionID: SessionID { SessionID(position.session) }
 }
 
 extension APICall {

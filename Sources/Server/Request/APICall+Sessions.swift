@@ -24,6 +24,9 @@ extension APICall {
         }
     }
 
+    /// Ends the loan early, so that a long download does not collect a project's sessions in memory.
+    func returnSessions() { held.sessions = nil }
+
     /// The sessions that a request below `/api/v1/sessions/{id}` names.
     var namedSessions: [SessionID] {
         [parts.first?.string, parameter("from")].compactMap { $0.flatMap { Int64($0) } }
