@@ -252,7 +252,7 @@ final class ChangeFeed {
             mayHaveMoved: { id in
                 guard let session = node.state.session(id),
                     let since = session.completedAt ?? session.assignedAt
-                else { return false }
+                else { return node.state.isEvicted(id) }
                 return since >= lookedAt
             })
     }

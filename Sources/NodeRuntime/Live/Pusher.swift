@@ -149,6 +149,12 @@ final class Pusher {
             {
                 send(message, to: console)
                 hasWritten = true
+            } else if case .session(let id, _) = update, node.state.isEvicted(id),
+                node.state.canSee(console.agent, id)
+            {
+                // The console is so far behind that the changed session has left memory.
+                reload(console)
+                return hasWritten
             }
             if console.socket.pendingBytes > queueBytes || EventLoop.clock() >= deadline { break }
         }

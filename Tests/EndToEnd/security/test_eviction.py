@@ -6,6 +6,7 @@ import sqlite3
 import pytest
 from driver.api import request
 from driver.waiting import wait_until
+from driver.websocket import LiveFeed
 from markers import assert_removed, back_up, new_marker, user_bytes
 from test_customer_data import AT_ONCE, Customer, erase, expire, make_desk
 
@@ -60,7 +61,9 @@ def test_reads_give_the_same_answers_after_eviction_and_a_restart(new_cluster, s
         f"sessions/{first}", f"sessions/{last}/customer", f"sessions/{last}/history",
         f"sessions/{first}/history?from={last}", "search?tag=vip", "search?text=parcel",
         f"search?text={first}", "notes"]
-    for_managers = [customer.path, f"{customer.path}/summary", "/api/v1/export/sessions"]
+    assignments = f"{customer.project}/assignments"
+    for_managers = [
+        customer.path, f"{customer.path}/summary", "/api/v1/export/sessions", assignments]
 
     def answers():
         found = {path: desk.browser("Ana").attempt("GET", f"/api/v1/{path}") for path in paths}
@@ -69,8 +72,11 @@ def test_reads_give_the_same_answers_after_eviction_and_a_restart(new_cluster, s
         return {path: without_indexes(answer.json()) for path, answer in found.items()}
 
     wait_until("all is indexed", lambda: len(answers()["search?text=parcel"]["items"]) == 3)
+    wait_until("all is counted", lambda: len(answers()[assignments]["items"]) == 4)
     desk.close()
     before = answers()
+    table = desk.admin.attempt("GET", f"{assignments}?format=csv").body
+    assert str(customer.user).encode() in table
     assert evicted(node) == 0
     node.environment = {"ROUNDHOUSE_LIMITS_EVICTION_SECONDS": "1"}
     for _ in range(2):
@@ -79,6 +85,20 @@ def test_reads_give_the_same_answers_after_eviction_and_a_restart(new_cluster, s
         node.wait_ready()
         wait_evicted([node], 4)
         assert answers() == before
+        assert desk.admin.attempt("GET", f"{assignments}?format=csv").body == table
+
+
+def test_a_console_that_missed_the_completion_of_an_evicted_session_reloads(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=EAGER)
+    desk = tagged_desk(cluster, standin)
+    customer = Customer(desk)
+    customer.sends(text="Hello")
+    seen = desk.admin.get("/api/v1/sessions?list=all")["index"]
+    customer.complete()
+    wait_evicted(cluster.nodes, 1)
+    with contextlib.closing(LiveFeed(desk.browser("Ana"), after=seen)) as feed:
+        feed.wait_for("the console reloads", lambda event: event["type"] == "refresh")
+    desk.close()
 
 
 def test_customers_and_agents_go_on_with_evicted_sessions_after_a_failover(new_cluster, standin):
