@@ -129,7 +129,7 @@ package final class Stores: Sendable {
         spool = SpoolWriter(spool: found.spool, onFailure: onFailure)
         search = SearchStore(path: found.directory.searchPath, identity: found.identity)
         var searchLimits = SearchIndexer.Limits()
-        searchLimits.mergeInterval = settings.searchMergeInterval
+        searchLimits.sweepRest = settings.searchSweepRest
         indexer = SearchIndexer(
             store: search, reader: searched, limits: searchLimits,
             onFailure: { error in relay.searchFailed(error) })
@@ -138,7 +138,8 @@ package final class Stores: Sendable {
             store: journal, log: found.log, reader: try found.state.reader(),
             form: .init(
                 kept: { entry in try JournalTape.kept(of: entry) },
-                time: { mark in Replica.Mark.Meta(mark.meta)?.time }, resetsTime: resetsTime),
+                time: { mark in Replica.Mark.Meta(mark.meta)?.time }, resetsTime: resetsTime,
+                commandOffset: JournalTape.commandOffset),
             limits: settings.journal, onFailure: { error in relay.journalFailed(error) })
         reclaimer = SpaceReclaimer(
             state: found.state, search: search, reports: reports, journal: journal,

@@ -35,6 +35,13 @@ public struct JournalTape: Sendable {
         return (header.time, writer.bytes)
     }
 
+    /// The offset of the command in a payload that `kept` returned.
+    public static func commandOffset(in payload: [UInt8]) throws(WireError) -> Int? {
+        var reader = ByteReader(payload)
+        _ = try EntryPayload(from: &reader)
+        return reader.offset
+    }
+
     /// Takes one row of the base; those of one table ascending.
     public mutating func load(
         table: RowTable, major: Int64, minor: Int64, value: [UInt8]

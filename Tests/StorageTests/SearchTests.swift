@@ -266,31 +266,61 @@ import Wire
         #expect(try shelf.store.index() == 2)
     }
 
-    @Test func `After an erasure the index is made anew without what was erased`() throws {
+    /// Three partitions of ten texts; session 2 has one of them, in the middle.
+    @Test(arguments: ["erased", "interrupted", "unlisted", "deleted"])
+    func `Removing a session rewrites only its partition, and search stays complete`(
+        how: String
+    ) throws {
         let shelf = try Shelf()
-        let kept = try shelf.write("hello there")
-        let erased = try shelf.write("hexsecret hello", session: 2)
-        try shelf.catchUp()
-        #expect(try shelf.find("hexsecret") == [erased])
-        let bare = HistoryItem(
-            index: erased, at: LogTime(milliseconds: 1000 * erased), what: .flooded,
-            decision: nil)
-        let mark = RowChange(table: .erasureMark, major: 1, value: (Int64(3)).encodedAlone())
-        let row = RowChange(table: .history, major: 2, minor: erased, value: bare.encoded())
+        try shelf.store.setPartitionCapacity(1_000)
+        var kept: [Int64] = []
+        for number in 1...30 {
+            let isSecret = number == 15
+            let text: Text = isSecret ? "hexsecret +1 646 555 0199" : "hello"
+            let ordinal = try shelf.write(text, session: isSecret ? 2 : 1)
+            if !isSecret { kept.insert(ordinal, at: 0) }
+            try shelf.catchUp()
+        }
+        let before = try shelf.store.partitions().map(\.table)
+        #expect(try before.count == 3 && shelf.find("hexsecret") == [15])
+        let rows = [1, 2].map { (id: Int64) in
+            let session = Session(
+                id: SessionID(id), project: ProjectID(1), user: TelegramID(id == 1 ? 7 : -31),
+                name: "", username: "", language: "", openedAt: LogTime(milliseconds: 0),
+                place: LogTime(milliseconds: 0))
+            let isDeleted = id == 2 && how == "deleted"
+            return RowChange(table: .session, major: id, value: isDeleted ? nil : session.encoded())
+        }
+        let mark = RowChange(
+            table: how == "deleted" ? .purgeMark : .erasureMark, major: 1,
+            value: Int64(31).encodedAlone())
         try shelf.state.write(
-            [row, mark], applied: AppliedMark(index: LogIndex(3), term: Term(1)))
-        try shelf.catchUp()
-        #expect(try shelf.store.erasedThrough() == 3)
-        #expect(try shelf.find("hexsecret") == [])
-        #expect(try shelf.find("hello") == [kept])
-        shelf.store.close()
+            rows + [mark, RowChange(table: .history, major: 2, minor: 15, value: nil)],
+            applied: AppliedMark(index: LogIndex(31), term: Term(1)))
+        var work = SearchWork(store: shelf.store, reader: shelf.reader, batchRows: 3)
+        let erasure = FinishedErasure(index: 31, sessions: how == "unlisted" ? nil : [SessionID(2)])
+        work.sweep.erasures.list.withLock { $0 = [erasure] }
+        var steps = 0
+        while try work.step(through: 31, isShort: false) == nil {
+            steps += 1
+            #expect(try shelf.find("hello") == kept)
+            if how == "interrupted", steps == 2 {
+                #expect(try shelf.store.erasedThrough() == 0)
+                shelf.store.close()
+                try shelf.store.setPartitionCapacity(1_000)
+            }
+        }
+        #expect(try shelf.store.erasedThrough() == (how == "deleted" ? 0 : 31))
+        #expect(try shelf.find("hexsecret") == [] && shelf.find("hello") == kept)
+        let after = try shelf.store.partitions().map(\.table)
+        #expect(before.filter(after.contains) == [before[0], before[2]])
         let path = Shelf.path(shelf.scratch)
         for file in [path, path + "-wal"] {
-            let bytes = (try? Data(contentsOf: URL(fileURLWithPath: file))) ?? Data()
-            #expect(bytes.range(of: Data("hexsecret".utf8)) == nil)
+            let bytes = try Data(contentsOf: URL(fileURLWithPath: file))
+            for trace in ["xsecret", "9910555646"] {
+                #expect(bytes.range(of: Data(trace.utf8)) == nil)
+            }
         }
-        try shelf.catchUp()
-        #expect(try shelf.find("hello") == [kept], "once is enough")
     }
 
     @Test func `What reaches state.db after it was applied is read without more news`() throws {

@@ -12,6 +12,9 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     /// How often the log's length is looked at.
     static let interval: Duration = .seconds(1)
 
+    /// A cut of expired entries waits for the journal for at most so many looks.
+    private static let journalLooks = 30
+
     private unowned let node: Node
     private let trail: LogTrail
     /// How long after an erasure the log is cut behind it, in milliseconds of log time.
@@ -19,6 +22,8 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
     /// The last entry that `PrivacySweep` found to have expired.
     private var swept = LogIndex.zero
     private var isUnderWay = false
+    /// How many looks have waited for the journal.
+    private var waited = 0
     /// Where the cut under way ends at the latest.
     private var cutting = LogIndex.zero
     /// Whether the cut under way removes entries that a sweep found.
@@ -74,7 +79,13 @@ final class Compaction: Job, @unchecked Sendable {  // other threads only carry 
 
     private func look() {
         guard !isUnderWay, isDue else { return }
-        isUnderWay = true
+        // A journal that misses an entry loses everything before it.
+        if max(node.logBase.rawValue, node.stores.keeper.copiedIndex) < expired.rawValue,
+            waited < Self.journalLooks
+        {
+            return waited += 1
+        }
+        (isUnderWay, waited) = (true, 0)
         let loop = node.loop
         node.stores.state.makeDurable { [weak self] index in
             let compaction = self

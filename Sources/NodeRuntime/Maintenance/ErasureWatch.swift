@@ -7,8 +7,8 @@ import Storage
 import Transport
 
 /// Sees to it that nothing stays in this node's files of what the cluster has erased, and tells the
-/// cluster once it is so: state.db's WAL is emptied, search.db and journal.db were made anew from
-/// rows without it, and the log was cut behind it and what that left was overwritten. Loop's thread
+/// cluster once it is so: state.db's WAL is emptied, search.db and journal.db were rewritten where
+/// they had it, and the log was cut behind it and what that left was overwritten. Loop's thread
 /// only.
 final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carry it to `loop.post`
     /// How often it looks.
@@ -19,6 +19,8 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
     private var emptiedAfter: Int64 = 0
     /// What was deleted of log.db was overwritten after the log was cut behind this entry.
     private var clearedAfter: Int64 = 0
+    /// The search indexer knows the erasures up to the one that finished at this index.
+    private var reported: Int64 = 0
     private var isBusy = false
 
     init(node: Node) { self.node = node }
@@ -35,6 +37,10 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
     private var own: UInt64 { node.configuration.node.rawValue }
 
     private func look() {
+        if reported != node.state.lastErasure {
+            reported = node.state.lastErasure
+            node.stores.indexer.forget(FinishedErasure.all(in: node.state))
+        }
         let next = ErasureWatch.next(
             in: node.state.erasureList, base: Int64(clamping: node.logBase.rawValue),
             told: node.state.erasedThrough(at: own))
@@ -82,9 +88,9 @@ final class ErasureWatch: Job, @unchecked Sendable {  // other threads only carr
         let started = node.workers.reports.submit(on: node.loop) {
             // One that does not read is made anew by its own thread.
             let searched = (try? search.erasedThrough()) ?? 0
-            let oldest = (try? journal.oldestIndex()) ?? 0
+            let journaled = (try? journal.erasedThrough()) ?? 0
             let reported = (try? reports.erasedThrough()) ?? 0
-            return searched >= index && oldest >= index && reported >= index
+            return searched >= index && journaled >= index && reported >= index
         } completion: { [weak self] isNew in
             guard let self else { return }
             isBusy = false

@@ -116,8 +116,6 @@ extension NodeLimits {
         max(1, min(clickSweepSeconds, erasureMinutes * 15))
     }
 
-    /// How long deleted words may stay in the search index: a day by default, and never longer.
-    var searchMergeInterval: Duration {
-        .seconds(24 * min(erasureMinutes * 60, clickSweepSeconds, 3_600))
-    }
+    /// The longest rest between two sweeps of the search index: an hour, or less.
+    var searchSweepRest: Duration { .seconds(min(erasureMinutes * 60, clickSweepSeconds, 3_600)) }
 }

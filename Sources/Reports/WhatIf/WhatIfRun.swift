@@ -13,6 +13,8 @@ package struct WhatIfRun: Sendable {
         static let compared = 5_000
         /// Items of a history that are looked at.
         static let history = 1_000
+        /// Runs that are begun while erasures keep rewriting the journal.
+        static let attempts = 5
     }
     /// Why there is no report.
     package enum Failure: Error {
@@ -65,6 +67,15 @@ package struct WhatIfRun: Sendable {
 
     /// Plays, and compares what was played as it was with what histories tell.
     package func run(_ journal: JournalStore, _ reader: StateReader) throws(Failure) -> Result {
+        for _ in 0..<Limits.attempts {
+            let revision = journal.revision
+            let result = try attempt(journal, reader)
+            if journal.revision == revision { return result }
+        }
+        throw .dropped
+    }
+
+    private func attempt(_ journal: JournalStore, _ reader: StateReader) throws(Failure) -> Result {
         do {
             try goOn()
             let coverage = try journal.coverage()

@@ -11,7 +11,7 @@ public struct OutboxMessage: Hashable, Sendable {
     /// Whose bot.
     public let project: ProjectID
     /// To whom.
-    public let chat: TelegramID
+    public internal(set) var chat: TelegramID
     /// Who wrote it.
     public let agent: AgentID
     /// When.

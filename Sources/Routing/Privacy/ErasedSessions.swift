@@ -22,7 +22,7 @@ struct ErasedSessions: Equatable, Sendable {
 }
 
 extension RoutingState {
-    /// The sessions of an erasure under way, oldest first, including those that it has reached.
+    /// The sessions of an erasure that are in memory, oldest first, including those it has reached.
     public func sessions(of erasure: Erasure) -> [SessionID] {
         [erasure.chat, Chat(project: erasure.project, user: erasure.pseudonym)]
             .flatMap { $0.flatMap { erasures.sessions[$0] }?.ascending() ?? [] }

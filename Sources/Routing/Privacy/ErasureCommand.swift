@@ -31,8 +31,11 @@ extension ErasureCommand: CommandFamily {
 
     var forJournal: Command {
         switch self {
-        case .eraseCustomer: Command(self)
-        case .eraseSession, .finishErasure, .forgetClicks, .tellErased: .advance
+        // A replay must finish its erasures, because only so many may be under way.
+        case .eraseCustomer, .finishErasure: Command(self)
+        case .eraseSession(let id, let session, _, _):
+            .erasure(.eraseSession(id, session, from: 0, []))
+        case .forgetClicks, .tellErased: .advance
         }
     }
 

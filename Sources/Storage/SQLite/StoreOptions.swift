@@ -39,12 +39,16 @@ package struct StoreOptions: Sendable {
     /// Of spool.db: survives the process at once, a power cut from the next checkpoint on. The
     /// addresses of visitors must not stay in it.
     package static let spool = StoreOptions(cacheKiB: 4_096, synchronous: 1, wipes: .all)
-    /// Of search.db: may be old after a power cut, and can be made anew.
-    package static let search = StoreOptions(cacheKiB: 8_192, synchronous: 1)
+    /// Of search.db: may be old after a power cut, and can be made anew. Deleted words must not
+    /// stay in it.
+    package static let search = StoreOptions(
+        maxPages: PageWiper.maxPagesWithInterior, cacheKiB: 8_192, synchronous: 1, wipes: .all)
     /// Of reports.db: can be rebuilt. Erased and expired data must not stay in it, and its
     /// tables keep rows in interior pages too.
     package static let reports = StoreOptions(
         maxPages: PageWiper.maxPagesWithInterior, cacheKiB: 16_384, synchronous: 1, wipes: .all)
-    /// Of journal.db: may be old after a power cut, for the log has the rest.
-    package static let journal = StoreOptions(cacheKiB: 4_096, synchronous: 1)
+    /// Of journal.db: may be old after a power cut, for the log has the rest. Erased user IDs
+    /// must not stay in it.
+    package static let journal = StoreOptions(
+        maxPages: PageWiper.maxPagesWithInterior, cacheKiB: 4_096, synchronous: 1, wipes: .all)
 }

@@ -162,8 +162,7 @@ public final class StateReader: Sendable {
         return Text("\(path) \(numbers.first ?? 0)")
     }
 
-    /// The log index of the entry that finished an erasure last; 0: none did. What is made from the
-    /// rows and holds words of an earlier index must be made anew.
+    /// The log index of the entry that finished an erasure last; 0: none did.
     func erasureMark() throws(StorageError) -> Int64 { try index(in: .erasureMark) }
 
     /// The log index in the only row of a table; 0 without a row.

@@ -186,7 +186,7 @@ def test_an_index_of_the_previous_release_is_rebuilt(desk):
     # The tables and layout number of release 0.1.0, with a position that says nothing is missing.
     with contextlib.closing(sqlite3.connect(node.data / "search.db")) as database, database:
         database.executescript("""
-            DROP TABLE words;
+            DROP TABLE partitions;
             ALTER TABLE items DROP COLUMN customer;
             CREATE VIRTUAL TABLE words
                 USING fts5(text, content='', columnsize=0, tokenize='unicode61');""")

@@ -25,6 +25,9 @@ struct JournalFile: DerivedConnection {
     private(set) var grownEntries = 0
     /// Bytes of the newest base.
     private(set) var newestBytes: Int64 = 0
+    /// Neither the file nor its WAL has the user IDs of erasures that finished up to this index.
+    private(set) var erased: Int64 = 0
+    let mentions: JournalMentions
     private let begin: Statement
     private let commit: Statement
     private let putProgress: Statement
@@ -36,6 +39,9 @@ struct JournalFile: DerivedConnection {
     private let countEntries: Statement
     private let runsOf: Statement
     private let entriesFrom: Statement
+
+    /// Ends the progress record. A file without it was not wiped, and is made anew.
+    private static let layout: UInt8 = 2
 
     /// Batches with entries after an index that begin before a moment. The first is found by its
     /// key: whoever plays thousands of them must not read the journal from its beginning each time.
@@ -61,7 +67,7 @@ struct JournalFile: DerivedConnection {
                         + " body BLOB NOT NULL, PRIMARY KEY(base, number))",
                     "CREATE TABLE entries(first INTEGER PRIMARY KEY, last INTEGER NOT NULL,"
                         + " count INTEGER NOT NULL, time INTEGER NOT NULL, body BLOB NOT NULL)",
-                ]
+                ] + JournalMentions.schema
             ) { () throws(StorageError) in
                 try database.prepare("INSERT INTO progress VALUES(1, ?)")
                     .run(1, encoded(Progress()))
@@ -81,6 +87,7 @@ struct JournalFile: DerivedConnection {
         }
         select.reset()
         self.progress = progress
+        mentions = JournalMentions(database)
         bases = []
         let all = try database.prepare("SELECT at, time FROM bases ORDER BY at")
         while try all.step() {
@@ -165,6 +172,7 @@ struct JournalFile: DerivedConnection {
             putBase.bind(1, base.index)
             putBase.bind(2, base.time.milliseconds)
             try putBase.run()
+            try mentions.noteBase(base.index)
             for (number, run) in runs.sealed.enumerated() {
                 putRun.bind(1, base.index)
                 putRun.bind(2, Int64(number))
@@ -179,21 +187,29 @@ struct JournalFile: DerivedConnection {
     }
 
     /// Drops the oldest base, and the entries before the next one.
-    mutating func dropOldest(wiping: StoreOptions.Wiping) throws(StorageError) {
+    mutating func dropOldest(emptyingWAL: Bool) throws(StorageError) {
         guard bases.count > 1 else { return }
         let (oldest, next) = (bases[0], bases[1])
         let sql =
             "DELETE FROM bases WHERE at = \(oldest.index);"
             + " DELETE FROM runs WHERE base = \(oldest.index);"
             + " DELETE FROM entries WHERE last <= \(next.index)"
-        try database.wiping(wiping) { [self] () throws(StorageError) in
-            try transact { () throws(StorageError) in try database.execute(sql) }
+        try transact { () throws(StorageError) in
+            try database.execute(sql)
+            try mentions.drop(before: next.index)
         }
         bases.removeFirst()
-        if wiping == .all { try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE) }
+        if emptyingWAL { try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE) }
     }
 
-    private func transact(_ body: () throws(StorageError) -> Void) throws(StorageError) {
+    /// Empties the WAL after the erasures up to an index were carried out, unless another process
+    /// is reading.
+    mutating func finishErasures(through index: Int64) throws(StorageError) {
+        if try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole { erased = index }
+    }
+
+    /// Runs `body` in one transaction.
+    func transact(_ body: () throws(StorageError) -> Void) throws(StorageError) {
         try begin.run()
         do throws(StorageError) {
             try body()
@@ -220,7 +236,7 @@ struct JournalFile: DerivedConnection {
         defer { runsOf.reset() }
         guard try runsOf.step() else { return nil }
         var rows: [StateRowCopy] = []
-        try read(runsOf.bytes(0)) { (reader) throws(WireError) in
+        try Self.read(runsOf.bytes(0), of: database) { (reader) throws(WireError) in
             rows.append(try StateRowCopy(from: &reader))
         }
         return rows
@@ -235,7 +251,7 @@ struct JournalFile: DerivedConnection {
         defer { entriesFrom.reset() }
         guard try entriesFrom.step() else { return nil }
         var entries: [(index: Int64, payload: [UInt8])] = []
-        try read(entriesFrom.bytes(1)) { (reader) throws(WireError) in
+        try Self.read(entriesFrom.bytes(1), of: database) { (reader) throws(WireError) in
             let number = Int64(bitPattern: try reader.varint())
             let payload = try reader.blob()
             if number > index { entries.append((number, payload)) }
@@ -262,8 +278,9 @@ struct JournalFile: DerivedConnection {
     }
 
     /// Checks a body and reads it item by item.
-    private func read(
-        _ body: [UInt8], _ item: (inout ByteReader) throws(WireError) -> Void
+    static func read(
+        _ body: [UInt8], of database: Database,
+        _ item: (inout ByteReader) throws(WireError) -> Void
     ) throws(StorageError) {
         let bad = StorageError(.corrupt, file: database.file, "a batch is corrupt")
         let end = body.count - 4
@@ -282,6 +299,7 @@ struct JournalFile: DerivedConnection {
         var writer = ByteWriter()
         writer.u64(progress.index)
         writer.u64(progress.term)
+        writer.u8(layout)
         return writer.bytes
     }
 
@@ -289,6 +307,7 @@ struct JournalFile: DerivedConnection {
         var reader = ByteReader(bytes)
         do {
             let progress = Progress(index: try reader.u64(), term: try reader.u64())
+            guard try reader.u8() == layout else { return nil }
             try reader.expectEnd()
             return progress
         } catch { return nil }

@@ -42,15 +42,19 @@ public final class JournalKeeper: Sendable {
         public var time: @Sendable (AppliedMark) -> LogTime?
         /// Whether an entry sets log time back: the journal starts again after it.
         public var resetsTime: @Sendable (Entry) -> Bool
+        /// The offset of the command in a kept payload; nil if there is none.
+        public var commandOffset: @Sendable ([UInt8]) throws(WireError) -> Int?
         /// A form of these parts.
         public init(
             kept: @escaping @Sendable (Entry) throws -> (time: LogTime, payload: [UInt8])?,
             time: @escaping @Sendable (AppliedMark) -> LogTime?,
-            resetsTime: @escaping @Sendable (Entry) -> Bool = { _ in false }
+            resetsTime: @escaping @Sendable (Entry) -> Bool = { _ in false },
+            commandOffset: @escaping @Sendable ([UInt8]) throws(WireError) -> Int? = { _ in nil }
         ) {
             self.kept = kept
             self.time = time
             self.resetsTime = resetsTime
+            self.commandOffset = commandOffset
         }
     }
     private let follower: Follower
@@ -75,6 +79,9 @@ public final class JournalKeeper: Sendable {
     /// The log was applied up to an index.
     public func applied(_ index: UInt64) { follower.applied(index) }
 
+    /// The log is needed only after this index; 0 before the first step.
+    public var copiedIndex: UInt64 { clock.copied.load(ordering: .relaxed) }
+
     /// Drops what is too old at a log time, also if no entry arrives.
     public func expire(at time: LogTime, applied index: UInt64) {
         clock.time.withLock { $0 = time }
@@ -85,9 +92,10 @@ public final class JournalKeeper: Sendable {
     public func close() { follower.close() }
 }
 
-/// Carries the time of `JournalKeeper.expire` to the keeper's thread.
+/// Carries the time of `JournalKeeper.expire` to the keeper's thread, and its progress back.
 final class JournalClock: Sendable {
     let time = Mutex<LogTime?>(nil)
+    let copied = Atomic<UInt64>(0)
 }
 
 /// What the keeper's thread does.
@@ -122,7 +130,9 @@ struct JournalWork: Following {
     mutating func step(
         through applied: UInt64, isShort: Bool = false
     ) throws(StorageError) -> UInt64? {
-        try isDone(through: applied, isShort: isShort) ? applied : nil
+        let isCopied = try isDone(through: applied, isShort: isShort)
+        clock.copied.store(try store.progress().index, ordering: .relaxed)
+        return try !tidy(isShort: isShort) && isCopied ? applied : nil
     }
 
     /// Copies some entries of those applied; true when there are no more.
@@ -131,12 +141,6 @@ struct JournalWork: Following {
     ) throws(StorageError) -> Bool {
         let progress = try store.progress()
         if try store.newest() == nil { return try begin(follows: false) }
-        // What was before an erasure names who was erased.
-        if let oldest = try store.oldestIndex(), oldest < (try reader.erasureMark()) {
-            store.forget()
-            isJoined = false
-            return try begin(follows: false)
-        }
         guard applied > 0 else { return true }
         if !isJoined {
             guard try goesOn(progress, applied) else { return try begin(follows: false) }
@@ -188,7 +192,7 @@ struct JournalWork: Following {
         return entry.term.rawValue == progress.term
     }
 
-    /// Expired data goes first, because only that is wiped from the file.
+    /// Expired data goes first, because only that is also removed from the WAL.
     private func makeSpace(for bytes: Int64, at now: LogTime) throws(StorageError) {
         try store.drop(before: now.adding(milliseconds: -limits.retentionMilliseconds))
         try store.makeSpace(for: bytes, within: limits.bytes)

@@ -30,7 +30,7 @@ public struct StateRowCopy: Hashable, Sendable {
             value: try reader.blob())
     }
 
-    fileprivate func encode(into writer: inout ByteWriter) {
+    func encode(into writer: inout ByteWriter) {
         writer.u8(table.rawValue)
         writer.zigzag(major)
         writer.zigzag(minor)

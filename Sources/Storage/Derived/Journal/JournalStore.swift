@@ -1,5 +1,6 @@
 import Raft
 import Routing
+import Synchronization
 import Wire
 
 /// journal.db: the commands of the last days without their words, and now and then a state from
@@ -18,6 +19,7 @@ public final class JournalStore: Sendable {
 
     private let file: DerivedFile<JournalFile>
     var reclaimable: any Reclaimable { file }
+    private let rewrites = Atomic(0)
     var path: String { file.path }
 
     /// A store at a path; the file is opened, or made, when it is first needed.
@@ -63,9 +65,52 @@ public final class JournalStore: Sendable {
         try file.use { (file) throws(StorageError) in file.bases.contains(base) }
     }
 
-    /// The log index of the oldest base, before which it has nothing; nil: it has no base yet.
-    public func oldestIndex() throws(StorageError) -> Int64? {
-        try file.use { (file) throws(StorageError) in file.bases.first?.index }
+    /// Neither the file nor its WAL has the user IDs of erasures that finished up to this index.
+    public func erasedThrough() throws(StorageError) -> Int64 {
+        try file.use { (file) throws(StorageError) in file.erased }
+    }
+
+    /// Changes when an erasure rewrites entries. What was read before no longer fits the rest.
+    public var revision: Int { rewrites.load(ordering: .sequentiallyConsistent) }
+
+    /// See `JournalMentions.next`.
+    func nextMentions(
+        all: Bool, _ offset: JournalMentions.CommandOffset
+    ) throws(StorageError) -> JournalMentions.Addition? {
+        try file.use { (file) throws(StorageError) in
+            try file.mentions.next(through: Int64(clamping: file.progress.index), all: all, offset)
+        }
+    }
+
+    /// See `JournalMentions.add`.
+    func add(_ addition: JournalMentions.Addition) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in
+            try file.transact { () throws(StorageError) in try file.mentions.add(addition) }
+        }
+    }
+
+    /// See `JournalMentions.requests`.
+    func erasureRequests() throws(StorageError) -> [JournalMentions.Request] {
+        try file.use { (file) throws(StorageError) in try file.mentions.requests() }
+    }
+
+    /// See `JournalMentions.carryOut`.
+    func carryOut(
+        _ request: JournalMentions.Request, wasRefused: Bool,
+        _ offset: JournalMentions.CommandOffset
+    ) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in
+            // Afterwards, but before a reader gets the lock.
+            defer { rewrites.add(1, ordering: .sequentiallyConsistent) }
+            try file.transact { () throws(StorageError) in
+                try file.mentions.carryOut(request, wasRefused: wasRefused, offset)
+            }
+        }
+    }
+
+    /// See `JournalFile.finishErasures`.
+    func finishErasures(through index: Int64) throws(StorageError) {
+        try file.use { (file) throws(StorageError) in try file.finishErasures(through: index) }
     }
 
     /// Deletes the file: another past begins.
@@ -114,7 +159,7 @@ public final class JournalStore: Sendable {
     func drop(before moment: LogTime) throws(StorageError) {
         try file.use { (file) throws(StorageError) in
             while file.bases.count > 1, file.bases[1].time <= moment {
-                try file.dropOldest(wiping: .all)
+                try file.dropOldest(emptyingWAL: true)
             }
         }
     }
@@ -124,8 +169,7 @@ public final class JournalStore: Sendable {
     func makeSpace(for bytes: Int64, within limit: Int64) throws(StorageError) {
         try file.use { (file) throws(StorageError) in
             while file.bases.count > 1, try file.usedBytes(adding: bytes) > limit {
-                // A file at its size limit soon overwrites its free pages anyway.
-                try file.dropOldest(wiping: .no)
+                try file.dropOldest(emptyingWAL: false)
             }
         }
     }

@@ -11,6 +11,14 @@ struct SearchEntry: Sendable {
     var session: Int64
     var ordinal: Int64
     var content: Content
+
+    /// The key in `items` and in the full-text index.
+    var id: Int64 {
+        switch content {
+        case .text(let item): item.id
+        case .customer: session * SearchItem.placesPerIndex + SearchCustomer.place
+        }
+    }
 }
 
 /// The searchable details of a session's customer.

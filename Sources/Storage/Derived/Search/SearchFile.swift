@@ -15,38 +15,36 @@ struct SearchFile: DerivedConnection {
         var row: Int64 = 0
         /// Every row of entries up to this log index was read.
         var index: UInt64 = 0
-        /// The entry that had finished an erasure last when reading began; 0: none had.
+        /// The texts of the erasures that finished up to this log index are deleted from `items`.
         var erased: Int64 = 0
-        /// Whether `items` has the words of every text, without which FTS5 cannot delete it. They
-        /// take space, so a file keeps them only once session retention has deleted something.
-        var keepsWords = false
-        /// The purge mark of state.db up to which the file has no trace of deleted sessions.
+        /// The purge mark of state.db up to which the texts of deleted sessions are.
         var swept: Int64 = 0
-        /// How often the whole full-text index was merged.
-        var merges: Int64 = 0
+    }
+
+    /// The next texts of a stale partition, on their way to another one.
+    struct Move: Sendable {
+        /// Where the partition begins now.
+        let first: Int64
+        /// Where it begins afterwards; nil if these are its last texts.
+        let end: Int64?
+        let hits: [SearchHit]
+        /// By position, the text of each hit that is no customer; nil if it is gone.
+        var texts: [Text?]
     }
 
     let database: Database
     private(set) var progress: Progress
+    /// Neither the file nor its WAL has a word of the erasures that finished up to this log index.
+    private(set) var wiped: Int64 = 0
+    /// Whether the WAL may have deleted words.
+    private var needsWiping = true
+    var partitions: SearchPartitions
     private var words = SearchWords()
-    private let begin: Statement
-    private let commit: Statement
     private let putItem: Statement
-    private let putWords: Statement
-    private let getCustomer: Statement
-    private let putCustomer: Statement
-    private let deleteWords: Statement
-    private let putProgress: Statement
-    private let search: Statement
     private let sql: StatementCache
 
     /// The layout; another one's files are made anew.
-    private static let layout = 4
-    /// Ends the progress record of a file that keeps words. A file without it was written without
-    /// a `PageWiper`, may have stale copies of words, and is rebuilt.
-    private static let wipedMark: UInt8 = 1
-    /// Pages of the full-text index written in one step of a merge.
-    private static let mergePages: Int64 = 500
+    private static let layout = 5
 
     /// Opens the file, or makes it.
     static func open(
@@ -60,8 +58,8 @@ struct SearchFile: DerivedConnection {
                     "CREATE TABLE progress(id INTEGER PRIMARY KEY, body BLOB NOT NULL)",
                     "CREATE TABLE items(id INTEGER PRIMARY KEY, session INTEGER NOT NULL,"
                         + " ordinal INTEGER NOT NULL, at INTEGER NOT NULL, customer BLOB)",
-                    "CREATE VIRTUAL TABLE words USING fts5(text, content='', columnsize=0,"
-                        + " tokenize='ascii')",
+                    "CREATE INDEX items_by_session ON items(session)",
+                    SearchPartitions.schema,
                 ]
             ) { () throws(StorageError) in
                 try database.prepare("INSERT INTO progress VALUES(1, ?)")
@@ -82,81 +80,76 @@ struct SearchFile: DerivedConnection {
         }
         select.reset()
         self.progress = progress
-        begin = try database.prepare("BEGIN IMMEDIATE")
-        commit = try database.prepare("COMMIT")
         putItem = try database.prepare("INSERT OR IGNORE INTO items VALUES(?1, ?2, ?3, ?4, ?5)")
-        putWords = try database.prepare("INSERT INTO words(rowid, text) VALUES(?1, ?2)")
-        getCustomer = try database.prepare("SELECT customer FROM items WHERE id = ?1")
-        putCustomer = try database.prepare("UPDATE items SET customer = ?2 WHERE id = ?1")
-        deleteWords = try database.prepare(
-            "INSERT INTO words(words, rowid, text) VALUES('delete', ?1, ?2)")
-        putProgress = try database.prepare("UPDATE progress SET body = ? WHERE id = 1")
-        search = try database.prepare(
-            "SELECT items.id, session, ordinal FROM words JOIN items ON items.id = words.rowid"
-                + " WHERE words MATCH ?1 AND words.rowid < ?2 AND at >= ?3 AND at < ?4"
-                + " ORDER BY words.rowid DESC LIMIT ?5")
         sql = StatementCache(database)
-        if progress.keepsWords { try prepareForDeletions() }
+        partitions = try SearchPartitions(database, sql)
     }
 
-    private func prepareForDeletions() throws(StorageError) {
-        try database.execute("PRAGMA secure_delete=ON")
-        try database.execute("CREATE INDEX IF NOT EXISTS items_by_session ON items(session)")
+    /// Runs `body` in one transaction. After a failure, nothing has changed.
+    private mutating func transact(
+        _ body: (inout SearchFile) throws(StorageError) -> Void
+    ) throws(StorageError) {
+        let before = (partitions, progress)
+        try sql.run("BEGIN IMMEDIATE", [])
+        do throws(StorageError) {
+            try body(&self)
+            try partitions.save()
+            if progress != before.1 {
+                try sql.prepared("UPDATE progress SET body = ? WHERE id = 1")
+                    .run(1, SearchFile.encoded(progress))
+            }
+            try sql.run("COMMIT", [])
+        } catch {
+            database.rollBack()
+            (partitions, progress) = before
+            throw error
+        }
     }
 
     /// Takes a batch of texts, each once however often it comes, and how far the batch goes.
     mutating func add(_ batch: [SearchEntry], _ progress: Progress) throws(StorageError) {
-        if progress.keepsWords, !self.progress.keepsWords { try prepareForDeletions() }
-        try begin.run()
-        do throws(StorageError) {
-            for entry in batch { try add(entry, keepsWords: progress.keepsWords) }
-            try putProgress.run(1, SearchFile.encoded(progress))
-            try commit.run()
-        } catch {
-            database.rollBack()
-            throw error
+        try transact { (file) throws(StorageError) in
+            if !batch.isEmpty { try file.partitions.prepareForNewTexts() }
+            for entry in batch.sorted(by: { $0.id < $1.id }) { try file.add(entry) }
+            file.progress = progress
         }
-        self.progress = progress
+        wiped = min(wiped, progress.erased)
     }
 
-    private mutating func add(_ entry: SearchEntry, keepsWords: Bool) throws(StorageError) {
+    private mutating func add(_ entry: SearchEntry) throws(StorageError) {
+        putItem.bind(1, entry.id)
         putItem.bind(2, entry.session)
         putItem.bind(3, entry.ordinal)
         switch entry.content {
         case .text(let item):
-            putItem.bind(1, item.id)
             putItem.bind(4, item.at)
-            let kept = keepsWords ? words.indexed(item.text) : []
-            try putItem.run(5, kept)
+            try putItem.run(5, [UInt8]())
             guard database.changedRows > 0 else { return }
-            putWords.bind(1, item.id)
-            try putWords.run(2, keepsWords ? kept : words.indexed(item.text))
+            try partitions.insert(entry.id, words.indexed(item.text))
         case .customer(let customer, let at):
-            let id = entry.session * SearchItem.placesPerIndex + SearchCustomer.place
             let indexed = words.indexed(customer)
-            putItem.bind(1, id)
             putItem.bind(4, at)
             try putItem.run(5, indexed)
             if database.changedRows == 0 {
-                guard try replaceCustomer(id, with: indexed) else { return }
+                guard try replaceCustomer(entry.id, with: indexed) else { return }
             }
-            putWords.bind(1, id)
-            try putWords.run(2, indexed)
+            try partitions.insert(entry.id, indexed)
         }
     }
 
     /// Removes a renamed customer's old words from the index; false if nothing changed. FTS5 needs
     /// the old words for this, so `items` keeps them.
     private func replaceCustomer(_ id: Int64, with indexed: [UInt8]) throws(StorageError) -> Bool {
-        getCustomer.bind(1, id)
-        let old = try getCustomer.step() ? Array(getCustomer.bytes(0)) : indexed
-        getCustomer.reset()
-        guard old != indexed else { return false }
-        deleteWords.bind(1, id)
-        try deleteWords.run(2, old)
-        putCustomer.bind(1, id)
-        try putCustomer.run(2, indexed)
+        guard let old = try customerWords(id), old != indexed else { return false }
+        try partitions.hide(id, old)
+        let update = try sql.prepared("UPDATE items SET customer = ?2 WHERE id = ?1")
+        update.bind(1, id)
+        try update.run(2, indexed)
         return true
+    }
+
+    private func customerWords(_ id: Int64) throws(StorageError) -> [UInt8]? {
+        try sql.one("SELECT customer FROM items WHERE id = ?", [id]) { $0.bytes(0) }
     }
 
     /// The next sessions that have texts in the file, ascending.
@@ -169,9 +162,9 @@ struct SearchFile: DerivedConnection {
         return found
     }
 
-    /// Removes at most `limit` texts of some sessions, and returns their number.
-    func remove(_ sessions: [Int64], limit: Int) throws(StorageError) -> Int {
-        guard progress.keepsWords else { return 0 }
+    /// Deletes at most `limit` texts of some sessions, and returns their number. Their words stay
+    /// in stale partitions.
+    mutating func remove(_ sessions: [Int64], limit: Int) throws(StorageError) -> Int {
         var ids: [Int64] = []
         for session in sessions where ids.count < limit {
             try sql.run(
@@ -179,58 +172,67 @@ struct SearchFile: DerivedConnection {
                 [session, Int64(limit - ids.count)]
             ) { ids.append($0.integer(0)) }
         }
-        try begin.run()
-        defer { database.rollBack() }
-        // FTS5 starts a new segment whenever rowids do not ascend.
-        for id in ids.sorted() {
-            getCustomer.bind(1, id)
-            let indexed = try getCustomer.step() ? getCustomer.bytes(0) : []
-            getCustomer.reset()
-            deleteWords.bind(1, id)
-            try deleteWords.run(2, indexed)
-            try sql.run("DELETE FROM items WHERE id = ?", [id])
+        try transact { (file) throws(StorageError) in
+            for id in ids {
+                try file.sql.run("DELETE FROM items WHERE id = ?", [id])
+                file.partitions.markStale(id)
+            }
         }
-        try commit.run()
         return ids.count
     }
 
-    /// Does one step of merging the full-text index into one segment; false if nothing was left.
-    func merge(continuing: Bool) throws(StorageError) -> Bool {
-        let before = sqlite3_total_changes(database.handle)
-        try sql.run(
-            "INSERT INTO words(words, rank) VALUES('merge', ?)",
-            [continuing ? Self.mergePages : -Self.mergePages])
-        // The statement itself counts as one change.
-        return sqlite3_total_changes(database.handle) &- before > 1
-    }
-
-    /// Records a finished sweep and empties the WAL, which still has the deleted words.
-    mutating func finishSweep(through mark: Int64) throws(StorageError) {
-        var next = progress
-        next.swept = mark
-        next.merges += 1
-        try add([], next)
-        try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE)
-    }
-
-    /// The newest texts before a name that have what the query asks for, written in a span of time.
-    func find(
-        _ query: Text, before: Int64, at span: Range<Int64>, limit: Int
-    ) throws(StorageError) -> [SearchHit] {
-        defer { search.reset() }
-        search.bind(1, query)
-        search.bind(2, before)
-        search.bind(3, span.lowerBound)
-        search.bind(4, span.upperBound)
-        search.bind(5, Int64(limit))
+    /// The next texts of the first stale partition; nil if none is stale.
+    func nextMove(limit: Int) throws(StorageError) -> Move? {
+        guard let position = partitions.firstStale else { return nil }
+        let first = partitions.list[position].first
         var hits: [SearchHit] = []
-        while try search.step() {
+        try sql.run(
+            "SELECT id, session, ordinal FROM items WHERE id >= ? AND id < ? ORDER BY id LIMIT ?",
+            [first, partitions.end(of: position), Int64(limit + 1)]
+        ) {
             hits.append(
                 SearchHit(
-                    id: search.integer(0), session: SessionID(search.integer(1)),
-                    ordinal: search.integer(2)))
+                    id: $0.integer(0), session: SessionID($0.integer(1)), ordinal: $0.integer(2)))
         }
-        return hits
+        let end = hits.count > limit ? hits.removeLast().id : nil
+        return Move(first: first, end: end, hits: hits, texts: hits.map { _ in nil })
+    }
+
+    /// Moves texts in one transaction, so that a search finds each of them exactly once.
+    mutating func finish(_ move: Move) throws(StorageError) {
+        // The file may have been recreated since the move was read.
+        guard partitions.firstStale.map({ partitions.list[$0].first }) == move.first else { return }
+        needsWiping = true
+        try transact { (file) throws(StorageError) in
+            try file.partitions.shrinkFirstStale(to: move.end)
+            for (hit, text) in zip(move.hits, move.texts) {
+                let indexed =
+                    hit.isCustomer
+                    ? try file.customerWords(hit.id) : text.map { file.words.indexed($0) }
+                if let indexed {
+                    try file.partitions.insert(hit.id, indexed)
+                } else {
+                    try file.sql.run("DELETE FROM items WHERE id = ?", [hit.id])
+                }
+            }
+        }
+    }
+
+    /// Empties the WAL if it may have deleted words; false if it cannot be done yet.
+    mutating func wipe() throws(StorageError) -> Bool {
+        guard needsWiping || wiped < progress.erased else { return true }
+        guard partitions.firstStale == nil,
+            try database.checkpoint(SQLITE_CHECKPOINT_TRUNCATE).isWhole
+        else { return false }
+        (needsWiping, wiped) = (false, progress.erased)
+        return true
+    }
+
+    /// Merges a partition that has become full; false if there is none.
+    mutating func mergePartition() throws(StorageError) -> Bool {
+        guard let position = partitions.unmerged else { return false }
+        try transact { (file) throws(StorageError) in try file.partitions.merge(position) }
+        return true
     }
 
     /// Moves the WAL into the file once it has grown.
@@ -248,11 +250,7 @@ struct SearchFile: DerivedConnection {
         writer.zigzag(progress.row)
         writer.u64(progress.index)
         writer.zigzag(progress.erased)
-        if progress.keepsWords {
-            writer.zigzag(progress.swept)
-            writer.zigzag(progress.merges)
-            writer.u8(wipedMark)
-        }
+        writer.zigzag(progress.swept)
         return writer.bytes
     }
 
@@ -260,15 +258,9 @@ struct SearchFile: DerivedConnection {
         var reader = ByteReader(bytes)
         do {
             guard try reader.u8() == layout else { return nil }
-            var progress = Progress(
+            let progress = Progress(
                 stamp: try reader.text(), row: try reader.zigzag(), index: try reader.u64(),
-                erased: try reader.zigzag())
-            if !reader.isAtEnd {
-                progress.keepsWords = true
-                progress.swept = try reader.zigzag()
-                progress.merges = try reader.zigzag()
-                guard try reader.u8() == wipedMark else { return nil }
-            }
+                erased: try reader.zigzag(), swept: try reader.zigzag())
             try reader.expectEnd()
             return progress
         } catch { return nil }

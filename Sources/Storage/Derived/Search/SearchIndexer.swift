@@ -19,12 +19,13 @@ public final class SearchIndexer: Sendable {
         public var deferral: Duration = .seconds(60)
         /// How long it leaves a file alone that can't be read or written.
         public var failurePause: Duration = .seconds(5)
-        /// How long deleted words may stay in the index, unless merging it takes long.
-        public var mergeInterval: Duration = .seconds(86_400)
+        /// The longest rest between two sweeps for the words of deleted sessions.
+        public var sweepRest: Duration = .seconds(3_600)
         /// The limits as given above.
         public init() {}
     }
     private let follower: Follower
+    private let erasures: ReportedErasures
 
     /// Starts the thread. `onFailure` is told on it when a file can't be read or written; it goes
     /// on by itself.
@@ -37,7 +38,8 @@ public final class SearchIndexer: Sendable {
             yieldParts: limits.yieldParts, deferral: limits.deferral)
         let work = SearchWork(
             store: store, reader: reader, batchRows: limits.batchRows,
-            sweep: SearchSweep(mergeInterval: nanoseconds(limits.mergeInterval)))
+            sweep: SearchSweep(maxRest: limits.sweepRest))
+        erasures = work.sweep.erasures
         follower = Follower(name: "search", work, pace, onFailure: onFailure)
     }
 
@@ -46,6 +48,9 @@ public final class SearchIndexer: Sendable {
 
     /// A search or an erasure needs the index, so the thread must not stop for a burst.
     public func resume() { follower.resume() }
+
+    /// Reports the finished erasures, whose sessions are then removed.
+    public func forget(_ finished: [FinishedErasure]) { erasures.list.withLock { $0 = finished } }
 
     /// Ends the thread; blocks until then.
     public func close() { follower.close() }
@@ -80,9 +85,9 @@ struct SearchWork: Following {
         // The index first: the rows that are read then are at least those of that index.
         let applied = try reader.appliedIndex()
         let erased = try reader.erasureMark()
-        let needsWords = try reader.purgeMark() > 0
+        let purged = try reader.purgeMark()
         let begun = try store.place(
-            in: try reader.stamp(), applied: applied, erased: erased, needsWords: needsWords)
+            in: try reader.stamp(), applied: applied, erased: erased, purged: purged)
         var place = begun
         let rows = try reader.arrivals(.history, after: place.row, limit: batchRows) { row in
             // A row that does not read is found by the scrub, not here.
@@ -94,7 +99,7 @@ struct SearchWork: Following {
         if isCaughtUp { place.index = applied }
         // The file was made anew meanwhile: these rows are not its first ones.
         let current = try store.place(
-            in: place.stamp, applied: applied, erased: erased, needsWords: needsWords)
+            in: place.stamp, applied: applied, erased: erased, purged: purged)
         guard current == begun else { return nil }
         if place != begun { try store.add(batch, place) }
         return isCaughtUp ? applied : nil
@@ -107,25 +112,11 @@ struct SearchWork: Following {
         let item: SearchItem?
         /// The time of a customer's message; nil for other rows.
         var customerWroteAt: Int64?
-        /// The ordinal of the agent's message that this row edits.
-        var edited: Int64?
 
         init(_ row: StateRow, _ history: HistoryItem) {
             (session, ordinal, item) = (row.major, row.minor, SearchItem(history))
             if case .inbound = history.what { customerWroteAt = history.at.milliseconds }
-            if case .revised(_, let ordinal, _) = history.what { edited = ordinal }
-            if case .rewritten(_, let ordinal, _, _) = history.what { edited = ordinal }
         }
-    }
-
-    /// An edited caption replaces its message in search results, so it needs the file's name too.
-    private func editedFileName(_ arrival: Arrival) throws(StorageError) -> Text? {
-        guard let ordinal = arrival.edited,
-            let row = try reader.row(.history, major: arrival.session, minor: ordinal),
-            // The scrub reports a row that cannot be decoded.
-            case .outbound(let message)? = (try? HistoryItem(value: row))?.what
-        else { return nil }
-        return message.file?.attachment.name
     }
 
     /// The texts of some rows, and each customer who wrote: a name changes only with a message.
@@ -139,7 +130,7 @@ struct SearchWork: Following {
                         session: arrival.session, ordinal: arrival.ordinal, content: content))
             }
             if var item = arrival.item {
-                if let name = try editedFileName(arrival) { item.text = item.text.joined(name) }
+                item.text = try reader.text(of: item, in: arrival.session)
                 add(.text(item))
             }
             guard let at = arrival.customerWroteAt, seen.insert(arrival.session).inserted,

@@ -10,6 +10,8 @@ struct SearchItem: Hashable, Sendable {
     var at: Int64
     /// What was written.
     var text: Text
+    /// The ordinal of the agent's message that it edits.
+    var edited: Int64?
 
     /// How many places one log index has.
     static let placesPerIndex: Int64 = 32
@@ -20,6 +22,8 @@ struct SearchItem: Hashable, Sendable {
         id = item.wordsIndex * SearchItem.placesPerIndex + place
         at = item.at.milliseconds
         self.text = text
+        if case .revised(_, let ordinal, _) = item.what { edited = ordinal }
+        if case .rewritten(_, let ordinal, _, _) = item.what { edited = ordinal }
     }
 }
 

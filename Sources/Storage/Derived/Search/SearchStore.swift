@@ -21,7 +21,7 @@ public final class SearchStore: Sendable {
     ) throws(StorageError) -> [SearchHit]? {
         guard let query = SearchWords.query(question) else { return nil }
         return try file.use { (file) throws(StorageError) in
-            try file.find(query, before: before, at: span, limit: limit)
+            try file.partitions.find(query, before: before, at: span, limit: limit)
         }
     }
 
@@ -30,10 +30,9 @@ public final class SearchStore: Sendable {
         try file.use { (file) throws(StorageError) in file.progress.index }
     }
 
-    /// The entry that had finished an erasure last when the file was begun; 0: none had. It has no
-    /// word of what was erased up to there.
+    /// Neither the file nor its WAL has a word of the erasures that finished up to this log index.
     public func erasedThrough() throws(StorageError) -> Int64 {
-        try file.use { (file) throws(StorageError) in file.progress.erased }
+        try file.use { (file) throws(StorageError) in file.wiped }
     }
 
     /// Forgets everything, to be made anew.
@@ -45,20 +44,26 @@ public final class SearchStore: Sendable {
     /// Where reading goes on in state.db's file of this stamp, which has applied this index. A file
     /// that is another one, or went back in time, is read anew from its first row: what is known
     /// already is passed over.
-    ///
-    /// The file is rebuilt after an erasure, and when it first `needsWords` for deletions.
     func place(
-        in stamp: Text, applied: UInt64, erased: Int64, needsWords: Bool = false
+        in stamp: Text, applied: UInt64, erased: Int64, purged: Int64
     ) throws(StorageError) -> SearchFile.Progress {
         let known = try progress()
-        var start = SearchFile.Progress(
-            stamp: stamp, erased: erased, keepsWords: needsWords || known.keepsWords)
-        guard known.erased == erased, known.keepsWords == start.keepsWords else {
-            if known != SearchFile.Progress() { file.forget() }
-            return start
+        // A new file has nothing to remove.
+        if known.stamp.isEmpty {
+            return SearchFile.Progress(stamp: stamp, erased: erased, swept: purged)
         }
-        start.merges = known.merges
-        return known.stamp == stamp && known.index <= applied ? known : start
+        if known.stamp == stamp, known.index <= applied, known.erased <= erased { return known }
+        return SearchFile.Progress(stamp: stamp, erased: min(known.erased, erased))
+    }
+
+    /// Sets the size of a full partition until the file is closed.
+    func setPartitionCapacity(_ bytes: Int64) throws(StorageError) {
+        try file.use { (file) throws(StorageError) in file.partitions.capacity = bytes }
+    }
+
+    /// The partitions, oldest first.
+    func partitions() throws(StorageError) -> [SearchPartitions.Partition] {
+        try file.use { (file) throws(StorageError) in file.partitions.list }
     }
 
     /// How far the file is.
@@ -82,18 +87,36 @@ public final class SearchStore: Sendable {
         return count
     }
 
-    /// See `SearchFile.merge`.
-    func merge(continuing: Bool) throws(StorageError) -> Bool {
-        var didWork = false
+    /// Records that the texts of erased and deleted sessions were removed, up to these marks.
+    func note(erased: Int64, swept: Int64? = nil) throws(StorageError) {
         try file.write { (file) throws(StorageError) in
-            didWork = try file.merge(continuing: continuing)
+            var progress = file.progress
+            progress.erased = max(progress.erased, erased)
+            progress.swept = swept ?? progress.swept
+            try file.add([], progress)
         }
-        return didWork
     }
 
-    /// See `SearchFile.finishSweep`.
-    func finishSweep(through mark: Int64) throws(StorageError) {
-        try file.write { (file) throws(StorageError) in try file.finishSweep(through: mark) }
+    /// See `SearchFile.nextMove`.
+    func nextMove(limit: Int) throws(StorageError) -> SearchFile.Move? {
+        try file.use { (file) throws(StorageError) in try file.nextMove(limit: limit) }
+    }
+
+    /// See `SearchFile.finish`.
+    func finish(_ move: SearchFile.Move) throws(StorageError) {
+        try file.write { (file) throws(StorageError) in try file.finish(move) }
+    }
+
+    /// See `SearchFile.wipe`.
+    func wipe() throws(StorageError) -> Bool {
+        try file.use { (file) throws(StorageError) in try file.wipe() }
+    }
+
+    /// See `SearchFile.mergePartition`.
+    func mergePartition() throws(StorageError) -> Bool {
+        var didWork = false
+        try file.write { (file) throws(StorageError) in didWork = try file.mergePartition() }
+        return didWork
     }
 
     /// Takes a batch of texts.

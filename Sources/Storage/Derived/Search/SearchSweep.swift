@@ -1,98 +1,153 @@
-/// Removes deleted sessions from search.db by comparing its sessions with those of state.db, which
-/// also covers deletions that a node learns of from a snapshot.
+import Routing
+import Synchronization
+import Wire
+
+/// Removes the texts of erased and deleted sessions from search.db, and rewrites the partitions
+/// that had them.
 ///
-/// Searches skip deleted sessions anyway, so a sweep can wait. FTS5 keeps deleted words until its
-/// whole index is merged, which a sweep does once per `mergeInterval`, or sooner if much was
-/// deleted.
+/// The node reports the sessions of each erasure. Deleted sessions are found by comparing search.db
+/// with state.db, and so are erased ones that the node can no longer list.
 struct SearchSweep: Sendable {
     /// Whether a sweep has work to do.
     enum Status {
         case idle
-        /// A sweep will start after its rest.
+        /// It has work, but must wait.
         case resting
         case busy
     }
 
-    /// Times are nanoseconds.
-    enum Limits {
-        /// The rest after a sweep is this many times as long as comparing took,
-        static let restParts: Int64 = 20
-        /// and at most this long.
-        static let rest: Int64 = 3_600_000_000_000
-        /// The longest time between two merges while the index has deleted words.
-        static let mergeInterval: Int64 = 24 * rest
-        /// Below that, merges are at least this many times as far apart as they take.
-        static let mergeRestParts: Int64 = 20
-        /// The index is merged sooner once this many texts were removed per remaining session.
-        static let removedPerSession = 2
-        /// The file is rebuilt after this many merges. In SQLite 3.40 each merge adds two levels to
-        /// the index, and an index with over 2,000 levels counts as corrupt.
-        static let merges: Int64 = 900
+    /// The rest after a comparison is this many times as long as it and its rewriting took.
+    private static let restParts: Int64 = 50
+
+    private struct Comparison {
+        /// The marks of state.db at its start.
+        let erased: Int64
+        let purged: Int64
+        /// The last session that was compared.
+        var after: Int64 = 0
     }
 
-    private enum Phase {
-        case comparing(after: Int64, remaining: Int)
-        case merging(since: Int64, isBegun: Bool)
-    }
+    let erasures = ReportedErasures()
+    /// The longest rest, in nanoseconds.
+    private let maxRest: Int64
+    private var comparison: Comparison?
+    /// Nanoseconds of work since a comparison began; nil once its texts have left the file.
+    private var spent: Int64?
+    private var compareAt: Int64 = 0
 
-    private let mergeInterval: Int64
-    private var phase: Phase?
-    /// The purge mark of state.db at the start of the current or last sweep.
-    private var mark: Int64 = 0
-    /// Texts removed since the last merge.
-    private var removed = 0
-    private var spent: Int64 = 0
-    private var sweepAt: Int64 = 0
-    private var mergeAt: Int64 = 0
-
-    init(mergeInterval: Int64 = Limits.mergeInterval) { self.mergeInterval = mergeInterval }
+    init(maxRest: Duration = .zero) { self.maxRest = nanoseconds(maxRest) }
 
     /// Does a bounded amount of work: at most `rows` sessions and `rows` texts.
     mutating func step(
         _ store: SearchStore, _ reader: StateReader, rows: Int
     ) throws(StorageError) -> Status {
         let start = monotonicNanoseconds()
-        switch phase {
-        case nil:
-            let progress = try store.progress()
-            guard progress.keepsWords else { return .idle }
-            let newest = try reader.purgeMark()
-            guard newest != progress.swept else { return .idle }
-            guard start >= (newest == mark ? mergeAt : sweepAt) else { return .resting }
-            (phase, mark, spent) = (.comparing(after: 0, remaining: 0), newest, 0)
-        case .comparing(let after, let before):
-            let known = try store.sessions(after: after, limit: rows)
-            let deleted = try reader.missingSessions(among: known)
-            spent += monotonicNanoseconds() - start
-            // Removing and merging do not get cheaper by waiting, so they earn no rest.
-            let count = deleted.isEmpty ? 0 : try store.remove(deleted, limit: rows)
-            removed += count
-            if count == rows { break }
-            let remaining = before + known.count - deleted.count
-            if known.count == rows, let last = known.last {
-                phase = .comparing(after: last, remaining: remaining)
-            } else if start >= mergeAt || removed >= Limits.removedPerSession * remaining {
-                phase = .merging(since: start, isBegun: false)
-            } else {
-                rest()
+        let progress = try store.progress()
+        let (erased, purged) = (try reader.erasureMark(), try reader.purgeMark())
+        var isDue = purged != progress.swept && start >= compareAt
+        if progress.erased < erased {
+            switch erasures.sessions(after: progress.erased, through: erased) {
+            case .unreported: break
+            case .unknown: isDue = true
+            case .known(let sessions):
+                if try store.remove(sessions, limit: rows) < rows { try store.note(erased: erased) }
+                return .busy
             }
-        case .merging(let since, let isBegun):
-            if try store.merge(continuing: isBegun) {
-                phase = .merging(since: since, isBegun: true)
-                break
-            }
-            try store.finishSweep(through: mark)
-            if try store.progress().merges >= Limits.merges { store.rebuild() }
-            let pause = max(mergeInterval, (start - since) * Limits.mergeRestParts)
-            (removed, mergeAt) = (0, start + min(pause, Limits.mergeInterval))
-            rest()
         }
+        // An erasure does not wait for the end of a comparison.
+        if try store.erasedThrough() < progress.erased || comparison == nil {
+            if try rewrite(store, reader, rows: rows) { return worked(since: start) }
+            guard try store.wipe() else { return .resting }
+        }
+        if comparison != nil {
+            try compare(store, reader, rows: rows)
+            return worked(since: start)
+        }
+        if let spent = spent.take() {
+            compareAt = start + min(spent * Self.restParts, maxRest)
+            return .busy
+        }
+        if isDue {
+            (comparison, spent) = (Comparison(erased: erased, purged: purged), 0)
+            return .busy
+        }
+        if try store.mergePartition() { return .busy }
+        return purged == progress.swept && erased <= progress.erased ? .idle : .resting
+    }
+
+    private mutating func worked(since start: Int64) -> Status {
+        spent = spent.map { $0 + monotonicNanoseconds() - start }
         return .busy
     }
 
-    private mutating func rest() {
-        phase = nil
-        sweepAt = monotonicNanoseconds() + min(spent * Limits.restParts, Limits.rest)
+    private mutating func compare(
+        _ store: SearchStore, _ reader: StateReader, rows: Int
+    ) throws(StorageError) {
+        guard let current = comparison else { return }
+        let known = try store.sessions(after: current.after, limit: rows)
+        let gone = try reader.forgottenSessions(among: known)
+        if !gone.isEmpty, try store.remove(gone, limit: rows) == rows { return }
+        if known.count == rows, let last = known.last {
+            comparison?.after = last
+        } else {
+            try store.note(erased: current.erased, swept: current.purged)
+            comparison = nil
+        }
+    }
+
+    /// Moves some texts out of a stale partition; false if there is none.
+    private func rewrite(
+        _ store: SearchStore, _ reader: StateReader, rows: Int
+    ) throws(StorageError) -> Bool {
+        guard var move = try store.nextMove(limit: rows) else { return false }
+        try reader.inOneTransaction { () throws(StorageError) in
+            for (position, hit) in move.hits.enumerated() where !hit.isCustomer {
+                move.texts[position] = try reader.searchedText(of: hit)
+            }
+        }
+        try store.finish(move)
+        return true
+    }
+}
+
+/// A finished erasure, as the search index needs it.
+public struct FinishedErasure: Hashable, Sendable {
+    let index: Int64
+    /// Nil if some of them have left memory.
+    let sessions: [SessionID]?
+
+    /// The erasures that a state remembers, oldest first.
+    public static func all(in state: RoutingState) -> [FinishedErasure] {
+        state.erasureList.filter { $0.finishedAt != nil }.map { erasure in
+            let sessions = state.sessions(of: erasure)
+            return FinishedErasure(
+                index: erasure.finishedIndex,
+                sessions: sessions.count == Int(erasure.sessions) ? sessions : nil)
+        }
+    }
+}
+
+/// Carries the node's finished erasures to the indexer's thread.
+final class ReportedErasures: Sendable {
+    enum Sessions {
+        case unreported
+        case unknown
+        case known([Int64])
+    }
+
+    let list = Mutex<[FinishedErasure]>([])
+
+    /// The sessions of the erasures that finished in a range of log indexes.
+    func sessions(after start: Int64, through end: Int64) -> Sessions {
+        let all = list.withLock { $0 }
+        guard let first = all.first, let last = all.last, last.index >= end else {
+            return .unreported
+        }
+        let wanted = all.filter { $0.index > start && $0.index <= end }
+        guard all.count < Erasure.Limits.finished || first.index <= start,
+            wanted.allSatisfy({ $0.sessions != nil })
+        else { return .unknown }
+        return .known(wanted.flatMap { $0.sessions ?? [] }.map(\.rawValue))
     }
 }
 
@@ -100,11 +155,40 @@ extension StateReader {
     /// The log index of the last entry that deleted history rows; 0 if none did.
     func purgeMark() throws(StorageError) -> Int64 { try index(in: .purgeMark) }
 
-    fileprivate func missingSessions(among ids: [Int64]) throws(StorageError) -> [Int64] {
-        var missing: [Int64] = []
+    /// The sessions that were deleted or erased.
+    fileprivate func forgottenSessions(among ids: [Int64]) throws(StorageError) -> [Int64] {
+        var forgotten: [Int64] = []
         try inOneTransaction { () throws(StorageError) in
-            for id in ids where try row(.session, major: id) == nil { missing.append(id) }
+            for id in ids {
+                // The scrub reports a row that cannot be decoded.
+                let isErased = try row(.session, major: id).map {
+                    (try? Session(SessionID(id), row: $0))?.isErased == true
+                }
+                if isErased ?? true { forgotten.append(id) }
+            }
         }
-        return missing
+        return forgotten
+    }
+
+    /// The text that is indexed for a hit; nil if the history no longer has it.
+    fileprivate func searchedText(of hit: SearchHit) throws(StorageError) -> Text? {
+        guard let row = try row(.history, major: hit.session.rawValue, minor: hit.ordinal),
+            // The scrub reports a row that cannot be decoded.
+            let history = try? HistoryItem(value: row), let item = SearchItem(history),
+            item.id == hit.id
+        else { return nil }
+        return try text(of: item, in: hit.session.rawValue)
+    }
+
+    /// An item's text. An edited caption replaces its message in search results, so it gets the
+    /// file's name too.
+    func text(of item: SearchItem, in session: Int64) throws(StorageError) -> Text {
+        guard let ordinal = item.edited,
+            let row = try row(.history, major: session, minor: ordinal),
+            // The scrub reports a row that cannot be decoded.
+            case .outbound(let message)? = (try? HistoryItem(value: row))?.what,
+            let name = message.file?.attachment.name
+        else { return item.text }
+        return item.text.joined(name)
     }
 }

@@ -32,7 +32,8 @@ final class StatementCache: @unchecked Sendable {
         return value
     }
 
-    private func prepared(_ sql: String) throws(StorageError) -> Statement {
+    /// The statement for some SQL. The caller resets it.
+    func prepared(_ sql: String) throws(StorageError) -> Statement {
         if let known = statements[sql] { return known }
         let statement = try database.prepare(sql)
         statements[sql] = statement
