@@ -1937,8 +1937,8 @@ paths:
         A background job then removes names, languages, tags, message content, private and team notes, locations,
         contacts, file IDs, start payloads and the text of matched moderation rules. A pseudonym replaces the Telegram
         user ID. The customer's clicks keep only their link, time, node, kind and UTM parameters, even if they are
-        recorded later. Event types, timestamps, agents and routing decisions are kept. Each node then rebuilds its
-        search index and restarts its routing journal, so simulations cannot go back past an erasure. See
+        recorded later. Event types, timestamps, agents and routing decisions are kept. Each node then removes the
+        customer from its search index and routing journal. Searches and simulations keep working meanwhile. See
         docs/operating/privacy.md.
 
         Returns 404 if the customer has never written or is already erased. Returns 422 `invalid` while 100 erasures are
