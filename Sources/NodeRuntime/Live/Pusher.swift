@@ -18,6 +18,8 @@ final class Pusher {
         static let backlogAfterOverflow = 5_000
         /// No further message is started after this time in one event-loop iteration.
         static let slice: Int64 = 2_000_000
+        /// A slice grows up to this when iterations are long, so that pushes still get their share.
+        static let longestSlice: Int64 = 8_000_000
         /// The estimated cost of a socket write, which happens after the slice.
         static let writeCost: Int64 = 10_000
         /// Pushes take one part in this many of the loop's time.
@@ -80,10 +82,11 @@ final class Pusher {
         guard !isScheduled else { return }
         isScheduled = true
         let wait = loopTime.wait(now: node.loop.now)
+        let due = EventLoop.clock() + wait
         // The loop may outlive the node, which the other parts refer to without owning it.
         let run: () -> Void = { [weak self, weak node = node] in
             guard let node, !node.isRetired else { return }
-            self?.runSlice()
+            self?.runSlice(due: due)
         }
         if wait == 0 {
             node.loop.later(run)
@@ -92,20 +95,21 @@ final class Pusher {
         }
     }
 
-    private func runSlice() {
+    private func runSlice(due: Int64) {
         let start = EventLoop.clock()
+        let slice = min(max((start - due) / (Limits.share - 1), Limits.slice), Limits.longestSlice)
         var writes: Int64 = 0
         encoder.expire()
         while let stream = feed.takeStreamWithNews() {
             for console in stream.readers.values { enqueue(console) }
-            if EventLoop.clock() - start > Limits.slice { break }
+            if EventLoop.clock() - start > slice { break }
         }
         // Each console is served at most once, so its socket is flushed between two visits.
         for _ in 0..<queue.count {
             let console = queue.removeFirst()
             console.isQueued = false
-            if serve(console, until: start + Limits.slice - writes) { writes += Limits.writeCost }
-            if EventLoop.clock() - start + writes >= Limits.slice { break }
+            if serve(console, until: start + slice - writes) { writes += Limits.writeCost }
+            if EventLoop.clock() - start + writes >= slice { break }
         }
         let now = node.loop.now
         let share = intake.wait(now: now) > 0 ? Limits.saturatedShare : Limits.share
