@@ -198,6 +198,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         if restorer.mustHold(command) { restorer.hold(submission) } else { propose(submission) }
     }
 
+    /// Whether a command needs a session that has left memory.
+    func needsEvictedSessions(_ command: Command) -> Bool { core.needsEvictedSessions(command) }
+
     /// Gives the replica a command. An eviction that gets into the log first sends it back.
     func propose(_ submission: Submission) {
         let request = RequestID(nextRequest)

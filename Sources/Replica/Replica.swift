@@ -165,6 +165,12 @@ public struct Replica: Sendable {
     /// Whether an orderly shutdown may end the process: another leads, or nobody could.
     public var mayLeave: Bool { raft.role != .leader || raft.configuration.voters == [id] }
 
+    /// Whether a command needs a session that has left memory. Asked for every request, so it is
+    /// `mutating`: any other method would retain and release the whole state.
+    public mutating func needsEvictedSessions(_ command: Command) -> Bool {
+        !state.routing.evictedSessions(neededBy: command).isEmpty
+    }
+
     /// Follows the newest configuration in the log.
     mutating func adoptConfiguration() {
         let configuration = raft.configuration

@@ -6,6 +6,7 @@ import Testing
 @Suite struct SocketAddressTests {
     @Test(arguments: [
         ("127.0.0.1:8080", "127.0.0.1", 8080), ("0.0.0.0:0", "0.0.0.0", 0),
+        ("255.100.199.209:1", "255.100.199.209", 1), ("9.10.99.105:1", "9.10.99.105", 1),
         ("[::1]:443", "::1", 443), ("[2001:db8::5]:65535", "2001:db8::5", 65535),
     ])
     func `an address and its text are the same`(text: String, ip: String, port: UInt16) throws {

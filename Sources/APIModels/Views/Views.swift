@@ -76,20 +76,20 @@ extension RoutingState {
     package func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
         API.Session(
             id: "\(session.id)", project: "\(session.project)", state: session.state.word,
-            version: Int64(clamping: session.version), owner: session.owner.map(named),
+            version: Int64(clamping: session.version), owner: session.owner.map { named($0) },
             customer: API.Customer(
                 id: "\(session.user)", name: session.name.string,
                 username: session.username.string, language: session.language.string,
                 isBlocked: session.isBlocked, unreachable: session.unreachable?.word,
                 isBarred: isBarred(session.user, of: session.project),
-                firstSource: session.customersFirstTouch.map(source),
-                lastSource: session.customersLastTouch.map(source)),
-            source: session.touches.last.map(source),
-            firstSource: session.firstTouch.map(source), openedAt: session.openedAt.text,
+                firstSource: session.customersFirstTouch.map { source($0) },
+                lastSource: session.customersLastTouch.map { source($0) }),
+            source: session.touches.last.map { source($0) },
+            firstSource: session.firstTouch.map { source($0) }, openedAt: session.openedAt.text,
             waitingSince: session.waitingSince?.text,
             lastMessage: session.last.map { view($0) },
             unread: Int(session.unread), canClaim: canClaim(viewer, session.id, at: time),
-            isAlerted: session.isAlerted, pool: session.pool.map(named),
+            isAlerted: session.isAlerted, pool: session.pool.map { named($0) },
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
@@ -97,7 +97,7 @@ extension RoutingState {
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
             overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,
-            lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map(named) : nil)
+            lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map { named($0) } : nil)
     }
 
     /// Where a customer came from.
@@ -124,8 +124,9 @@ extension RoutingState {
     package func view(_ decision: Decision, index: Int64, at time: LogTime) -> API.Decision {
         API.Decision(
             index: "\(index)", at: time.text, cause: decision.cause.word,
-            mode: decision.mode.word, method: decision.way.word, pool: decision.pool.map(named),
-            tier: decision.tier.map { Int($0) }, chosen: decision.chosen.map(named),
+            mode: decision.mode.word, method: decision.way.word,
+            pool: decision.pool.map { named($0) },
+            tier: decision.tier.map { Int($0) }, chosen: decision.chosen.map { named($0) },
             override: decision.isOverride,
             candidates: decision.candidates.map { view($0, chosen: decision.chosen) })
     }
@@ -165,7 +166,7 @@ extension RoutingState {
         case .unreachable(let why): (view.kind, view.text) = ("unreachable", why.word)
         case .assigned:
             view.kind = "assigned"
-            view.to = item.decision?.chosen.map(named)
+            view.to = item.decision?.chosen.map { named($0) }
         case .transferred(_, let to, let by, let remark):
             view.kind = "transferred"
             view.agent = named(by)
@@ -177,10 +178,10 @@ extension RoutingState {
         case .rerouted(let agent, let why):
             (view.kind, view.agent) = ("rerouted", named(agent))
             view.text = why == .gone ? "gone" : "unanswered"
-            view.to = item.decision?.chosen.map(named)
+            view.to = item.decision?.chosen.map { named($0) }
         case .alerted(let agent): (view.kind, view.agent) = ("alerted", named(agent))
         case .replyTarget(let result):
-            (view.kind, view.agent) = ("replyTarget", result.agent.map(named))
+            (view.kind, view.agent) = ("replyTarget", result.agent.map { named($0) })
             view.replyTarget = API.TargetResult(since: result.since.text, met: result.isMet)
         case .autoCompleted: view.kind = "autoCompleted"
         case .tookOver(let from, let by):
@@ -203,7 +204,7 @@ extension RoutingState {
         case .noted(let agent): (view.kind, view.agent) = ("noted", named(agent))
         case .remarked(let agent, let text, let mentions):
             (view.kind, view.agent, view.text) = ("remarked", named(agent), text.string)
-            view.mentions = mentions.isEmpty ? nil : mentions.map(named)
+            view.mentions = mentions.isEmpty ? nil : mentions.map { named($0) }
         case .snoozed(let agent, let until):
             (view.kind, view.agent) = ("snoozed", named(agent))
             view.snooze = API.SnoozeDetails(until: until.text)
@@ -212,7 +213,7 @@ extension RoutingState {
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))
         case .moderated(let agent, let verdict):
-            (view.kind, view.agent) = ("moderated", agent.map(named))
+            (view.kind, view.agent) = ("moderated", agent.map { named($0) })
             view.moderation = API.ModerationMark(verdict)
         }
         return view

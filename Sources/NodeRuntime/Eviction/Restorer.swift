@@ -32,7 +32,7 @@ final class Restorer {
         if !heldChats.isEmpty, let chat = command.updatedChat, heldChats.contains(chat) {
             return true
         }
-        return !node.state.evictedSessions(neededBy: command).isEmpty
+        return node.needsEvictedSessions(command)
     }
 
     /// Proposes a command once its sessions are in memory, or refuses it.

@@ -94,7 +94,9 @@ final class ChangeFeed {
         period.events += effects.events.count
         var left: [SessionID: SightWatch.Audience] = [:]
         for each in departures(in: effects.events) { left[each.session] = each.from }
-        let projectChanges = projects.look(at: effects.events, in: node.state)
+        // Most questions to `node.state` copy it, so it is copied once for all entries.
+        let state = node.state
+        let projectChanges = projects.look(at: effects.events, in: state)
         let changedProjects = Set(projectChanges.compactMap(\.project))
         if !changedProjects.isEmpty {
             // Administrators see a new project without being its members.
@@ -106,6 +108,7 @@ final class ChangeFeed {
             }
         }
         var rows: [ChangeStream.ItemKey: [UInt8]] = [:]
+        rows.reserveCapacity(effects.commandCount)
         var notes: [Int64: [UInt8]] = [:]
         for row in effects.rows {
             if row.table == .history {
@@ -127,7 +130,8 @@ final class ChangeFeed {
             switch event {
             case .sessionChanged(let id):
                 if route?.session != id { route = self.route(of: id) }
-                append(isProgress(route) ? .progress(id) : .session(id), to: route?.all, at: index)
+                let isProgress = isProgress(route, in: state)
+                append(isProgress ? .progress(id) : .session(id), to: route?.all, at: index)
                 append(.session(id), to: route?.repliers, at: index)
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
@@ -199,9 +203,9 @@ final class ChangeFeed {
 
     /// Whether a session is in the same lists as at its previous change, and none of them is the
     /// queue or the alerts.
-    private func isProgress(_ route: Route?) -> Bool {
+    private func isProgress(_ route: Route?, in state: RoutingState) -> Bool {
         guard let route else { return false }
-        guard let owner = route.owner, !node.state.needsManager(route.session, in: route.project)
+        guard let owner = route.owner, !state.needsManager(route.session, in: route.project)
         else {
             _ = owners.removeValue(forKey: route.session)
             return false

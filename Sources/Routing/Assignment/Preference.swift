@@ -32,7 +32,7 @@ struct Preference {
 
 extension RoutingState {
     /// Whom a session would rather have; nil: everybody alike.
-    @inline(__always) func preference(of session: Session, in slot: Int) -> Preference? {
+    func preference(of session: Session, in slot: Int) -> Preference? {
         // Asked first, since the room is copied for the call.
         if rooms[slot].tags.isEmpty, session.prefer.agents.isEmpty { return nil }
         return rooms[slot].preference(of: session)

@@ -310,7 +310,10 @@ extension Command: Coded {
 
     private init(fingerprintedClicksFrom r: inout ByteReader) throws(WireError) {
         let start = r.offset
-        let clicks = try [FingerprintedClick](from: &r).map(\.click)
+        let count = try r.count(limit: r.remaining)
+        var clicks: [Click] = []
+        clicks.reserveCapacity(count)
+        for _ in 0..<count { clicks.append(try FingerprintedClick(from: &r).click) }
         guard clicks.haveFingerprints else { throw WireError(.badValue("clicks"), offset: start) }
         self = .clicks(clicks)
     }
