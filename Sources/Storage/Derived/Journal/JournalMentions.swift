@@ -128,6 +128,10 @@ struct JournalMentions: Sendable {
             "DELETE FROM mentions WHERE part <= ?1 AND at <= ?2 AND CASE WHEN run < 0"
                 + " THEN at < coalesce((SELECT min(first) FROM entries), ?2 + 1) ELSE at < ?2 END",
             [Place(index: base).part, base])
+        // Only a later erasure would remove a refused request, and there may never be one.
+        try sql.run(
+            "DELETE FROM requests WHERE id <= ? AND user NOT IN (SELECT user FROM mentions)", [base]
+        )
     }
 
     // MARK: Erasing
