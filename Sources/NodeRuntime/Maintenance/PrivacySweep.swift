@@ -102,6 +102,8 @@ final class PrivacySweep: Job, @unchecked Sendable {  // other threads only carr
         stores.log.clearFreePages()
         stores.state.emptyWAL { _ in }
         stores.state.wipeStoredPages(isFinal: node.state.level >= .fourth)
+        // A burst must not keep deleted words in the search index.
+        stores.indexer.resume()
         stores.reportIndexer.emptyWAL(after: stores.state.writtenIndex.rawValue)
         stores.keeper.expire(at: node.logTime, applied: node.appliedIndex.rawValue)
     }

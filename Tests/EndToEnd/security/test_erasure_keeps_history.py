@@ -22,7 +22,7 @@ def test_search_and_what_if_keep_everything_but_the_customer(new_cluster, standi
             f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
 
     def covered():
-        now = datetime.datetime.now(datetime.UTC).isoformat()
+        now = (datetime.datetime.now(datetime.UTC) - datetime.timedelta(seconds=0.1)).isoformat()
         answer = desk.admin.attempt("POST", f"{project}/what-if", {"from": now, "changes": {}})
         return answer.status == 200 and now
 
