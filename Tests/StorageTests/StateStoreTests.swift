@@ -131,6 +131,7 @@ struct StateStoreTests {
         }
         let onDisk: [RowTable] = [
             .history, .click, .note, .onlineSpan, .revision, .purgeMark, .fileChunk, .keptTotals,
+            .evictedTags,
         ]
         let kept = Set(onDisk.map(\.rawValue))
         #expect(keys == model.rows.keys.filter { !kept.contains($0.table) }.sorted())
@@ -199,7 +200,7 @@ struct StateStoreTests {
 
     @Test func `a full disk refuses the rows, and reading goes on`() throws {
         var options = StoreOptions.state
-        options.maxPages = 80
+        options.maxPages = 2 * RowTable.allCases.count + 10
         let store = try StateStore.open(path: scratch.state, identity: identity, options: options)
         var written: UInt64 = 0
         failure(.full) {

@@ -4,8 +4,8 @@ import Routing
 
 /// What clients and operators ask of nodes.
 extension SimulatedCluster {
-    /// Submits a command at a node; false if it does not run. If the command needs evicted sessions,
-    /// the node restores them and submits it again, a few times at most.
+    /// Submits a command at a node; false if it does not run. If the command needs evicted
+    /// sessions, the node restores them and submits it again, a few times at most.
     func submit(
         _ command: Command, at id: NodeID, patience: Int64 = 2_000, key: RequestKey? = nil,
         restorations: Int = 4, completion: @escaping (Answer) -> Void

@@ -1,5 +1,6 @@
 import Base
 import Jobs
+import Raft
 import Replica
 import Routing
 import Transport
@@ -48,6 +49,8 @@ final class Evictor: Job {
         let (ids, next) = node.state.evictableSessions(
             in: id, completedBefore: now.adding(milliseconds: -delay),
             restoredBefore: now.adding(milliseconds: -max(patience, min(delay, Self.restoredStay))),
+            erasedThrough: node.members.map { node.state.erasedThrough(at: $0.rawValue) }.min()
+                ?? 0,
             after: after)
         let proceed: () -> Void = { [weak self] in
             self?.wait(.nanoseconds((EventLoop.clock() - began) * Self.restParts)) {

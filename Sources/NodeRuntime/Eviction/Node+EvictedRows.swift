@@ -8,7 +8,8 @@ extension Node {
     /// Why evicted sessions are read. Restoring has its own thread, so that no customer's message
     /// waits behind a console's query.
     enum EvictedRead {
-        case restoring
+        /// See `StateReader.evicted` for `chains`.
+        case restoring(chains: Set<SessionID>)
         case borrowing
     }
 
@@ -18,13 +19,15 @@ extension Node {
         _ ids: [SessionID], for purpose: EvictedRead, flushed: Bool = false,
         completion: @escaping (EvictedRows?) -> Void
     ) {
-        let (pool, reader) =
+        let (pool, reader, chains): (WorkerPool, StateReader, Set<SessionID>) =
             switch purpose {
-            case .restoring: (workers.restores, stores.restoreReader)
-            case .borrowing: (workers.queries, stores.reader)
+            case .restoring(let chains): (workers.restores, stores.restoreReader, chains)
+            case .borrowing: (workers.queries, stores.reader, [])
             }
         let started = pool.submit(on: loop) { () -> Result<EvictedRows, StorageError> in
-            do throws(StorageError) { return .success(try reader.evicted(ids)) } catch {
+            do throws(StorageError) {
+                return .success(try reader.evicted(ids, chains: chains))
+            } catch {
                 return .failure(error)
             }
         } completion: { [self] result in

@@ -51,6 +51,7 @@ final class Restorer {
         let (submissions, now) = (held, Instant(nanoseconds: node.loop.now))
         (held, heldChats) = ([], [])
         var isExpiring: [SessionID: Bool] = [:]
+        var chains: Set<SessionID> = []
         for submission in submissions {
             guard now < submission.deadline else {
                 node.loop.later { submission.completion(.refused(.overloaded)) }
@@ -64,6 +65,7 @@ final class Restorer {
             }
             held.append(submission)
             if let chat { heldChats.insert(chat) }
+            if submission.command.erasedChat != nil { chains.formUnion(needed) }
             let expires = submission.command.expiringSessions != nil
             for id in needed
             where isExpiring.count < EvictionCommand.maxSessions || isExpiring[id] != nil {
@@ -71,11 +73,11 @@ final class Restorer {
             }
         }
         isRestoring = !held.isEmpty
-        if isRestoring { restore(isExpiring) }
+        if isRestoring { restore(isExpiring, chains: chains) }
     }
 
-    private func restore(_ isExpiring: [SessionID: Bool]) {
-        node.readEvicted(isExpiring.keys.sorted(), for: .restoring) { [self] rows in
+    private func restore(_ isExpiring: [SessionID: Bool], chains: Set<SessionID>) {
+        node.readEvicted(isExpiring.keys.sorted(), for: .restoring(chains: chains)) { [self] rows in
             guard var rows else { return refuseAll(.overloaded) }
             for place in rows.sessions.indices {
                 rows.sessions[place].isExpiring = isExpiring[rows.sessions[place].id] ?? false

@@ -39,8 +39,8 @@ extension RoutingState {
             if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
                 return [id].filter(isEvicted)
             }
-            if case .eraseCustomer(let user, let project, _)? = family.base as? ErasureCommand {
-                let last = latestSession(project: project, user: user)
+            if let chat = command.erasedChat {
+                let last = latestSession(project: chat.project, user: chat.user)
                 return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []
             }
             if let ids = command.expiringSessions { return ids.filter(isEvicted) }

@@ -36,10 +36,11 @@ extension RoutingState {
 
     /// Examines the next completed sessions of a project that are in memory. Returns those that
     /// were completed and restored before the given times and can be evicted, and the session to
-    /// continue after, or nil if no later one can qualify.
+    /// continue after, or nil if no later one can qualify. Erased sessions stay until every member
+    /// has removed their data from its files, for which it lists them.
     public func evictableSessions(
         in project: ProjectID, completedBefore: LogTime, restoredBefore: LogTime,
-        after: SessionID? = nil
+        erasedThrough: Int64 = .max, after: SessionID? = nil
     ) -> (sessions: [SessionID], next: SessionID?) {
         guard level >= .fourth, erasures.underWay == nil, let slot = roomSlots[project] else {
             return ([], nil)
@@ -58,6 +59,11 @@ extension RoutingState {
                 restorations.ofSession[id].map({ !isRecent($0.time, restoredBefore) }) ?? true,
                 canEvict(session), !retention.linked.contains(id), !announced.contains(id)
             else { continue }
+            if session.isErased, let erasure = erasure(ErasureID(-session.user.rawValue)),
+                erasure.finishedIndex > erasedThrough
+            {
+                continue
+            }
             found.append(id)
             if found.count == EvictionCommand.maxSessions { return (found, id) }
         }

@@ -67,9 +67,9 @@ extension RoutingState {
         return Array(ids.sorted().prefix(limit))
     }
 
-    /// Examines the next completed sessions of a project; the evicted ones must be borrowed. Returns
-    /// the expired ones, oldest first, and the session to continue after, or nil if no later session
-    /// can have expired.
+    /// Examines the next completed sessions of a project; the evicted ones must be borrowed.
+    /// Returns the expired ones, oldest first, and the session to continue after, or nil if no
+    /// later session can have expired.
     public func expiredSessions(
         in project: ProjectID, at time: LogTime, after: SessionID? = nil
     ) -> (sessions: [SessionID], next: SessionID?) {

@@ -40,7 +40,7 @@ public enum Refusal: Hashable, Sendable {
     case needsLevel(FeatureLevel)
     /// Level 4: the client cancelled the request by its idempotency key.
     case cancelled
-    /// Level 4: the command needs an evicted session. Its sender restores that and submits it again.
+    /// Level 4: the command needs an evicted session. Its sender restores that and retries.
     case evicted
 }
 

@@ -27,6 +27,7 @@ extension Erasure {
 extension Command {
     /// The customer whose erasure the command requests.
     public var erasedChat: Chat? {
+        if case .through(_, let command) = self { return command.erasedChat }
         guard case .family(let family) = self,
             case .eraseCustomer(let user, let project, _)? = family.base as? ErasureCommand
         else { return nil }

@@ -24,7 +24,7 @@ extension APICall {
         }
     }
 
-    /// Ends the loan early, so that a long download does not collect a project's sessions in memory.
+    /// Ends the loan early, so that a long download does not collect sessions in memory.
     func returnSessions() { held.sessions = nil }
 
     /// The sessions that a request below `/api/v1/sessions/{id}` names.

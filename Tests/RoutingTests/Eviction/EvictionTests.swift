@@ -162,6 +162,15 @@ extension World {
         let erasure = ErasureID(desk.world.done(erase))
         #expect(desk.world.state.sessions(of: desk.world.state.erasure(erasure)!) == ids)
         #expect(desk.world.done(.eviction(.evict(ids))) == 0)
+        for id in ids { desk.world.done(.erasure(.eraseSession(erasure, id, from: 0, []))) }
+        desk.world.done(.erasure(.finishErasure(erasure)))
+        let (end, never) = (desk.world.index, LogTime(milliseconds: .max))
+        let found = [end - 1, end].map {
+            desk.world.state.evictableSessions(
+                in: desk.project, completedBefore: never, restoredBefore: never, erasedThrough: $0
+            ).sessions
+        }
+        #expect(found == [[], ids])
     }
 
     @Test func `A restart during an erasure does not tie a new session to the erased ones`() throws

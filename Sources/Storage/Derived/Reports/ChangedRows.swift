@@ -40,7 +40,14 @@ final class ChangedRows: Sendable {
         batch.withLock { batch in
             batch.index = index
             for pack in packs where batch.keys != nil {
-                for change in pack.changes where tables.contains(change.table) {
+                var evicted: Int64?
+                for change in pack.changes {
+                    if change.table == .evictedSession, change.value != nil {
+                        evicted = change.major
+                    }
+                    guard tables.contains(change.table) else { continue }
+                    // An eviction writes a session's new row and then deletes the old one.
+                    if change.table == .session, evicted.take() == change.major { continue }
                     batch.keys?.append(
                         RowKey(table: change.table, major: change.major, minor: change.minor))
                 }
