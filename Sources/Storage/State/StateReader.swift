@@ -18,6 +18,13 @@ public final class StateReader: Sendable {
         }
     }
 
+    /// The query for one row of each table. Building it costs as much as running it.
+    private static let rowQueries = Dictionary(
+        uniqueKeysWithValues: RowTable.allCases.map { table in
+            let sql = StateTable(table: table)
+            return (table, sql.select(sql.columns, where: sql.key))
+        })
+
     private let path: String
     private let connection: Mutex<Connection?>
 
@@ -31,8 +38,7 @@ public final class StateReader: Sendable {
     public func row(
         _ table: RowTable, major: Int64, minor: Int64 = 0
     ) throws(StorageError) -> [UInt8]? {
-        let sql = StateTable(table: table)
-        let query = sql.select(sql.columns, where: sql.key)
+        let query = StateReader.rowQueries[table]!
         let numbers = table.hasMinorKey ? [major, minor] : [major]
         return try collect(table, query, numbers).first?.value
     }

@@ -93,7 +93,11 @@ struct SearchWork: Following {
             // A row that does not read is found by the scrub, not here.
             (try? HistoryItem(value: row.value)).map { Arrival(row, $0) }
         }
-        let batch = try entries(of: rows.compactMap(\.kept))
+        var batch: [SearchEntry] = []
+        // A transaction for each session's row would cost two system calls.
+        try reader.inOneTransaction { () throws(StorageError) in
+            batch = try entries(of: rows.compactMap(\.kept))
+        }
         let isCaughtUp = rows.count < batchRows
         if let last = rows.last { place.row = last.place }
         if isCaughtUp { place.index = applied }
