@@ -28,6 +28,7 @@ def wait_evicted(nodes, count):
 def converse(customer, text, tag="vip"):
     """A new session from a link, with a tag and a private note. Returns it completed."""
     customer.sends(text=customer.clicks("utm_source=spring"))
+    wait_until("the click is stored", lambda: customer.session()["source"]["status"] == "click")
     customer.sends(text=text)
     customer.agent("tags", add=[tag])
     customer.agent("notes", text="A note")
