@@ -591,7 +591,7 @@ paths:
             they change its state or owner, or it is or was alerted or overdue. A later `watch` that lists the session
             or has `all: true` brings it up to date. A new connection does not, so reload the lists in that case.
           - `after` is the highest `index` received. The node replays recent items after it for newly listed sessions,
-            so the client can request their history at once without missing an item.
+            so the client can request their history at once, with that index as `Roundhouse-At-Least`, and miss no item.
         - `away` (`away`): Sets the caller's away status.
         - `ping`: Asks for a `pong`. Browsers cannot send the WebSocket protocol's own ping.
       parameters:

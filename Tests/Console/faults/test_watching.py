@@ -132,3 +132,14 @@ def test_an_alert_arrives_and_ends_while_colleagues_sessions_are_withheld(office
     expect(alerted).to_be_visible()
     office.api_of("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "Yes"})
     expect(alerted).to_be_hidden()
+
+
+def test_the_history_is_at_least_as_new_as_the_items_that_were_withheld(office, mia):
+    """Behind a load balancer, a node that lags may answer the request."""
+    show(mia, "all")
+    office.customer_writes("Marta Kowalska", "Second question", 77)
+    expect(row(mia)).to_contain_text("Second question")
+    pushed = max(int(each["index"]) for each in mia.received if each["type"] == "session")
+    with mia.page.expect_request("**/history?*") as history:
+        open_session(mia.page, "Marta Kowalska")
+    assert int(history.value.headers["roundhouse-at-least"]) >= pushed

@@ -1,5 +1,6 @@
 // Tells the node what the page displays, so that it sends nothing else.
 
+import { hasSeen } from '../lib/api.js';
 import { seesAll, state } from './store.js';
 
 /** The node's limit of sessions in a `watch` message. */
@@ -50,6 +51,8 @@ export class Watching {
         const stamp = `${all} ${sessions}`;
         if (stamp === this.#sent) return;
         this.#sent = stamp;
+        // The node replays only later items, so the history must not come from a node that lags.
+        hasSeen(this.#live.newest);
         this.#live.send({ type: 'watch', sessions, all, after: String(this.#live.newest) });
         if (!all || !this.#hasGaps) return;
         this.#hasGaps = false;
