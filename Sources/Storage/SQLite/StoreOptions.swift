@@ -39,7 +39,7 @@ package struct StoreOptions: Sendable {
     /// Of spool.db: survives the process at once, a power cut from the next checkpoint on. The
     /// addresses of visitors must not stay in it.
     package static let spool = StoreOptions(cacheKiB: 4_096, synchronous: 1, wipes: .all)
-    /// Of search.db: may be old after a power cut, and can be made anew. Deleted words must not
+    /// Of search.db: may be old after a power cut, and can be recreated. Deleted words must not
     /// stay in it.
     package static let search = StoreOptions(
         maxPages: PageWiper.maxPagesWithInterior, cacheKiB: 8_192, synchronous: 1, wipes: .all)

@@ -40,7 +40,7 @@ struct JournalFile: DerivedConnection {
     private let runsOf: Statement
     private let entriesFrom: Statement
 
-    /// Ends the progress record. A file without it was not wiped, and is made anew.
+    /// Ends the progress record. A file without it was not wiped, and is recreated.
     private static let layout: UInt8 = 2
 
     /// Batches with entries after an index that begin before a moment. The first is found by its
