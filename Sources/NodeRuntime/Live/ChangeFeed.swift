@@ -92,10 +92,10 @@ final class ChangeFeed {
             beginPeriod()
         }
         period.events += effects.events.count
-        var left: [SessionID: SightWatch.Audience] = [:]
-        for each in departures(in: effects.events) { left[each.session] = each.from }
         // Most questions to `node.state` copy it, so it is copied once for all entries.
         let state = node.state
+        var left: [SessionID: SightWatch.Audience] = [:]
+        for each in departures(in: effects.events, state) { left[each.session] = each.from }
         let projectChanges = projects.look(at: effects.events, in: state)
         let changedProjects = Set(projectChanges.compactMap(\.project))
         if !changedProjects.isEmpty {
@@ -122,14 +122,14 @@ final class ChangeFeed {
         // The events of one session are usually adjacent, so one route is kept.
         var route: Route?
         func add(_ change: ChangeStream.Change, of id: SessionID, at index: LogIndex) {
-            if route?.session != id { route = self.route(of: id) }
+            if route?.session != id { route = self.route(of: id, in: state) }
             append(change, to: route?.all, at: index)
             append(change, to: route?.repliers, at: index)
         }
         for (index, event) in effects.events {
             switch event {
             case .sessionChanged(let id):
-                if route?.session != id { route = self.route(of: id) }
+                if route?.session != id { route = self.route(of: id, in: state) }
                 let isProgress = isProgress(route, in: state)
                 append(isProgress ? .progress(id) : .session(id), to: route?.all, at: index)
                 append(.session(id), to: route?.repliers, at: index)
@@ -213,9 +213,8 @@ final class ChangeFeed {
         return owners.updateValue(owner, forKey: route.session) == owner
     }
 
-    private func route(of id: SessionID) -> Route? {
-        guard let project = node.state.project(of: id),
-            let (state, agent) = node.state.standing(of: id)
+    private func route(of id: SessionID, in routing: RoutingState) -> Route? {
+        guard let project = routing.project(of: id), let (state, agent) = routing.standing(of: id)
         else { return nil }
         return Route(
             session: id, project: project, all: stream(.sessions(project)),
@@ -248,15 +247,17 @@ final class ChangeFeed {
     }
 
     /// The sessions that changed hands since the last look.
-    private func departures(in events: [(index: LogIndex, event: Event)]) -> [SightWatch.Departure]
-    {
-        defer { lookedAt = node.state.entryTime }
+    private func departures(
+        in events: [(index: LogIndex, event: Event)], _ state: RoutingState
+    ) -> [SightWatch.Departure] {
+        let lookedAt = lookedAt
+        self.lookedAt = state.entryTime
         return sights.look(
-            at: events, standing: { node.state.standing(of: $0) },
+            at: events, standing: { state.standing(of: $0) },
             mayHaveMoved: { id in
-                guard let session = node.state.session(id),
+                guard let session = state.session(id),
                     let since = session.completedAt ?? session.assignedAt
-                else { return node.state.isEvicted(id) }
+                else { return state.isEvicted(id) }
                 return since >= lookedAt
             })
     }

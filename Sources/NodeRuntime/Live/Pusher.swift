@@ -26,8 +26,6 @@ final class Pusher {
         static let share: Int64 = 3
         /// Replaces `share` while the node is saturated.
         static let saturatedShare: Int64 = 20
-        /// A node that applies log entries at shorter intervals counts as saturated.
-        static let saturatedInterval: Int64 = 125_000
     }
 
     private unowned let node: Node
@@ -37,7 +35,7 @@ final class Pusher {
     private var queue: ArraySlice<LiveConsole> = []
     private var isScheduled = false
     private var loopTime = PushPace(burst: 100_000_000)
-    private var intake = PushPace(burst: 100_000_000)
+    private var intake = Saturation()
 
     init(node: Node, feed: ChangeFeed) {
         self.node = node
@@ -47,7 +45,7 @@ final class Pusher {
 
     /// Call after the feed has recorded the changes of this many log entries.
     func applied(entries: Int64) {
-        intake.charge(entries * Limits.saturatedInterval, now: node.loop.now)
+        intake.applied(entries: entries, now: node.loop.now)
         if feed.hasNews { schedule() }
     }
 
@@ -112,7 +110,7 @@ final class Pusher {
             if EventLoop.clock() - start + writes >= slice { break }
         }
         let now = node.loop.now
-        let share = intake.wait(now: now) > 0 ? Limits.saturatedShare : Limits.share
+        let share = intake.isSaturated(now: now) ? Limits.saturatedShare : Limits.share
         loopTime.charge((EventLoop.clock() - start + writes) * share, now: now)
         isScheduled = false
         guard queue.isEmpty, !feed.hasNews else { return schedule() }

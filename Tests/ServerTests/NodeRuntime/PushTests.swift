@@ -30,6 +30,28 @@ import Testing
         #expect(wait > 0 && pace.wait(now: now + wait) == 0)
     }
 
+    @Test(arguments: [100_000, 5_000_000, 80_000_000])
+    func `saturation depends on the size of batches, not on their rate`(interval: Int64) {
+        var (saturation, now) = (Saturation(), Int64(0))
+        func apply(_ entries: Int64, times: Int) -> Bool {
+            for _ in 0..<times {
+                now += interval
+                saturation.applied(entries: entries, now: now)
+            }
+            return saturation.isSaturated(now: now)
+        }
+        let states = [
+            apply(20, times: 1000), apply(5000, times: 3), apply(80, times: 20),
+            apply(1, times: 20), apply(80, times: 20),
+        ]
+        #expect(states == [false, false, true, false, true])
+
+        now += Saturation.timeout + 1
+        #expect(!saturation.isSaturated(now: now))
+        saturation.applied(entries: 80, now: now)
+        #expect(!saturation.isSaturated(now: now))
+    }
+
     @Test func `a batch has each session once`() {
         let stream = ChangeStream()
         for index in 1...9 {
