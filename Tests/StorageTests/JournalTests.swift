@@ -48,14 +48,15 @@ import Wire
         }
 
         /// Commits some entries, one a second, and applies them.
-        func commit(_ count: Int, term: UInt64 = 1, bytes: Int = 1) throws {
+        func commit(_ count: Int, term: UInt64 = 1, bytes: Int = 1, command: [UInt8] = []) throws {
             var entries: [Entry] = []
             for _ in 0..<count {
                 index += 1
                 entries.append(
                     Entry(
                         index: LogIndex(index), term: Term(term), kind: .command,
-                        payload: [UInt8(index)] + [UInt8](repeating: 7, count: bytes - 1)))
+                        payload: [UInt8(index)] + command + [UInt8](repeating: 7, count: bytes - 1))
+                )
             }
             try log.write([Persist(id: index, entries: entries)])
             let row = RowChange(
@@ -187,6 +188,29 @@ import Wire
         #expect(try shelf.store.coverage().since == Shelf.time(21))
         #expect(try shelf.played(from: 30) == Array(22...50))
         #expect(try shelf.played(from: 31) == Array(32...50))
+    }
+
+    @Test func `A refused erasure's user ID is dropped with its entry`() throws {
+        let shelf = try Shelf()
+        shelf.limits.baseMilliseconds = 10_000
+        shelf.limits.retentionMilliseconds = 20_000
+        try shelf.commit(1)
+        try shelf.catchUp()
+        var request = ByteWriter()
+        Command.erasure(.eraseCustomer(TelegramID(4711), of: ProjectID(1), by: AgentID(1)))
+            .encode(into: &request)
+        try shelf.commit(1, command: request.bytes)
+        try shelf.catchUp()
+        while let addition = try shelf.store.nextMentions(all: true, { _ in 1 }) {
+            try shelf.store.add(addition)
+        }
+        #expect(try shelf.store.erasureRequests().map(\.chat.user) == [TelegramID(4711)])
+
+        for _ in 0..<50 {
+            try shelf.commit(1)
+            try shelf.catchUp()
+        }
+        #expect(try shelf.store.erasureRequests().isEmpty)
     }
 
     @Test func `An idle journal drops what is too old`() throws {
