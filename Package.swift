@@ -10,8 +10,6 @@ let strict: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     // The rooms call each other in small steps on the hot path; optimised together they inline.
     .unsafeFlags(["-cross-module-optimization"], .when(configuration: .release)),
-    // Debug builds check overlapping accesses at run time. The compiler's own checks remain.
-    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 
 /// A pure room is optimised in debug builds, too: `make mutations` and a plain `swift test` run
