@@ -127,7 +127,7 @@ def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium,
 
     def check(name):
         page.wait_for_timeout(100)
-        while requests:
+        while requests or page.locator('[aria-busy="true"]').count():
             page.wait_for_timeout(100)
         if page.locator(".trouble").count() or page.evaluate(OVERFLOW):
             faults.append(f"{name} shows an error or is too wide")
