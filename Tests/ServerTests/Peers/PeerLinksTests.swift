@@ -59,10 +59,13 @@ final class LinkedNodes {
 
     /// Tries to open a link for a snapshot; what came of it becomes news.
     func tryLink(_ node: NodeID, to other: NodeID) {
-        links[node]?.openSnapshotLink(to: other) { [unowned self] result in
-            switch result {
-            case .success: news.append("linked")
-            case .failure(let failure): news.append("\(failure)")
+        // Timeouts count from the loop's time, which stands still while a test makes certificates.
+        loop.later { [unowned self] in
+            links[node]?.openSnapshotLink(to: other) { [unowned self] result in
+                switch result {
+                case .success: news.append("linked")
+                case .failure(let failure): news.append("\(failure)")
+                }
             }
         }
     }
