@@ -109,7 +109,7 @@ def test_other_methods_and_oversized_bodies(standin):
     ("sendMessage", {"chat_id": 7, "text": "a" * 4097}, 400, "Bad Request: message is too long"),
     ("sendMessage", {"chat_id": 7, "text": "x", "reply_parameters": {"message_id": 999999}}, 400,
      "Bad Request: message to be replied not found"),
-    ("sendMessage", {"chat_id": 7, "text": "x", "parse_mode": "HTML"}, 400,
+    ("sendMessage", {"chat_id": 7, "text": "x", "parse_mode": "BBCode"}, 400,
      "Bad Request: unsupported parse_mode"),
     ("editMessageText", {"chat_id": 7, "message_id": 999999, "text": "x"}, 400,
      "Bad Request: message to edit not found"),

@@ -72,6 +72,18 @@ class StandIn:
         """A simulated customer sends a text to the bot."""
         return self.post(f"/standin/customers/{customer}/send", {"bot": bot, "text": text})
 
+    def customer_acts(self, bot, customer, action, **fields):
+        """A simulated customer does `send`, `press`, `pay`, `inline_query`, `edit` and so on."""
+        return self.post(f"/standin/customers/{customer}/{action}", {"bot": bot, **fields})
+
+    def configure(self, bot, **settings):
+        """Sets a bot's `delay_milliseconds` (network round trip) or `rate_limited`."""
+        self.post(f"/standin/bots/{bot}/configure", settings)
+
+    def answers(self, bot):
+        """The bot's answers to button presses, inline queries and checkouts, by query ID."""
+        return self.get(f"/standin/bots/{bot}/answers")
+
     def chat(self, bot, customer):
         """The messages of a chat as its customer sees them."""
         answer = self.get(f"/standin/chats/{urllib.parse.quote(bot)}/{customer}")

@@ -38,6 +38,21 @@ struct Arguments {
         return arguments
     }
 
+    /// The arguments with HTML in the text or caption turned into entities; nil if it is malformed.
+    func applyingHTML() -> Arguments? {
+        guard self["parse_mode"].string.lowercased() == "html" else { return self }
+        let (name, list): (Text, Text) =
+            has("text") ? ("text", "entities") : ("caption", "caption_entities")
+        guard let parsed = HTMLText(self[name].string) else { return nil }
+        var arguments = self
+        arguments.values =
+            [
+                ("parse_mode", ""), (name, Text(parsed.text)),
+                (list, Text(JSONValue.array(parsed.entities).serialized())),
+            ] + values
+        return arguments
+    }
+
     private mutating func read(body: [UInt8], contentType: String) {
         let parts = contentType.split(separator: ";", omittingEmptySubsequences: true)
         switch parts.first.map({ Self.trimmed($0).lowercased() }) {

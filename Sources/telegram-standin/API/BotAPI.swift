@@ -26,7 +26,10 @@ struct BotAPI {
         guard let bot = world.bot(token: token) else {
             return answer(Reply.error(401, "Unauthorized").response)
         }
-        call(method, of: bot, Arguments(request: request), answer: answer)
+        let arguments = Arguments(request: request)
+        bot.afterTransit {
+            call(method, of: bot, arguments) { response in bot.afterTransit { answer(response) } }
+        }
     }
 
     /// Calls a method, with whatever was asked to go wrong.
@@ -64,14 +67,19 @@ struct BotAPI {
         "editmessagetext", "editmessagecaption", "deletemessage", "sendphoto", "senddocument",
         "sendaudio", "sendvideo", "sendvoice", "sendvideonote", "sendanimation", "sendsticker",
         "sendmediagroup", "sendchataction", "getfile", "answercallbackquery", "getchat",
-        "setmycommands", "close",
-        "logout",
+        "setmycommands", "getmycommands", "deletemycommands", "setchatmenubutton",
+        "setmydescription", "setmyshortdescription", "editmessagereplymarkup", "deletemessages",
+        "copymessage", "forwardmessage", "sendlocation", "sendinvoice", "answerprecheckoutquery",
+        "answerinlinequery", "close", "logout",
     ]
 
     private func perform(
         _ method: String, of bot: Bot, _ arguments: Arguments, answer: @escaping (Reply) -> Void
     ) {
-        let messages = MessageMethods(world: world, bot: bot, arguments: arguments)
+        guard let formatted = arguments.applyingHTML() else {
+            return answer(.bad("can't parse entities: unsupported or unbalanced tag"))
+        }
+        let messages = MessageMethods(world: world, bot: bot, arguments: formatted)
         switch method {
         case "getme": answer(.ok(Self.me(bot)))
         case "setwebhook", "deletewebhook":
@@ -96,7 +104,20 @@ struct BotAPI {
         case "answercallbackquery": answer(messages.answerCallbackQuery())
         case "getfile": answer(messages.getFile())
         case "getchat": answer(messages.getChat())
-        case "setmycommands", "close", "logout": answer(.ok(true))
+        case "editmessagereplymarkup": answer(messages.editMessageReplyMarkup())
+        case "deletemessages": answer(messages.deleteMessages())
+        case "copymessage": answer(messages.copyMessage(isForward: false))
+        case "forwardmessage": answer(messages.copyMessage(isForward: true))
+        case "sendlocation": answer(messages.sendLocation())
+        case "sendinvoice": answer(messages.sendInvoice())
+        case "answerprecheckoutquery": answer(bot.answerCheckout(arguments))
+        case "answerinlinequery": answer(bot.answerInlineQuery(arguments))
+        case "setmycommands", "deletemycommands":
+            bot.commands = arguments.json("commands") ?? []
+            answer(.ok(true))
+        case "getmycommands": answer(.ok(bot.commands))
+        case "setchatmenubutton", "setmydescription", "setmyshortdescription", "close", "logout":
+            answer(.ok(true))
         default: answer(.error(404, "Not Found: method not found"))
         }
     }

@@ -13,14 +13,16 @@ struct MessageMethods {
     static let maxUpload = 50 << 20
     static let maxPhoto = 10 << 20
     static let maxDownload = 20 << 20
+    /// The longest data of a button, in bytes.
+    static let maxCallbackData = 64
 
     /// A chat that may be written to, or the reason why not.
-    private enum Target {
+    enum Target {
         case chat(Conversation)
         case refused(Reply)
     }
 
-    private func target() -> Target {
+    func target() -> Target {
         let value = arguments["chat_id"]
         if value.isEmpty { return .refused(.bad("chat_id is empty")) }
         guard let id = arguments.int("chat_id"), let conversation = bot.conversations[id],
@@ -81,7 +83,7 @@ struct MessageMethods {
             return .bad("PHOTO_INVALID_DIMENSIONS")
         }
         let type = upload.contentType.isEmpty ? "application/octet-stream" : upload.contentType
-        return send(text: caption) {
+        return send(text: caption, adjust: { _ in }) {
             func add(_ bytes: [UInt8]) -> StoredFile {
                 bot.files.add(
                     kind: kind, bytes: bytes, name: upload.fileName, mimeType: type, bot: bot.id,
@@ -92,12 +94,17 @@ struct MessageMethods {
         }
     }
 
-    private func send(_ content: ChatMessage.Content, text: Text) -> Reply {
-        send(text: text) { content }
+    func send(
+        _ content: ChatMessage.Content, text: Text, adjust: (inout ChatMessage) -> Void = { _ in }
+    ) -> Reply {
+        send(text: text, adjust: adjust) { content }
     }
 
     /// Sends what `content` gives once nothing is in the way.
-    private func send(text: Text, _ content: () -> ChatMessage.Content) -> Reply {
+    private func send(
+        text: Text, adjust: (inout ChatMessage) -> Void, _ content: () -> ChatMessage.Content
+    ) -> Reply {
+        if let problem = markupProblem() { return problem }
         if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
         if let problem = TextChecks.problem(arguments) { return problem }
         let conversation: Conversation
@@ -124,10 +131,15 @@ struct MessageMethods {
         if albumStep?.isRateLimited != false, let seconds = bot.admitMessage(to: conversation) {
             return .tooMany(seconds: seconds)
         }
-        let message = ChatMessage(
+        var message = ChatMessage(
             id: bot.takeMessageID(), isFromBot: true, date: world.clock.unixTime,
             content: content(), text: text, entities: entities(),
             replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
+        adjust(&message)
+        if let markup = arguments.json("reply_markup") {
+            if let rows = markup["keyboard"] { conversation.keyboard = rows }
+            if markup["remove_keyboard"]?.bool == true { conversation.keyboard = nil }
+        }
         conversation.append(message)
         return .ok(message.json(in: conversation))
     }
@@ -138,7 +150,7 @@ struct MessageMethods {
             return problem
         }
         if text.isEmpty { return .bad("message text is empty") }
-        return edit(text, isCaption: false)
+        return edit(.text(text))
     }
 
     func editMessageCaption() -> Reply {
@@ -147,11 +159,20 @@ struct MessageMethods {
         if let problem = Self.problem(in: caption, limit: limit, what: "message caption") {
             return problem
         }
-        return edit(caption, isCaption: true)
+        return edit(.caption(caption))
     }
 
-    /// Changes the text of a message, or the caption of a file.
-    private func edit(_ text: Text, isCaption: Bool) -> Reply {
+    func editMessageReplyMarkup() -> Reply { edit(.buttons) }
+
+    private enum Edit {
+        case text(Text)
+        case caption(Text)
+        case buttons
+    }
+
+    /// Every edit also replaces the message's buttons.
+    private func edit(_ edit: Edit) -> Reply {
+        if let problem = markupProblem() { return problem }
         if !arguments["parse_mode"].isEmpty { return .bad("unsupported parse_mode") }
         if let problem = TextChecks.problem(arguments) { return problem }
         let conversation: Conversation
@@ -163,14 +184,17 @@ struct MessageMethods {
             return .bad("message to edit not found")
         }
         guard old.isFromBot else { return .bad("message can't be edited") }
-        switch (old.content, isCaption) {
-        case (.text, false), (.files, true): break
-        case (.files, false): return .bad("there is no text in the message to edit")
-        case (.text, true): return .bad("there is no caption in the message to edit")
+        var (text, entities) = (old.text, old.entities)
+        switch (old.content, edit) {
+        case (_, .buttons): break
+        case (.text, .text(let new)), (.files, .caption(let new)):
+            (text, entities) = (new, self.entities())
+        case (.files, .text): return .bad("there is no text in the message to edit")
+        case (.text, .caption): return .bad("there is no caption in the message to edit")
         case (.other, _): return .bad("message can't be edited")
         }
         let markup = inlineKeyboard()
-        if old.text == text, old.entities == entities(), old.replyMarkup == markup {
+        if old.text == text, old.entities == entities, old.replyMarkup == markup {
             return .bad(
                 "message is not modified: specified new message content and reply markup are "
                     + "exactly the same as a current content and reply markup of the message")
@@ -178,7 +202,7 @@ struct MessageMethods {
         let date = world.clock.unixTime
         let changed = conversation.change(id) {
             $0.text = text
-            $0.entities = entities()
+            $0.entities = entities
             $0.editDate = date
             $0.replyMarkup = markup
         }
@@ -225,6 +249,7 @@ struct MessageMethods {
                 "query is too old and response timeout expired or query ID is invalid")
         }
         bot.callbacksAnswered += 1
+        bot.queries.record(arguments["callback_query_id"], ["text": .text(arguments["text"])])
         return .ok(true)
     }
 
@@ -240,7 +265,7 @@ struct MessageMethods {
                         "premium_subscription": true, "gifts_from_channels": true,
                     ]),
             ]
-            return .ok(.object((conversation.customer.chatJSON.members ?? []) + more))
+            return .ok(.object((conversation.chatJSON.members ?? []) + more))
         case .refused(let reply): return reply
         }
     }
@@ -270,9 +295,23 @@ struct MessageMethods {
 
     // MARK: Details
 
+    private func markupProblem() -> Reply? {
+        guard !arguments["reply_markup"].isEmpty else { return nil }
+        guard let markup = arguments.json("reply_markup") else {
+            return .bad("can't parse reply keyboard markup JSON object")
+        }
+        guard markup.members != nil else { return .bad("object expected as reply markup") }
+        let buttons = (markup["inline_keyboard"]?.elements ?? []).flatMap { $0.elements ?? [] }
+        let isTooLong = buttons.contains {
+            $0["callback_data"]?.text?.utf8.count ?? 0 > Self.maxCallbackData
+        }
+        return isTooLong ? .bad("BUTTON_DATA_INVALID") : nil
+    }
+
     /// The buttons below a message; other markups show nothing in the message.
     private func inlineKeyboard() -> JSONValue? {
-        guard let markup = arguments.json("reply_markup"), let rows = markup["inline_keyboard"]
+        guard let markup = arguments.json("reply_markup"), let rows = markup["inline_keyboard"],
+            rows != []
         else { return nil }
         return ["inline_keyboard": rows]
     }

@@ -28,6 +28,16 @@ struct BotControl {
         case (.post, "refuse-webhook"):
             bot.refusesNextWebhook = true
             return ControlAPI.json(bot)
+        case (.post, "configure"):
+            if let milliseconds = body["delay_milliseconds"]?.int {
+                guard (0...60_000).contains(milliseconds) else {
+                    throw ControlError(400, "delay_milliseconds must be from 0 to 60000")
+                }
+                bot.roundTrip = .milliseconds(milliseconds)
+            }
+            if let isLimited = body["rate_limited"]?.bool { bot.isRateLimited = isLimited }
+            return ControlAPI.json(bot)
+        case (.get, "answers"): return .object(bot.queries.answers)
         case (.post, "updates"): return try push(body)
         case (.get, "deliveries"):
             let from = request.queryItem("from").flatMap { Int($0.string) } ?? 0
@@ -61,7 +71,7 @@ struct BotControl {
         }
         let kind = members[0].name
         let user =
-            members[0].value["from"]?["id"]?.int ?? members[0].value["chat"]?["id"]?.int
+            members[0].value["chat"]?["id"]?.int ?? members[0].value["from"]?["id"]?.int
         let id = bot.push(
             kind, members[0].value, queue: user ?? bot.nextUpdateID, lifetime: 86_400)
         return ["update_id": id.map { .int($0) } ?? nil]

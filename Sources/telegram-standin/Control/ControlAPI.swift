@@ -10,15 +10,18 @@ import Wire
 ///     POST   /standin/bots/B/renumber                   {from}: restarts the update IDs
 ///     POST   /standin/bots/B/refuse-webhook             the next webhook's host is unknown
 ///     POST   /standin/bots/B/updates                    {kind: value}: any update
+///     POST   /standin/bots/B/configure                  {delay_milliseconds?, rate_limited?}
+///     GET    /standin/bots/B/answers                    answers to presses and queries, by ID
 ///     GET    /standin/bots/B/deliveries?from=N&limit=N  attempts at the webhook
 ///     GET    /standin/bots/B/calls                      calls that name a chat: when each came
 ///     POST   /standin/bots/B/faults                     one fault; DELETE forgets all
 ///     PUT    /standin/customers/C                       {first_name?, last_name?, username?, ...}
 ///     POST   /standin/customers/C/send|edit|press|block|unblock|deactivate|click
-///     POST   /standin/customers/C/react|create_topic|delete_topic
+///     POST   /standin/customers/C/react|create_topic|delete_topic|pay|inline_query
 ///     GET    /standin/chats/B/C                         the chat as the customer sees it
 ///
-/// B is a bot's username, number or token, C a customer's number.
+/// B is a bot's username, number or token, C a customer's number. With `group`, a negative chat
+/// ID, the customer acts in that group.
 struct ControlAPI {
     let world: World
 
@@ -126,6 +129,7 @@ struct ControlAPI {
         [
             "customer": chat.customer.userJSON, "blocked": .bool(chat.isBlocked),
             "started": .bool(chat.isStarted), "actions": .array(chat.actions.map { .text($0) }),
+            "keyboard": chat.keyboard ?? nil,
             "action_topic": chat.actionTopic.map { .int($0) } ?? nil,
             "messages": .array(chat.messages.map { json($0) }),
         ]
@@ -143,6 +147,7 @@ struct ControlAPI {
         if let topic = message.topic { members.append(.init("topic", .int(topic))) }
         if let entities = message.entities { members.append(.init("entities", entities)) }
         if let markup = message.replyMarkup { members.append(.init("reply_markup", markup)) }
+        if case .other(_, let value) = message.content { members.append(.init("value", value)) }
         if case .files(_, let files) = message.content, let file = files.last {
             members.append(.init("file_id", .text(file.fileID)))
             members.append(.init("file_name", .text(file.name)))

@@ -26,14 +26,24 @@ struct CustomerControl {
         }
         let chat = try chat(of: customer)
         switch action {
-        case "send": return try send(in: chat)
+        case "send":
+            // On the clock of the bot's `calls`, for measuring round trips.
+            let now = JSONValue.int(Int64(world.clock.machineSeconds * 1000))
+            return .object((try send(in: chat).members ?? []) + [.init("milliseconds", now)])
+        case "pay":
+            guard let message = body["message_id"]?.int, let (query, update) = chat.pay(message)
+            else { throw ControlError(400, "message_id (of an invoice) is required") }
+            return Self.result(query: query, update)
+        case "inline_query":
+            let (query, update) = chat.askInline(body["query"]?.text ?? "")
+            return Self.result(query: query, update)
         case "edit":
             return try edit(in: chat)
         case "press":
             guard let message = body["message_id"]?.int, let data = body["data"]?.text,
                 let (query, update) = chat.customerPresses(message, data: data)
             else { throw ControlError(400, "message_id (of a bot message) and data are required") }
-            return ["query_id": .text(query), "update_id": update.map { .int($0) } ?? nil]
+            return Self.result(query: query, update)
         case "react":
             guard let message = body["message_id"]?.int.flatMap(chat.message),
                 let emoji = body["emoji"]?.elements
@@ -60,7 +70,9 @@ struct CustomerControl {
     private func chat(of customer: Customer) throws(ControlError) -> Conversation {
         let name = body["bot"]?.text ?? (world.bots.count == 1 ? world.bots[0].username : "")
         guard let bot = world.bot(named: name) else { throw ControlError(404, "no such bot") }
-        return bot.conversation(with: customer)
+        guard let group = body["group"]?.int else { return bot.conversation(with: customer) }
+        guard group < 0 else { throw ControlError(400, "group must be a negative chat ID") }
+        return bot.group(group, member: customer)
     }
 
     /// `{message_id, text}`, or what `send` takes with a `kind`.
@@ -148,6 +160,10 @@ struct CustomerControl {
             "message_id": .int(message.id), "update_id": update.map { .int($0) } ?? nil,
             "message": ControlAPI.json(message),
         ]
+    }
+
+    private static func result(query: Text, _ update: Int64?) -> JSONValue {
+        ["query_id": .text(query), "update_id": update.map { .int($0) } ?? nil]
     }
 
     /// Clicks a magic link and presses Start: `{url, user_agent?}`.

@@ -15,6 +15,8 @@ final class WebhookConnection {
     let number: Int
     /// Told once for each update, and when an idle connection closes.
     var onEnd: ((WebhookConnection, Outcome) -> Void)?
+    /// Delays each request and each response by the network's transit time.
+    var afterTransit: (@escaping () -> Void) -> Void = { $0() }
     private let world: World
     private let address: SocketAddress
     private let trust: TLSClientContext?
@@ -88,8 +90,10 @@ final class WebhookConnection {
         if connection != nil { write() }
     }
 
+    private func write() { afterTransit { [self] in writeNow() } }
+
     /// Telegram sends head and body in two writes: servers must not count on one.
-    private func write() {
+    private func writeNow() {
         guard let current, let connection else { return }
         // The request's bytes are ours; the machine is only told that one is on its way.
         var unused: [UInt8] = []
@@ -116,7 +120,9 @@ final class WebhookConnection {
             guard let response = try http.nextResponse() else { return }
             current = nil
             if http.shouldClose { close() } else { timer?.reschedule(after: idleTime) }
-            onEnd?(self, .answered(update: update, attempt: attempt, response))
+            afterTransit { [self] in
+                onEnd?(self, .answered(update: update, attempt: attempt, response))
+            }
         } catch {
             fail(
                 isLast

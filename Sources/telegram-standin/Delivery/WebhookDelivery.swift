@@ -196,6 +196,7 @@ final class WebhookDelivery {
                 number: connectionCount, world: world, address: address, trust: trust,
                 serverName: url.host)
             connection.onEnd = { [weak self] in self?.ended($0, $1) }
+            connection.afterTransit = { [bot] in bot.afterTransit($0) }
             connections[connection.number] = connection
             idle.append(connection)
             connection.open()

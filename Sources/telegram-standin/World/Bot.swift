@@ -8,7 +8,7 @@ final class Bot {
     let username: Text
     var name: Text
     unowned let world: World
-    /// By customer.
+    /// By chat ID.
     private(set) var conversations: [Int64: Conversation] = [:]
     /// Files by id.
     let files = FileShelf()
@@ -46,6 +46,14 @@ final class Bot {
     /// How many of them were answered in time, and how many answers came too late or twice.
     var callbacksAnswered = 0
     var callbacksRefused = 0
+    /// Inline queries and checkouts that await the bot's answer, and its latest answers.
+    var queries = OpenQueries()
+    /// The list from `setMyCommands`.
+    var commands: JSONValue = []
+    /// The network's round trip to this bot. Requests and responses are each delayed by half of it.
+    var roundTrip = Duration.zero
+    /// Whether `--chat-rate` and `--bot-rate` apply.
+    var isRateLimited = true
     /// How many updates there were.
     private(set) var createdUpdates = 0
 
@@ -110,6 +118,20 @@ final class Bot {
         return conversation
     }
 
+    /// A group that the bot administers, in which `member` acts next.
+    func group(_ id: Int64, member: Customer) -> Conversation {
+        let conversation = conversations[id] ?? Conversation(customer: member, bot: self, group: id)
+        conversations[id] = conversation
+        conversation.customer = member
+        return conversation
+    }
+
+    /// Runs an action after the time that a packet takes between Telegram and this bot.
+    func afterTransit(_ action: @escaping () -> Void) {
+        guard roundTrip > .zero else { return action() }
+        _ = world.loop.schedule(after: roundTrip / 2, action)
+    }
+
     /// The number of the next message.
     func takeMessageID() -> Int64 {
         defer { nextMessageID += 1 }
@@ -118,6 +140,7 @@ final class Bot {
 
     /// Counts one message to a conversation; the seconds to wait when there were too many.
     func admitMessage(to conversation: Conversation) -> Int? {
+        guard isRateLimited else { return nil }
         let options = world.options
         let now = world.clock.machineSeconds
         let wait = max(
@@ -146,7 +169,8 @@ final class Bot {
 
     /// Whether updates of this kind are wanted.
     func wants(_ kind: Text) -> Bool {
-        guard let allowedUpdates else { return Self.defaultUpdates.contains(kind) }
+        // A kind that Telegram adds later is part of the default set.
+        guard let allowedUpdates else { return !Self.optionalUpdates.contains(kind) }
         return allowedUpdates.contains(kind)
     }
 

@@ -1,7 +1,7 @@
 import Telegram
 import Wire
 
-/// A message in a private chat.
+/// A message in a private chat or a group.
 struct ChatMessage {
     let id: Int64
     let isFromBot: Bool
@@ -24,6 +24,10 @@ struct ChatMessage {
     var fields: [JSONValue.Member] = []
     /// The customer's reactions.
     var reactions: JSONValue = []
+    /// The member who wrote it, in a group.
+    var sender: Customer?
+    /// The payload of an invoice, which only the payment reveals.
+    var invoicePayload: Text?
 
     /// What the message consists of.
     enum Content {
@@ -57,8 +61,8 @@ struct ChatMessage {
             .init("message_id", .int(id)),
             .init(
                 "from",
-                isFromBot ? conversation.bot.userJSON : conversation.customer.userJSON),
-            .init("chat", conversation.customer.chatJSON), .init("date", .int(date)),
+                isFromBot ? conversation.bot.userJSON : (sender ?? conversation.customer).userJSON),
+            .init("chat", conversation.chatJSON), .init("date", .int(date)),
         ]
         if let editDate { members.append(.init("edit_date", .int(editDate))) }
         if let topic {

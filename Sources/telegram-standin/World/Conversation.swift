@@ -1,8 +1,13 @@
 import Wire
 
-/// The private chat of one customer with one bot.
+/// The private chat of one customer with one bot, or a group that the bot is in.
 final class Conversation {
-    let customer: Customer
+    /// In a group, the member who acted last.
+    var customer: Customer
+    /// The chat ID of a group.
+    let group: Int64?
+    /// The rows of the reply keyboard that the customer sees.
+    var keyboard: JSONValue?
     unowned let bot: Bot
     /// Whether the customer has ever written to the bot; before that it may not write.
     var isStarted = false
@@ -24,12 +29,22 @@ final class Conversation {
     /// The most actions kept.
     static let maxActions = 100
 
-    init(customer: Customer, bot: Bot) {
+    init(customer: Customer, bot: Bot, group: Int64? = nil) {
         self.customer = customer
+        self.group = group
         self.bot = bot
         let world = bot.world
         rate = RateBucket(world.options.chatRate, now: world.clock.machineSeconds)
     }
+
+    /// The chat as the Bot API shows it.
+    var chatJSON: JSONValue {
+        guard let group else { return customer.chatJSON }
+        return ["id": .int(group), "title": "Customers", "type": "supergroup"]
+    }
+
+    /// The queue of the chat's messages at the webhook.
+    private var queue: Int64 { group ?? customer.id }
 
     /// The message with this number.
     func message(_ id: Int64) -> ChatMessage? { index(of: id).map { messages[$0] } }
@@ -82,14 +97,14 @@ final class Conversation {
             date: envelope.date ?? bot.world.clock.unixTime,
             content: content, text: text, entities: ChatMessage.commands(in: text, content),
             replyTo: replyTo, mediaGroup: mediaGroup, topic: envelope.topic,
-            fields: envelope.fields)
+            fields: envelope.fields, sender: group == nil ? nil : customer)
         if content.kind == "forum_topic_created" {
             message.topic = message.id
             topics.insert(message.id)
         }
         append(message)
         let update = bot.push(
-            "message", message.json(in: self), queue: customer.id, lifetime: 86_400)
+            "message", message.json(in: self), queue: queue, lifetime: 86_400)
         return (message, update)
     }
 
@@ -108,7 +123,7 @@ final class Conversation {
         }
         guard let changed else { return nil }
         let update = bot.push(
-            "edited_message", changed.json(in: self), queue: customer.id, lifetime: 86_400)
+            "edited_message", changed.json(in: self), queue: queue, lifetime: 86_400)
         return (changed, update)
     }
 
@@ -125,7 +140,7 @@ final class Conversation {
         let reactions = JSONValue.array(emoji.map { ["type": "emoji", "emoji": $0] })
         _ = change(message.id) { $0.reactions = reactions }
         let value: JSONValue = [
-            "chat": customer.chatJSON, "message_id": .int(message.id), "user": customer.userJSON,
+            "chat": chatJSON, "message_id": .int(message.id), "user": customer.userJSON,
             "date": .int(bot.world.clock.unixTime), "old_reaction": message.reactions,
             "new_reaction": reactions,
         ]
@@ -135,7 +150,7 @@ final class Conversation {
     /// The customer presses a button under a message of the bot.
     func customerPresses(_ id: Int64, data: Text) -> (query: Text, update: Int64?)? {
         guard let message = message(id), message.isFromBot else { return nil }
-        let query = Text("\(UInt64.random(in: 1 << 60..<1 << 62, using: &bot.world.random))")
+        let query = bot.world.newQueryID()
         let now = bot.world.clock.seconds
         bot.openCallbacks = bot.openCallbacks.filter { $0.value > now }
         bot.openCallbacks[query] = now + 150

@@ -74,6 +74,9 @@ final class World {
         botsByToken[newToken] = bot
     }
 
+    /// An ID for a button press, an inline query or a checkout.
+    func newQueryID() -> Text { Text("\(UInt64.random(in: 1 << 60..<1 << 62, using: &random))") }
+
     // MARK: Customers
 
     /// The customer with this number, made up when there is none.
