@@ -373,6 +373,7 @@ package enum API {
         /// The colleagues that a team note mentions.
         var mentions: [Named]?
         var snooze: SnoozeDetails?
+        var bot: BotDetails?
         /// Tags that were set, and that were removed.
         var added: [String]?
         var removed: [String]?
@@ -419,6 +420,7 @@ package enum API {
             json.field("remark", ifAny: remark)
             json.field("mentions", objects: mentions)
             json.field("snooze", encoding: snooze)
+            json.field("bot", encoding: bot)
             json.field("added", texts: added)
             json.field("removed", texts: removed)
             json.field("moderation", encoding: moderation)

@@ -74,7 +74,7 @@ extension RoutingState {
     }
 
     /// True if the text is a summary; otherwise nil, which omits the field.
-    private func isSummary(_ text: Text, of kind: Text) -> Bool? {
+    func isSummary(_ text: Text, of kind: Text) -> Bool? {
         !text.isEmpty && Message.isSummarized(kind: kind) ? true : nil
     }
 

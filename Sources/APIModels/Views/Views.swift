@@ -158,6 +158,7 @@ extension RoutingState {
             (view.text, view.of) = (text.string, "\(ordinal)")
             view.entities = Array(shown: entities)
         case .edited(let edited): show(edited, in: &view)
+        case .bot(let message): show(message, in: &view)
         case .callback(let data):
             (view.kind, view.from, view.text) = ("callback", "customer", data.string)
         case .blocked(let isBlocked):

@@ -1,6 +1,8 @@
 import Bots
+import HTTP
 import HTTPService
 import Jobs
+import Routing
 
 /// What a node calls in the layer above it: the handlers of its listeners. Loop's thread only.
 package protocol NodeDelegate: Job, UpdateReceiver {
@@ -14,6 +16,11 @@ package protocol NodeDelegate: Job, UpdateReceiver {
     func answerClicks(_ visitors: [ClickIntake.Visitor], areSafe: Bool)
     /// The number of unauthenticated requests that wait for a quorum.
     var waitingStrangers: Int { get }
+
+    /// Carries out the Bot API method in the response of a bot program's webhook, if there is one.
+    /// Completes once, when Telegram has answered or there is nothing to do.
+    func runMethod(
+        in response: HTTPResponse, of project: ProjectID, completion: @escaping () -> Void)
 
     /// The key file was reloaded, or the cluster key was rotated.
     func keysChanged()

@@ -67,6 +67,7 @@ private enum HistoryTag: UInt8 {
     case editedWithContext = 91
     case outboundWithFields = 103
     case replyTarget = 108
+    case bot = 123
 }
 
 extension ByteWriter {
@@ -116,6 +117,7 @@ extension HistoryItem.What: Coded {
             writer.put(
                 .editedWithEntities, edited.messageID, edited.text, edited.extras.entities)
         case .edited(let edited): writer.put(.edited, edited.messageID, edited.text)
+        case .bot(let message): writer.put(.bot, message)
         case .callback(let data): writer.put(.callback, data)
         case .assigned: writer.put(.assigned)
         case .claimed(let agent, let isOverride): writer.put(.claimed, agent, isOverride)
@@ -210,6 +212,7 @@ extension HistoryItem.What: Coded {
         case .rewritten:
             self = .rewritten(
                 by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
+        case .bot: self = .bot(try r.take())
         case .callback: self = .callback(data: try r.take())
         case .assigned: self = .assigned
         case .claimed: self = .claimed(try r.take(), isOverride: try r.take())

@@ -14,6 +14,8 @@ public struct HistoryItem: Hashable, Sendable {
         case rewritten(by: AgentID, of: Int64, text: Text, entities: [TextEntity])
         /// The customer changed a message.
         case edited(Edited)
+        /// The bot sent, edited or deleted a message (level 4). It is never an agent's reply.
+        case bot(BotMessage)
         /// The customer pressed a button.
         case callback(data: Text)
         /// The router gave the waiting session to an agent; see the decision.

@@ -23,6 +23,7 @@ extension HistoryItem.What {
         case .rewritten(let agent, let ordinal, _, _):
             .rewritten(by: agent, of: ordinal, text: "", entities: [])
         case .edited: .edited(HistoryItem.Edited(messageID: 0, text: ""))
+        case .bot(let message): .bot(BotMessage(message.action, messageID: 0, kind: message.kind))
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")

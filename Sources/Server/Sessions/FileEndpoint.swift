@@ -222,6 +222,8 @@ extension HistoryItem {
             (fileID, kind, facts) = (message.fileID, message.kind, message.extras.attachment)
         case .edited(let edited):
             (fileID, kind, facts) = (edited.fileID, edited.kind, edited.extras.attachment)
+        case .bot(let message):
+            (fileID, kind, facts) = (message.fileID, message.kind, message.extras.attachment)
         case .outbound(let message):
             guard let file = message.file else { return nil }
             (fileID, kind, facts) = (file.fileID, file.kind.word, file.attachment)

@@ -57,6 +57,9 @@ struct MessageNumbers: Sendable {
         case .edited(let edited):
             view.of = ordinals[edited.messageID].map { "\($0)" }
             view.replyTo = ordinals[edited.extras.replyTo].map { "\($0)" }
+        case .bot(let message):
+            if message.action != .sent { view.of = ordinals[message.messageID].map { "\($0)" } }
+            view.replyTo = ordinals[message.extras.replyTo].map { "\($0)" }
         default: return  // These name items themselves, or none.
         }
     }
@@ -69,6 +72,8 @@ extension HistoryItem {
         case .inbound(let message): message.messageID > 0 ? message.messageID : nil
         case .outbound(let message):
             if case .sent(let number) = message.state, number > 0 { number } else { nil }
+        case .bot(let message):
+            message.action == .sent && message.messageID > 0 ? message.messageID : nil
         default: nil  // No message of its own.
         }
     }
@@ -78,6 +83,9 @@ extension HistoryItem {
         switch what {
         case .inbound(let message): [message.extras.replyTo].filter { $0 > 0 }
         case .edited(let edited): [edited.messageID, edited.extras.replyTo].filter { $0 > 0 }
+        case .bot(let message):
+            [message.action == .sent ? 0 : message.messageID, message.extras.replyTo]
+                .filter { $0 > 0 }
         default: []  // These name items, or none.
         }
     }

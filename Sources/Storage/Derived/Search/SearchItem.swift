@@ -61,6 +61,7 @@ extension HistoryItem.What {
         case .transferred(_, _, _, let remark): (2, remark)
         case .remarked(_, let text, _): (3, text)
         case .rewritten(_, _, let text, _): (4, text)
+        case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))
         case .outbound(let message), .revised(let message, _, _):
             (
                 OutboxMessage.partsPerReply

@@ -60,7 +60,7 @@ extension AssignmentRecord {
         case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted,
             .replyTarget,
             .barred, .flooded, .autoCompleted, .completed, .blocked, .unreachable, .noted,
-            .remarked, .tagged, .moderated:
+            .remarked, .tagged, .moderated, .bot:
             break
         }
     }

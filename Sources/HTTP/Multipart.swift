@@ -1,21 +1,31 @@
 import Wire
 
 /// The parts of a `multipart/form-data` body (RFC 7578).
-enum Multipart {
-    struct Part {
-        let name: Text
+public enum Multipart {
+    /// A field or a file.
+    public struct Part: Sendable {
+        /// The field's name.
+        public let name: Text
         /// Given for files only.
-        let fileName: Text?
-        let contentType: Text
-        let bytes: ArraySlice<UInt8>
+        public let fileName: Text?
+        /// Empty if the part has none.
+        public let contentType: Text
+        /// The content, which shares the body's memory.
+        public let bytes: ArraySlice<UInt8>
     }
 
     /// Parts in one body; the rest is ignored.
     static let maxParts = 200
+    /// The longest boundary (RFC 2046 allows 70 bytes), which bounds the work of a search.
+    private static let maxBoundaryBytes = 128
+    /// Bytes of a part's header fields; a part with more is ignored.
+    private static let maxHeadBytes = 8 << 10
 
     /// The parts; none when the boundary is missing or the body is not of this form.
-    static func parts(of body: [UInt8], contentType: String) -> [Part] {
-        guard let boundary = parameter("boundary", of: contentType), !boundary.isEmpty else {
+    public static func parts(of body: [UInt8], contentType: String) -> [Part] {
+        guard let boundary = parameter("boundary", of: contentType),
+            (1...maxBoundaryBytes).contains(boundary.utf8.count)
+        else {
             return []
         }
         let delimiter = Array("--\(boundary)".utf8)
@@ -40,7 +50,8 @@ enum Multipart {
         var fileName: Text?
         var contentType: Text = ""
         var rest = bytes
-        while let end = find([0x0d, 0x0a], in: rest) {
+        let headEnd = min(bytes.endIndex, bytes.startIndex + maxHeadBytes)
+        while let end = find([0x0d, 0x0a], in: rest[..<headEnd]) {
             let line = String(decoding: rest[..<end], as: UTF8.self)
             rest = rest[(end + 2)...]
             if line.isEmpty {

@@ -1,0 +1,49 @@
+import Routing
+import Wire
+
+extension API {
+    /// What the bot did with a message, and the message's buttons.
+    struct BotDetails: Encodable {
+        struct Button: Encodable {
+            var text: String
+            var data: String?
+            var url: String?
+        }
+
+        /// Absent after an erasure.
+        var messageId: String?
+        var action: String
+        var buttons: [[Button]]
+        /// True if the buttons are a reply keyboard.
+        var replyKeyboard: Bool?
+    }
+}
+
+extension RoutingState {
+    /// Shows a message of the bot. Edits and deletions have the same kinds as an agent's.
+    func show(_ message: BotMessage, in view: inout API.Item) {
+        let action: String
+        switch message.action {
+        case .sent:
+            (view.kind, action, view.number) = ("message", "sent", number(message.messageID))
+        case .edited: (view.kind, action) = ("revised", "edited")
+        case .deleted: (view.kind, action) = ("deleted", "deleted")
+        }
+        view.from = "bot"
+        view.bot = API.BotDetails(
+            messageId: number(message.messageID), action: action,
+            buttons: message.buttons.map { row in
+                row.map {
+                    API.BotDetails.Button(
+                        text: $0.text.string, data: $0.data.isEmpty ? nil : $0.data.string,
+                        url: $0.url.isEmpty ? nil : $0.url.string)
+                }
+            },
+            replyKeyboard: message.isReplyKeyboard ? true : nil)
+        guard message.action != .deleted else { return }
+        (view.text, view.messageKind) = (message.text.string, message.kind.string)
+        view.file = API.File(message.fileID, of: message.kind, message.extras.attachment)
+        view.summary = isSummary(message.text, of: message.kind)
+        show(message.extras, in: &view)
+    }
+}

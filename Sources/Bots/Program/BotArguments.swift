@@ -1,0 +1,90 @@
+import HTTP
+import Wire
+
+/// The arguments of a Bot API call, from the query and from a form, JSON or multipart body.
+///
+/// As in Telegram's server, every value is a text, the first occurrence of a name counts, and the
+/// query comes before the body.
+package struct BotArguments: Sendable {
+    /// The most arguments that are read from a query or a body.
+    private static let maxValues = 1_000
+    /// The largest value of a multipart field that is no file, and the largest other body.
+    package static let maxTextBytes = 1 << 20
+
+    private var values: [Text: Text] = [:]
+    /// The names of the multipart fields that hold files.
+    package private(set) var fileNames: Set<Text> = []
+    /// Whether a part of the body could not be read. The arguments before it are known.
+    package private(set) var isMalformed = false
+
+    /// `query` is what follows the question mark of the URL.
+    package init(query: [UInt8] = [], contentType: Text = "", body: [UInt8] = []) {
+        read(form: query)
+        guard !body.isEmpty else { return }
+        let type = contentType.string.lowercased()
+        if type.contains("multipart/form-data") {
+            read(Multipart.parts(of: body, contentType: contentType.string))
+        } else if body.count > Self.maxTextBytes {
+            isMalformed = true
+        } else if type.contains("application/x-www-form-urlencoded") {
+            read(form: body)
+        } else if type.contains("application/json") {
+            do { try read(json: body) } catch { isMalformed = true }
+        }
+    }
+
+    /// The value of an argument; nil if it is missing.
+    package subscript(name: Text) -> Text? { values[name] }
+
+    /// The value as an integer; nil if it is missing or is none.
+    package func int(_ name: Text) -> Int64? { word(name).flatMap { Int64($0) } }
+
+    /// Whether the value is `true`, `yes` or `1`, in any case.
+    package func bool(_ name: Text) -> Bool { ["true", "yes", "1"].contains(word(name) ?? "") }
+
+    /// The value as JSON; nil if it is missing or is none.
+    package func json(_ name: Text) -> JSONValue? {
+        // The caller decides what an invalid value means.
+        values[name].flatMap { try? JSONValue.parse($0.utf8) }
+    }
+
+    private func word(_ name: Text) -> String? {
+        guard let value = values[name], value.utf8.count <= 64 else { return nil }
+        let words = value.utf8.split { $0 <= 0x20 }
+        return words.count == 1 ? String(decoding: words[0], as: UTF8.self).lowercased() : nil
+    }
+
+    private mutating func add(_ name: Text, _ value: Text) {
+        if values[name] == nil, values.count < Self.maxValues { values[name] = value }
+    }
+
+    private mutating func read(form: [UInt8]) {
+        for (name, value) in URLEncoding.items(form) { add(name, value) }
+    }
+
+    private mutating func read(_ parts: [Multipart.Part]) {
+        for part in parts {
+            if part.fileName != nil {
+                fileNames.insert(part.name)
+            } else if part.bytes.count <= Self.maxTextBytes {
+                add(part.name, Text(Array(part.bytes)))
+            } else {
+                isMalformed = true
+            }
+        }
+    }
+
+    private mutating func read(json body: [UInt8]) throws(WireError) {
+        // Some libraries encode an empty set of arguments in these ways.
+        if body.elementsEqual("[]".utf8) || body.elementsEqual("null".utf8) { return }
+        var json = JSONScanner(body)
+        try json.beginObject()
+        while try json.nextKey() {
+            let name = json.key
+            if try json.takeNull() { continue }
+            let isText = try json.peek() == .text
+            add(name, isText ? try json.text() : Text(Array(body[try json.skipValue()])))
+        }
+        try json.expectEnd()
+    }
+}

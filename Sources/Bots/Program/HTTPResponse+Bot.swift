@@ -1,0 +1,49 @@
+import HTTP
+import Wire
+
+/// Responses in the Bot API's format.
+extension HTTPResponse {
+    /// A success; `json` is the encoded result.
+    package static func botResult(json: [UInt8], description: String? = nil) -> HTTPResponse {
+        var writer = JSONWriter(capacity: json.count + 128)
+        writer.beginObject()
+        writer.field("ok", true)
+        writer.key("result")
+        writer.raw(json)
+        if let description { writer.field("description", description) }
+        writer.endObject()
+        return HTTPResponse(status: 200, contentType: "application/json", body: writer.bytes)
+    }
+
+    /// An error; `retryAfter` is in seconds.
+    package static func botError(
+        _ code: Int, _ description: String, retryAfter: Int? = nil
+    ) -> HTTPResponse {
+        var writer = JSONWriter()
+        writer.beginObject()
+        writer.field("ok", false)
+        writer.field("error_code", code)
+        writer.field("description", description)
+        if let retryAfter {
+            writer.key("parameters")
+            writer.beginObject()
+            writer.field("retry_after", retryAfter)
+            writer.endObject()
+        }
+        writer.endObject()
+        var response = HTTPResponse(
+            status: code, contentType: "application/json", body: writer.bytes)
+        if let retryAfter { response.headers.append("Retry-After", "\(retryAfter)") }
+        return response
+    }
+
+    /// Telegram's 429, after which client libraries wait and repeat the call.
+    package static func botRetry(afterSeconds seconds: Int) -> HTTPResponse {
+        botError(429, "Too Many Requests: retry after \(seconds)", retryAfter: seconds)
+    }
+
+    /// A failure of the node or the cluster. Libraries treat it like an outage of Telegram.
+    package static func botUnavailable(_ reason: String) -> HTTPResponse {
+        botError(502, "Bad Gateway: \(reason)")
+    }
+}
