@@ -13,7 +13,8 @@ spec:
     - { name: peer, port: 7081, targetPort: peer }
     - { name: operations, port: 9080, targetPort: operations }
 ---
-# The ready nodes. Point an Ingress or a Gateway that terminates TLS at this Service.
+# The ready nodes. Point an Ingress or a Gateway that terminates TLS at this Service. For a bot
+# program, it must neither log nor retry /api/telegram/; see docs/operating/load-balancers.md.
 apiVersion: v1
 kind: Service
 metadata:

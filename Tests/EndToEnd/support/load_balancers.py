@@ -31,6 +31,7 @@ http {{
 HAPROXY_MAIN = """
 global
     maxconn 256
+    log stdout format raw local0
     stats socket ipv4@127.0.0.1:{admin_port} level admin
 """
 
@@ -82,6 +83,7 @@ class LoadBalancer:
                 "keyFile": str(self.folder / f"{name}.key")})
         text = (SHIPPED / self.shipped_file).read_text()
         text = re.sub(r"/etc/\w+/roundhouse/", f"{self.folder}/", text)
+        text = text.replace("/var/log/nginx/access.log", str(self.log))
         text = re.sub(r"10\.0\.0\.(\d):8443", lambda match: cluster[int(match[1])].public, text)
         text = text.replace("node3.example.com", '"Roundhouse node 3 of local"')
         self.configuration = self.folder / "shipped"
