@@ -6728,16 +6728,35 @@ components:
 
     HookEvent:
       type: string
-      enum: [session.assigned, session.completed, session.overdue, link.clicked]
+      enum: [session.assigned, session.completed, session.overdue, link.clicked, session.opened, session.unassigned,
+        session.reopened, session.tagged, message.received, message.sent, message.failed, bot.handover, bot.resumed,
+        bot.completed]
       description: |
         An event type:
 
         - `session.assigned`: A session was assigned to an agent by routing, a claim, a transfer, a takeover or a
           reopening.
         - `session.completed`: A session was completed.
-        - `session.overdue`: A session missed the reply target. Requires feature level 4.
         - `link.clicked`: A person clicked one of the project's magic links. Bots and prefetches do not trigger this
           event.
+
+        These types require feature level 4:
+
+        - `session.overdue`: A session missed the reply target.
+        - `session.opened`: A customer started a session.
+        - `session.unassigned`: A session entered the queue. One that goes straight to an agent has only
+          `session.assigned`.
+        - `session.reopened`: The customer or an agent reopened a completed session.
+        - `session.tagged`: A session's tags changed.
+        - `message.received`: A customer's message was stored. Edits, reactions, button presses and the messages of a
+          customer whom the team has blocked do not trigger this event.
+        - `message.sent`: Telegram accepted a message of an agent, the project or the bot program. Edits and deletions
+          do not trigger this event.
+        - `message.failed`: An agent's or automatic message failed or became uncertain. `message.sent` follows if it
+          is delivered after all.
+        - `bot.handover`: A conversation went from the bot to a person.
+        - `bot.resumed`: An agent returned a conversation to the bot.
+        - `bot.completed`: A session ended while the bot had it.
     HookChange:
       type: object
       properties:
@@ -6752,6 +6771,11 @@ components:
         enabled:
           type: boolean
           description: Defaults to true. A disabled webhook queues no new events but keeps its pending deliveries.
+        includeContent:
+          type: boolean
+          description: >-
+            Whether events have message text, file names and the customer's name and username. Defaults to false.
+            Turning it off also applies to pending deliveries. Notes are never included. Requires feature level 4.
     NewHook:
       allOf:
         - {$ref: '#/components/schemas/HookChange'}
@@ -6767,6 +6791,7 @@ components:
         url: {type: string}
         events: {type: array, items: {$ref: '#/components/schemas/HookEvent'}}
         enabled: {type: boolean}
+        includeContent: {type: boolean}
         createdAt: {$ref: '#/components/schemas/Time'}
         waiting: {type: integer, minimum: 0, maximum: 10000, description: The number of pending deliveries.}
         delivered: {type: integer, minimum: 0, description: The number of successful deliveries.}
@@ -6818,21 +6843,24 @@ components:
 
         Events are delivered in order, so a failing delivery delays all later ones. Pending deliveries survive node
         failures. An event can arrive more than once, for example after a leader change. A webhook's queue holds 10,000
-        events. A full queue drops its oldest events; from feature level 3, it drops clicks and pings before session
-        events.
+        events and 8 MiB of text. A full queue drops its oldest events. From feature level 3, clicks and pings go first,
+        and changes of assignment last.
+
+        Erasure and retention remove text, names, failure reasons and `tags` from pending events. The list of pending
+        deliveries never shows text or customers' names.
       type: object
       required: [id, event, at, project, data]
       properties:
         id:
           type: string
           description: The delivery ID. It is the same for every attempt, so use it to detect duplicates.
-        event: {type: string, enum: [session.assigned, session.completed, session.overdue, link.clicked, ping]}
+        event: {oneOf: [{$ref: '#/components/schemas/HookEvent'}, {type: string, enum: [ping]}]}
         at: {$ref: '#/components/schemas/Time'}
         project: {$ref: '#/components/schemas/Named'}
         data:
           description: >-
-            Session events have `session` and `agent`. `link.clicked` has `link` and `click`. For `ping`, this object is
-            empty.
+            Session, message and bot events have `session`. `link.clicked` has `link` and `click`, and `session.opened`
+            has `link` if the customer came through one. For `ping`, this object is empty.
           type: object
           properties:
             session:
@@ -6846,10 +6874,46 @@ components:
                   description: >-
                     The customer's Telegram user ID, a negative pseudonym after erasure, or null if the session was
                     deleted before the event was delivered.
+                name: {type: string, description: The customer's name at delivery. Requires `includeContent`.}
+                username: {type: string, description: The customer's username at delivery. Requires `includeContent`.}
+                withBot:
+                  type: boolean
+                  description: >-
+                    Whether this is a conversation with the bot. Absent from `session.assigned`, `session.completed`
+                    and `session.overdue`.
             agent:
               $ref: '#/components/schemas/Named'
               description: >-
-                The assigned agent, or the last agent of a completed session. Absent if the session was never assigned.
+                The assigned agent, or the last agent of a completed or unassigned session. In other events, the agent
+                who wrote the message or made the change. Absent if there is none.
+            cause:
+              type: string
+              description: >-
+                For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone` or `handover`. For
+                `bot.handover`: `command`, `button`, `program`, `unreachable`, `agent` or `disabled`.
+            message:
+              type: object
+              required: [ordinal, from, kind]
+              properties:
+                ordinal: {type: string, description: The message's position in the session's history.}
+                from: {type: string, enum: [customer, agent, system, bot]}
+                kind:
+                  type: string
+                  description: >-
+                    As a history item's `messageKind`, or `withheld` if a moderation rule hides the message, which then
+                    has no text.
+                text: {type: string, description: The text or caption. Requires `includeContent`.}
+                fileName: {type: string, description: Requires `includeContent`.}
+                delivery: {type: string, enum: [failed, uncertain], description: Only in `message.failed`.}
+                failure: {type: string, description: As in the history item.}
+                failureCode: {type: string, description: As in the history item.}
+            tags:
+              type: object
+              required: [added, removed, current]
+              properties:
+                added: {type: array, items: {type: string}}
+                removed: {type: array, items: {type: string}}
+                current: {type: array, items: {type: string}}
             link:
               type: object
               required: [id, code, name]

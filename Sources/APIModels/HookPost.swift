@@ -12,6 +12,25 @@ package struct HookPost: Encodable {
             var version: Int64
             /// The customer's number at Telegram.
             @Null var customer: String?
+            /// Only for a webhook that includes content, like `username`.
+            var name: String?
+            var username: String?
+            var withBot: Bool?
+        }
+        struct Message: Encodable {
+            var ordinal: String
+            var from: String
+            var kind: String
+            var text: String?
+            var fileName: String?
+            var delivery: String?
+            var failure: String?
+            var failureCode: String?
+        }
+        struct Tags: Encodable {
+            var added: [String]
+            var removed: [String]
+            var current: [String]
         }
         struct Link: Encodable {
             var id: String
@@ -27,6 +46,9 @@ package struct HookPost: Encodable {
         var agent: API.Named?
         var link: Link?
         var click: Click?
+        var cause: String?
+        var message: Message?
+        var tags: Tags?
     }
 
     var id: String
@@ -37,7 +59,12 @@ package struct HookPost: Encodable {
     var data: Data
 
     /// A delivery to a hook in words. Names are those of now, all else is the event's own.
-    package init(_ delivery: HookDelivery, to hook: Hook, in state: RoutingState) {
+    /// A listing of the queue omits message text and customers' names, which keeps its pages small.
+    package init(
+        _ delivery: HookDelivery, to hook: Hook, in state: RoutingState, isListing: Bool = false
+    ) {
+        var settings = hook.settings
+        if isListing { settings.includesContent = false }
         id = hook.name(of: delivery)
         event = delivery.what.kind.word
         at = delivery.at.text
@@ -46,26 +73,42 @@ package struct HookPost: Encodable {
         data = Data()
         switch delivery.what {
         case .assigned(let id, let agent, let version):
-            data.session = HookPost.session(id, version, in: state)
+            data.session = HookPost.session(id, version, settings, in: state)
             data.agent = state.named(agent)
         case .completed(let id, let agent, let version), .overdue(let id, let agent, let version):
-            data.session = HookPost.session(id, version, in: state)
+            data.session = HookPost.session(id, version, settings, in: state)
             data.agent = agent.map(state.named)
         case .clicked(let id, let key, let clickedAt):
-            let link = state.link(id)?.settings
-            data.link = Data.Link(
-                id: "\(id)", code: link?.code.string ?? "", name: link?.name.string ?? "")
+            data.link = HookPost.link(id, in: state)
             data.click = Data.Click(id: "\(key.epoch)-\(key.sequence)", at: clickedAt.text)
         case .ping: break
+        case .conversation(let event):
+            let content = state.content(of: delivery, to: hook.id)?.permitted(by: settings)
+            data.session = HookPost.session(event.session, event.version, settings, in: state)
+            data.session?.withBot = event.isWithBot
+            data.agent = event.agent.map(state.named)
+            data.link = event.link.map { HookPost.link($0, in: state) }
+            data.cause = event.queueCause?.word
+            data.message = Data.Message(event, content)
+            if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
         }
     }
 
     private static func session(
-        _ id: SessionID, _ version: UInt64, in state: RoutingState
+        _ id: SessionID, _ version: UInt64, _ settings: HookSettings, in state: RoutingState
     ) -> Data.Session {
-        Data.Session(
-            id: "\(id)", version: Int64(clamping: version),
-            customer: state.session(id).map { "\($0.user)" })
+        let session = state.session(id)
+        var view = Data.Session(
+            id: "\(id)", version: Int64(clamping: version), customer: session.map { "\($0.user)" })
+        if settings.includesContent, let session, !state.isForgotten(session) {
+            (view.name, view.username) = (session.name.unlessEmpty, session.username.unlessEmpty)
+        }
+        return view
+    }
+
+    private static func link(_ id: LinkID, in state: RoutingState) -> Data.Link {
+        let link = state.link(id)?.settings
+        return Data.Link(id: "\(id)", code: link?.code.string ?? "", name: link?.name.string ?? "")
     }
 
     /// What `Roundhouse-Signature` says of a body that is sent at a moment, in seconds since 1970:
@@ -73,6 +116,50 @@ package struct HookPost: Encodable {
     package static func signature(of body: [UInt8], secret: Text, at seconds: Int64) -> String {
         let code = HMACSHA256.mac(key: secret.utf8, Array("\(seconds).".utf8) + body)
         return "t=\(seconds),v1=\(Hex.string(code))"
+    }
+}
+
+extension HookPost.Data.Message {
+    /// Nil if the event is not about a message.
+    fileprivate init?(_ event: ConversationEvent, _ content: HookContent?) {
+        guard let message = event.message else { return nil }
+        self.init(ordinal: "\(message.ordinal)", from: message.from.word, kind: message.kind.string)
+        text = content?.text.unlessEmpty
+        fileName = content?.fileName.unlessEmpty
+        guard event.kind == .messageFailed else { return }
+        let reason = content?.failure ?? ""
+        let state: DeliveryState =
+            event.isUncertain ? .uncertain(reason: reason) : .failed(reason: reason)
+        delivery = state.words.state
+        guard !reason.isEmpty else { return }
+        failure = state.words.failure
+        if !event.isUncertain { failureCode = DeliveryWords(reason: reason).code }
+    }
+}
+
+extension HookPost.Data.Tags {
+    fileprivate init(_ content: HookContent) {
+        let (before, after) = (content.tagsBefore, content.tags)
+        self.init(
+            added: after.filter { !before.contains($0) }.map(\.string),
+            removed: before.filter { !after.contains($0) }.map(\.string),
+            current: after.map(\.string))
+    }
+}
+
+extension Text {
+    fileprivate var unlessEmpty: String? { isEmpty ? nil : string }
+}
+
+extension ConversationEvent.Speaker {
+    /// The same word as in a history item's `from`.
+    fileprivate var word: String {
+        switch self {
+        case .customer: "customer"
+        case .agent: "agent"
+        case .system: "system"
+        case .bot: "bot"
+        }
     }
 }
 
@@ -90,15 +177,23 @@ extension HookDelivery.Kind {
         case .clicked: "link.clicked"
         case .overdue: "session.overdue"
         case .ping: "ping"
+        case .opened: "session.opened"
+        case .unassigned: "session.unassigned"
+        case .reopened: "session.reopened"
+        case .tagged: "session.tagged"
+        case .messageReceived: "message.received"
+        case .messageSent: "message.sent"
+        case .messageFailed: "message.failed"
+        case .handover: "bot.handover"
+        case .returnedToBot: "bot.resumed"
+        case .botCompleted: "bot.completed"
         }
     }
 }
 
 extension HookEvents {
-    private static let names: [(HookEvents, String)] = [
-        (.assigned, "session.assigned"), (.completed, "session.completed"),
-        (.clicked, "link.clicked"), (.overdue, "session.overdue"),
-    ]
+    private static let names = HookDelivery.Kind.allCases.filter { $0 != .ping }
+        .map { (HookEvents(of: $0), $0.word) }
     /// The API's words.
     package var words: [String] { HookEvents.names.filter { contains($0.0) }.map(\.1) }
     /// nil: one of them is no event.

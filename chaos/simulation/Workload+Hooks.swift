@@ -9,7 +9,8 @@ extension Workload {
         let settings = HookSettings(
             url: "https://crm.example/h",
             events: senderLevel >= .fourth ? .all : [.assigned, .completed, .clicked],
-            isEnabled: cluster.chance.happens(permille: 900))
+            isEnabled: cluster.chance.happens(permille: 900),
+            includesContent: senderLevel >= .fourth && cluster.chance.happens(permille: 700))
         guard let hook = hooks.first, cluster.chance.happens(permille: 800) else {
             return try submit(
                 .hooks(.createHook(by: agents[0], project, settings, sealedSecret: [7])))

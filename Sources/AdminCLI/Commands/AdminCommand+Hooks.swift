@@ -19,12 +19,14 @@ extension AdminCommand {
         case ("show", 2): output.show(try client.get("\(path)/\(try hookID(words[1]))"))
         case ("create", 4...):
             let ofProject = "/api/v1/projects/\(try projectID(words[1]))/hooks"
-            let made = try client.send(
-                .post, ofProject,
-                [
-                    "url": .text(Text(words[2])),
-                    "events": .array(words.dropFirst(3).map { .text(Text($0)) }),
-                ])
+            var fields: [JSONValue.Member] = [
+                .init("url", .text(Text(words[2]))),
+                .init("events", .array(words.dropFirst(3).map { .text(Text($0)) })),
+            ]
+            if arguments.flags.contains("include-content") {
+                fields.append(.init("includeContent", true))
+            }
+            let made = try client.send(.post, ofProject, .object(fields))
             tellSecret("outgoing webhook \(made["id"]?.string ?? "") created", made)
         case ("set", 3...):
             let fields = try AdminFields.document(words.dropFirst(2))

@@ -124,6 +124,7 @@ struct ConfigurationExport {
             hookIDs[bot, default: [:]][hook["url"]?.string ?? ""] = hook["id"]?.string
             return .object([
                 hook.member("url"), hook.member("events"), hook.member("enabled"),
+                hook.member("includeContent"),
             ])
         }
     }

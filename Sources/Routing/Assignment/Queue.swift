@@ -23,6 +23,7 @@ extension RoutingState {
         if decision.way == .held, lastOwner != nil, level >= .second { session.isReturning = true }
         if decision.chosen == nil {
             enqueue(&session, in: slot)
+            tellHooks(unassigned: session, because: cause)
             if decision.way == .behindQueue { noteDrain(slot) }
         } else {
             carryOut(decision, &session, in: slot)

@@ -175,6 +175,8 @@ extension RoutingState {
         facts.add("url", hook.settings.url)
         facts.add("events", hook.settings.events.rawValue)
         facts.add("enabled", hook.settings.isEnabled)
+        // Absent while off, because the entries of levels 2 and 3 do not have it.
+        if hook.settings.includesContent { facts.add("includeContent", true) }
         facts.add("secret", secret: hook.sealedSecret)
     }
 

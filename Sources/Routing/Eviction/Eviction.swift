@@ -75,13 +75,7 @@ extension RoutingState {
         let deliveries = hooks.ofProject[project, default: []].flatMap {
             hooks.queues[$0]?.waiting ?? []
         }
-        return Set(
-            deliveries.compactMap { delivery in
-                switch delivery.what {
-                case .assigned(let id, _, _), .completed(let id, _, _), .overdue(let id, _, _): id
-                case .clicked, .ping: nil
-                }
-            })
+        return Set(deliveries.compactMap(\.what.session))
     }
 
     /// Timers, delivery results and mentions refer to a session without naming it in a command.

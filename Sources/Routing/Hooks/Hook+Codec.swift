@@ -1,22 +1,35 @@
 import Wire
 
+/// A varint. The events of levels 2 and 3 fit in its first byte, which is all that they stored.
 extension HookEvents: Coded {
-    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    func encode(into writer: inout ByteWriter) { writer.varint(rawValue) }
     init(from reader: inout ByteReader) throws(WireError) {
-        self.init(rawValue: try reader.u8())
+        self.init(rawValue: try reader.varint())
     }
 }
 
 extension HookSettings: Coded {
+    private static let extras = ExtraFields<HookSettings>([
+        .init(1, \.includesContent, default: false)
+    ])
+
     func encode(into writer: inout ByteWriter) {
+        let hasExtras = !Self.extras.areDefault(in: self)
         writer.text(url)
-        writer.u8(events.rawValue)
-        writer.bool(isEnabled)
+        writer.put(events)
+        writer.u8(isEnabled ? 1 : 0, isLonger: hasExtras)
+        if hasExtras { Self.extras.encode(self, into: &writer) }
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
-        self.init(
-            url: try reader.take(), events: try reader.take(), isEnabled: try reader.take())
+        self.init(url: try reader.take(), events: try reader.take())
+        let start = reader.offset
+        let (flag, isLonger) = try reader.u8OrLonger()
+        isEnabled = flag == 1
+        if isLonger { try Self.extras.decode(into: &self, from: &reader) }
+        guard flag <= 1, isLonger != Self.extras.areDefault(in: self) else {
+            throw WireError(.badValue("webhook settings"), offset: start)
+        }
     }
 }
 
@@ -94,6 +107,9 @@ extension HookDelivery {
             writer.put(session)
             writer.put(owner)
             writer.put(version)
+        case .conversation(let event):
+            writer.u8(5)
+            writer.put(event)
         }
         return writer.bytes
     }
@@ -115,6 +131,7 @@ extension HookDelivery {
         case 3: what = .ping
         case 4:
             what = .overdue(try reader.take(), owner: try reader.take(), version: try reader.take())
+        case 5: what = .conversation(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
         self.init(sequence: sequence, at: at, what: what)

@@ -13,9 +13,9 @@ extension HookID: Coded {}
 /// The kinds of events that a hook may be told.
 public struct HookEvents: OptionSet, Hashable, Sendable {
     /// The bits.
-    public let rawValue: UInt8
+    public let rawValue: UInt64
     /// The kinds with these bits.
-    public init(rawValue: UInt8) { self.rawValue = rawValue }
+    public init(rawValue: UInt64) { self.rawValue = rawValue }
     /// A session became an agent's, however it came.
     public static let assigned = HookEvents(rawValue: 1)
     /// A session ended.
@@ -25,10 +25,17 @@ public struct HookEvents: OptionSet, Hashable, Sendable {
     /// A session missed the reply target (level 4).
     public static let overdue = HookEvents(rawValue: 8)
     /// All of them.
-    public static let all: HookEvents = [.assigned, .completed, .clicked, .overdue]
+    public static let all = HookEvents(HookDelivery.Kind.allCases.map(HookEvents.init(of:)))
+
+    /// The subscription to one type of event. Pings need none, so they have no bit.
+    public init(of kind: HookDelivery.Kind) {
+        let ping = HookDelivery.Kind.ping.rawValue
+        let bit = kind.rawValue < ping ? kind.rawValue : kind.rawValue - 1
+        rawValue = kind == .ping ? 0 : 1 << UInt64(bit)
+    }
 
     /// The lowest feature level that has these events.
-    var level: FeatureLevel { contains(.overdue) ? .fourth : .second }
+    var level: FeatureLevel { isSubset(of: [.assigned, .completed, .clicked]) ? .second : .fourth }
 }
 
 /// What managers set of a hook.
@@ -39,11 +46,24 @@ public struct HookSettings: Hashable, Sendable {
     public var events: HookEvents
     /// A hook that is off is told of nothing, and what waits for it goes on waiting.
     public var isEnabled: Bool
+    /// Whether events have message text and the names of customers and files (level 4).
+    public var includesContent: Bool
     /// Settings of these parts.
-    public init(url: Text, events: HookEvents, isEnabled: Bool = true) {
+    public init(
+        url: Text, events: HookEvents, isEnabled: Bool = true, includesContent: Bool = false
+    ) {
         self.url = url
         self.events = events
         self.isEnabled = isEnabled
+        self.includesContent = includesContent
+    }
+
+    /// The lowest feature level that has these settings.
+    var level: FeatureLevel { includesContent ? .fourth : events.level }
+
+    /// Whether a new event of this type is queued.
+    func subscribes(to kind: HookDelivery.Kind) -> Bool {
+        isEnabled && !events.isDisjoint(with: HookEvents(of: kind))
     }
 }
 
@@ -89,6 +109,8 @@ public struct Hook: Hashable, Sendable {
         public static let url = 1024
         /// Deliveries that wait for one hook.
         public static let pending = 10_000
+        /// Bytes of `HookContent` that wait for one hook.
+        public static let contentBytes = 8 << 20
         /// Bytes of a reason that are kept.
         public static let reason = 300
         /// Bytes of a sealed secret.
@@ -115,6 +137,17 @@ public struct HookDelivery: Hashable, Sendable {
         case overdue(SessionID, owner: AgentID?, version: UInt64)
         /// Nothing: a manager tries the hook.
         case ping
+        /// Any other event of a session (level 4).
+        indirect case conversation(ConversationEvent)
+
+        /// The session that the event is about.
+        var session: SessionID? {
+            switch self {
+            case .assigned(let id, _, _), .completed(let id, _, _), .overdue(let id, _, _): id
+            case .conversation(let event): event.session
+            case .clicked, .ping: nil
+            }
+        }
 
         /// The type of event.
         public var kind: Kind {
@@ -124,16 +157,27 @@ public struct HookDelivery: Hashable, Sendable {
             case .clicked: .clicked
             case .overdue: .overdue
             case .ping: .ping
+            case .conversation(let event): event.kind
             }
         }
     }
-    /// A type of event. Histories store these numbers.
-    public enum Kind: UInt8, Sendable {
+    /// A type of event. Rows store these numbers, and `HookEvents` has a bit for each up to 64.
+    public enum Kind: UInt8, Sendable, CaseIterable {
         case assigned = 0
         case completed = 1
         case clicked = 2
         case ping = 3
         case overdue = 4
+        case opened = 5
+        case unassigned = 6
+        case reopened = 7
+        case tagged = 8
+        case messageReceived = 9
+        case messageSent = 10
+        case messageFailed = 11
+        case handover = 12
+        case returnedToBot = 13
+        case botCompleted = 14
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

@@ -25,10 +25,10 @@ extension HookCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
         case .createHook(let by, _, let settings, _):
-            CommandTraits(settings.events.level, by: by, audit: (.createdHook, .hook(nil)))
+            CommandTraits(settings.level, by: by, audit: (.createdHook, .hook(nil)))
         case .updateHook(let id, let by, let settings, _):
             CommandTraits(
-                settings.events.level, by: by, audit: (.changedHook, .hook(id)),
+                settings.level, by: by, audit: (.changedHook, .hook(id)),
                 on: .setting(Setting(.hook, of: id)))
         case .removeHook(let id, let by):
             CommandTraits(

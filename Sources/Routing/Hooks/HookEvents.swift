@@ -6,21 +6,21 @@ extension RoutingState {
     /// A session became an agent's.
     mutating func tellHooks(assigned session: Session, to agent: AgentID) {
         guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[session.project] else { return }
-        tell(ids, .assigned, .assigned(session.id, to: agent, version: session.version))
+        tell(ids, .assigned(session.id, to: agent, version: session.version))
     }
 
     /// A session ended.
     mutating func tellHooks(completed session: Session) {
         guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[session.project] else { return }
         tell(
-            ids, .completed,
+            ids,
             .completed(session.id, lastOwner: session.lastOwner, version: session.version))
     }
 
     /// A session missed the reply target.
     mutating func tellHooks(overdue session: Session) {
         guard let ids = hooks.ofProject[session.project] else { return }
-        tell(ids, .overdue, .overdue(session.id, owner: session.owner, version: session.version))
+        tell(ids, .overdue(session.id, owner: session.owner, version: session.version))
     }
 
     /// A person clicked on a link.
@@ -28,20 +28,24 @@ extension RoutingState {
         guard !hooks.ofProject.isEmpty, let ids = hooks.ofProject[link.settings.project] else {
             return
         }
-        tell(ids, .clicked, .clicked(link.id, click.key, at: click.at))
+        tell(ids, .clicked(link.id, click.key, at: click.at))
     }
 
-    private mutating func tell(_ ids: [HookID], _ kind: HookEvents, _ what: HookDelivery.What) {
+    /// Queues an event for those of the hooks that subscribe to it.
+    mutating func tell(_ ids: [HookID], _ what: HookDelivery.What, _ content: HookContent? = nil) {
         for id in ids {
             let settings = hooks.all[id]!.settings
-            if settings.isEnabled, settings.events.contains(kind) { _ = tell(id, what) }
+            guard settings.subscribes(to: what.kind) else { continue }
+            _ = tell(id, what, content?.permitted(by: settings))
         }
     }
 
-    /// Lets an event wait for a hook; gives its number. A full queue evicts one delivery.
+    /// Lets an event wait for a hook; gives its number. A full queue evicts deliveries.
     /// Nil: the event itself is dropped, because its entry has no number left or because it may
     /// not displace anything in the queue.
-    mutating func tell(_ id: HookID, _ what: HookDelivery.What) -> Int64? {
+    mutating func tell(_ id: HookID, _ what: HookDelivery.What, _ content: HookContent? = nil)
+        -> Int64?
+    {
         guard draft.deliveries < HookDelivery.perEntry else {
             hooks.all[id]!.dropped += 1
             draft.hooks.note(id)
@@ -52,9 +56,12 @@ extension RoutingState {
         let delivery = HookDelivery(sequence: sequence, at: now.time, what: what)
         hooks.queues[id, default: HookQueue()].append(delivery)
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: delivery.encoded())
-        while hooks.queues[id]!.count > Hook.Limits.pending {
-            let evicted = hooks.queues[id]!.evict(at: level)
-            draft.applied.write(.hookDelivery, id.rawValue, evicted, as: nil)
+        if let content {
+            hooks.queues[id]!.contents.insert(content, for: sequence)
+            draft.applied.write(.hookContent, id.rawValue, sequence, as: content.encodedAlone())
+        }
+        while let evicted = hooks.queues[id]?.excess(at: level) {
+            _ = take(evicted, from: id)
             hooks.all[id]!.dropped += 1
             draft.hooks.note(id)
             if evicted == sequence { return nil }
@@ -66,6 +73,7 @@ extension RoutingState {
     /// Takes a delivery out of its queue; false: it does not wait any more.
     mutating func take(_ sequence: Int64, from id: HookID) -> Bool {
         guard hooks.queues[id]?.remove(sequence) == true else { return false }
+        removeContent(of: sequence, from: id)
         if hooks.queues[id]!.count == 0 { hooks.queues[id] = nil }
         draft.applied.write(.hookDelivery, id.rawValue, sequence, as: nil)
         return true

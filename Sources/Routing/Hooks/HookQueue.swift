@@ -2,14 +2,23 @@ import Wire
 
 /// The deliveries that wait for one hook, oldest first.
 ///
-/// Session events are stored apart from clicks and pings, so that a full queue can drop its oldest
-/// click without searching for it or moving the other deliveries.
+/// Each priority has its own lane, so that a full queue can drop its oldest click or message event
+/// without searching for it or moving the other deliveries.
 struct HookQueue: Equatable, Sendable {
-    private var sessions = Lane()
-    private var others = Lane()
+    /// A full queue drops the events of a lower priority first.
+    fileprivate enum Priority: Int, CaseIterable {
+        case clicks
+        /// Events that customers can cause in any number, and all events with `HookContent`.
+        case activity
+        /// Changes of who has a session.
+        case routing
+    }
+
+    private var lanes = Priority.allCases.map { _ in Lane() }
+    var contents = HookContents()
 
     /// How many wait.
-    var count: Int { sessions.waiting.count + others.waiting.count }
+    var count: Int { lanes.reduce(0) { $0 + $1.waiting.count } }
     /// All that wait.
     var waiting: [HookDelivery] { page(after: .min, limit: .max) }
 
@@ -23,40 +32,54 @@ struct HookQueue: Equatable, Sendable {
 
     /// Whether one waits.
     func contains(_ sequence: Int64) -> Bool {
-        sessions.contains(sequence) || others.contains(sequence)
+        lanes.contains { $0.contains(sequence) }
     }
 
     /// Those after this number, at most so many.
     func page(after sequence: Int64, limit: Int) -> [HookDelivery] {
-        var (left, right) = (sessions.waiting(after: sequence), others.waiting(after: sequence))
+        var rests = lanes.map { $0.waiting(after: sequence) }
         var page: [HookDelivery] = []
-        while page.count < limit, !(left.isEmpty && right.isEmpty) {
-            let isLeftOlder = (left.first?.sequence ?? .max) < (right.first?.sequence ?? .max)
-            page.append(isLeftOlder ? left.removeFirst() : right.removeFirst())
+        while page.count < limit {
+            let head = { (lane: Int) in rests[lane].first?.sequence ?? .max }
+            let oldest = rests.indices.min { head($0) < head($1) }!
+            guard let delivery = rests[oldest].popFirst() else { break }
+            page.append(delivery)
         }
         return page
     }
 
     /// Adds the newest.
     mutating func append(_ delivery: HookDelivery) {
-        switch delivery.what {
-        case .assigned, .completed, .overdue: sessions.append(delivery)
-        case .clicked, .ping: others.append(delivery)
-        }
+        lanes[delivery.what.kind.priority.rawValue].append(delivery)
     }
 
-    /// Removes the delivery that a full queue gives up and returns its number. That is the oldest
-    /// one, except that from level 3 on every click and ping goes before any session event.
-    mutating func evict(at level: FeatureLevel) -> Int64 {
-        let preferred = level >= .third ? others.waiting.first : nil
-        let sequence = (preferred ?? next(after: .min)!).sequence
-        _ = remove(sequence)
-        return sequence
+    /// The delivery to drop next; nil if the queue is within its limits. That is the oldest one,
+    /// from level 3 on of the lowest priority.
+    func excess(at level: FeatureLevel) -> Int64? {
+        if contents.bytes > Hook.Limits.contentBytes {
+            return lanes[Priority.activity.rawValue].waiting.first?.sequence
+        }
+        guard count > Hook.Limits.pending else { return nil }
+        guard level >= .third else { return next(after: .min)?.sequence }
+        return lanes.first { !$0.waiting.isEmpty }?.waiting.first?.sequence
     }
 
     /// Takes one out; false: it is not there any more.
     mutating func remove(_ sequence: Int64) -> Bool {
-        sessions.remove(sequence) || others.remove(sequence)
+        guard let lane = lanes.firstIndex(where: { $0.contains(sequence) }) else { return false }
+        return lanes[lane].remove(sequence)
+    }
+}
+
+extension HookDelivery.Kind {
+    fileprivate var priority: HookQueue.Priority {
+        switch self {
+        case .clicked, .ping: .clicks
+        case .opened, .reopened, .tagged, .messageReceived, .messageSent, .messageFailed,
+            .botCompleted:
+            .activity
+        case .assigned, .completed, .overdue, .unassigned, .handover, .returnedToBot: .routing
+        }
     }
 }
 

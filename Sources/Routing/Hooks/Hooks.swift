@@ -92,6 +92,9 @@ extension RoutingState {
             for delivery in queue.waiting {
                 draft.applied.write(.hookDelivery, id.rawValue, delivery.sequence, as: nil)
             }
+            for sequence in queue.contents.all.keys.sorted() {
+                draft.applied.write(.hookContent, id.rawValue, sequence, as: nil)
+            }
         }
         if hooks.histories.removeValue(forKey: id) != nil { writeHistory(ofHook: id) }
         hooks.all[id] = nil

@@ -182,6 +182,7 @@ extension RoutingState {
         }
         draft.messages.note(id)
         write(message.historyItem, message.session, ordinal: message.ordinal)
+        tellHooks(settled: message)
     }
 }
 

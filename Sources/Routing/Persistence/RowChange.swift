@@ -86,6 +86,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case hook = 97
     /// Events that wait to be posted: (hook, number).
     case hookDelivery = 98
+    /// The customer data of those events: (hook, number).
+    case hookContent = 159
     /// Erasures of customers: (erasure).
     case erasure = 102
     /// The log index of the entry that finished an erasure last: (1).

@@ -171,6 +171,12 @@ extension RowTable {
                 try state.hooks.loadDelivery(
                     of: HookID(row.major), minor: row.minor, value: row.value)
             }
+        case .hookContent:
+            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+                state, row throws(WireError) in
+                state.hooks.queues[HookID(row.major), default: HookQueue()].contents.insert(
+                    try HookContent(alone: row.value), for: row.minor)
+            }
         // A row has the user ID only until its own erasure has finished.
         case .erasure:
             .loaded(.major, journal: .copy, customerData: false) { state, row throws(WireError) in

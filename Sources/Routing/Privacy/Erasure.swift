@@ -186,6 +186,7 @@ extension RoutingState {
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
         removeMentions(in: session.id)
+        removeHookContent(of: session)
         if records.tags[session.id] != nil {
             records.tags[session.id] = nil
             draft.applied.write(.tags, session.id.rawValue, as: nil)

@@ -145,6 +145,7 @@ extension RoutingState {
                 .click, Int64(bitPattern: key.epoch), Int64(bitPattern: key.sequence), as: nil)
         }
         removeMentions(in: id)
+        removeHookContent(of: session)
         removeFromMemory(session)
         // Erased sessions of feature level 1 go in any order. A restart finds the newest one left.
         if latest[session.chat] == id {

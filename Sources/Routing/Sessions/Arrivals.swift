@@ -96,6 +96,7 @@ extension RoutingState {
             session.place = now.time
             session.isAnswered = false
             session.forgetNeglect(byHand: false)
+            tellHooks(reopening: session)
             let decision = arrive(
                 &session, cause: .reopen, lastOwner: session.lastOwner, in: slot)
             take(arrival, opening: .reopened, decision, into: &session)
@@ -157,6 +158,7 @@ extension RoutingState {
         begin(&session, arrival.message.extras, after: previous, in: slot)
         let id = session.id
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        tellHooks(opened: session, by: arrival.touch)
         let decision = arrive(&session, cause: .new, in: slot)
         take(arrival, opening: .opened, decision, into: &session)
         greet(&session, isNew: true, decision)
@@ -231,6 +233,7 @@ extension RoutingState {
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }
+        tellHooks(received: message, verdict, in: session)
         record(
             .inbound(
                 HistoryItem.Inbound(

@@ -177,6 +177,7 @@ extension RoutingState {
                 .reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
         }
         unlistCompleted(session, in: slot)
+        tellHooks(reopening: session, by: agent)
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.reopened(by: agent), decision, in: &session)

@@ -73,6 +73,11 @@ extension RoutingState {
             precondition(hooks.all[id] != nil && (1...Hook.Limits.pending).contains(queue.count))
             let numbers = queue.waiting.map(\.sequence)
             precondition(zip(numbers, numbers.dropFirst()).allSatisfy { $0 < $1 })
+            precondition(queue.excess(at: level) == nil)
+            for (sequence, content) in queue.contents.all {
+                precondition(queue[sequence]?.what.session == content.session)
+                precondition(isErased(content.session) == false)
+            }
         }
     }
 

@@ -148,6 +148,7 @@ extension APIServer {
             settings.events = events
         }
         settings.isEnabled = body.enabled ?? settings.isEnabled
+        settings.includesContent = body.includeContent ?? settings.includesContent
     }
 
     private func ping(_ call: APICall) throws(Problem) {
@@ -167,7 +168,7 @@ extension APIServer {
         let hook = try managedHook(call)
         let waiting = state.deliveries(to: hook.id, after: 0, limit: Hook.Limits.pending)
         try call.respondPage(waiting, id: \.sequence) { [self] in
-            HookPost($0, to: hook, in: state)
+            HookPost($0, to: hook, in: state, isListing: true)
         }
     }
 
@@ -199,6 +200,7 @@ extension API {
         var url: String
         var events: [String]
         var enabled: Bool
+        var includeContent: Bool
         var createdAt: String
         /// Deliveries that wait.
         var waiting: Int
@@ -224,6 +226,7 @@ extension API {
             url = hook.settings.url.string
             events = hook.settings.events.words
             enabled = hook.settings.isEnabled
+            includeContent = hook.settings.includesContent
             createdAt = hook.createdAt.text
             self.waiting = waiting
             delivered = Int64(clamping: hook.delivered)
@@ -242,6 +245,7 @@ extension API {
         var url: String?
         var events: [String]?
         var enabled: Bool?
+        var includeContent: Bool?
     }
 
     /// What a hook is tried with.

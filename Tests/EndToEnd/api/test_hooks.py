@@ -179,7 +179,7 @@ def test_only_managers_see_hooks_and_what_is_wrong_is_named(desk, receiver, add_
     for path in (f"/api/v1/hooks/{hook['id']}", f"/api/v1/projects/{desk.id}/hooks"):
         assert ana.attempt("GET", path).json()["code"] == "forbidden"
     for change in ({"url": "ftp://crm.example"}, {"url": "https://me@crm.example"},
-                   {"events": []}, {"events": ["session.opened"]}, {"enabled": "yes"}):
+                   {"events": []}, {"events": ["session.vanished"]}, {"enabled": "yes"}):
         answer = desk.admin.attempt("PUT", f"/api/v1/hooks/{hook['id']}", change)
         assert answer.status == 422 and answer.json()["code"] == "invalid", change
     for _ in range(7):

@@ -305,7 +305,7 @@ import Wire
         for (url, events, why) in [
             ("ftp://a.example", .all, "url"), (long, .all, "url"),
             ("https://a.example", [], "events"),
-            ("https://a.example", HookEvents(rawValue: 16), "events"),
+            ("https://a.example", HookEvents(rawValue: 1 << 63), "events"),
         ] as [(Text, HookEvents, Text)] {
             let command = create(HookSettings(url: url, events: events))
             #expect(house.world.apply(command) == .refused(.invalid(why)))

@@ -8,7 +8,7 @@ extension RandomWorld {
         let project = dice.pick(projects)
         let settings = HookSettings(
             url: Text("https://crm.example/\(dice.roll(1...3))"),
-            events: HookEvents(rawValue: UInt8(dice.roll(0...15))), isEnabled: !dice.once(in: 5))
+            events: HookEvents(rawValue: UInt64(dice.roll(0...15))), isEnabled: !dice.once(in: 5))
         let hooks = world.state.hooks(of: project)
         guard hooks.count > 1, !dice.once(in: 6) else {
             return .hooks(.createHook(by: nil, project, settings, sealedSecret: [7]))

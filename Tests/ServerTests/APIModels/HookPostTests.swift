@@ -72,7 +72,9 @@ import Wire
 
     @Test func `events have words both ways`() {
         let words = ["session.assigned", "session.completed", "link.clicked", "session.overdue"]
-        #expect(HookEvents.all.words == words && HookEvents(words: words) == .all)
+        #expect(HookEvents(rawValue: 15).words == words)
+        #expect(HookEvents(words: HookEvents.all.words) == .all)
+        #expect(Set(HookEvents.all.words).count == HookDelivery.Kind.allCases.count - 1)
         #expect(HookEvents(words: ["link.clicked"]) == .clicked)
         #expect(HookEvents(words: ["session.assigned", "ping"]) == nil)
     }
@@ -111,7 +113,9 @@ import Wire
                     .hooks(
                         .createHook(
                             by: nil, project,
-                            HookSettings(url: "https://crm.example/", events: .all),
+                            HookSettings(
+                                url: "https://crm.example/",
+                                events: [.assigned, .completed, .clicked]),
                             sealedSecret: [1]))))
             let link = LinkID(
                 try done(

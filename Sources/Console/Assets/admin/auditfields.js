@@ -37,7 +37,7 @@ function hours(value) {
 const FORMATS = new Map([
     [word, ['isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
-        'twoFactorRequired']],
+        'twoFactorRequired', 'includeContent']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
@@ -45,7 +45,9 @@ const FORMATS = new Map([
     [agents, ['agent', 'members', 'only', 'prefer']],
     [hours, ['hours']],
     [flags(['read', 'sessions', 'manage']), ['scopes']],
-    [flags(['assigned', 'completed', 'clicked']), ['events']],
+    [flags(['assigned', 'completed', 'clicked', 'overdue', 'opened', 'unassigned', 'reopened',
+        'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
+        'botCompleted']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)), ['rule']],
     [(value) => LIST.format(value.split(' ')

@@ -5,41 +5,50 @@ import { formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
-import { line, urlError } from './controls.js';
+import { line, toggle, urlError } from './controls.js';
 import { settingsDialog } from './form.js';
 import { checked, reject } from './validation.js';
 
-const EVENTS = ['session.assigned', 'session.completed', 'session.overdue', 'link.clicked'];
+const EVENTS = [
+    'session.opened', 'session.assigned', 'session.unassigned', 'session.completed',
+    'session.reopened', 'session.overdue', 'session.tagged', 'message.received', 'message.sent',
+    'message.failed', 'link.clicked', 'bot.handover', 'bot.resumed', 'bot.completed',
+];
 /** A new webhook starts with the events that every feature level has. */
-const DEFAULT_EVENTS = EVENTS.filter((each) => each !== 'session.overdue');
+const DEFAULT_EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
 
 function showSecret({ secret }) {
     secretDialog(t('projects.hooks.secretTitle'), t('projects.hooks.secretText'),
         t('projects.hooks.secret'), secret);
 }
 
-/** Edits a webhook of the project with this ID, or creates one if `hook` is null. */
+/** Edits a webhook of the project, or creates one if `hook` is null. */
 export function editHook(project, hook, refresh) {
     const url = line(hook?.url ?? '', urlError, { inputmode: 'url' });
-    const boxes = EVENTS.map((value) => h('input',
-        { type: 'checkbox', value, checked: (hook?.events ?? DEFAULT_EVENTS).includes(value) }));
+    const chosen = hook?.events ?? DEFAULT_EVENTS;
+    const boxes = EVENTS
+        .filter((each) => !each.startsWith('bot.') || project.botProgram?.enabled
+            || chosen.includes(each))
+        .map((value) => h('input', { type: 'checkbox', value, checked: chosen.includes(value) }));
+    const content = toggle(hook?.includeContent);
     const events = () => boxes.filter((box) => box.checked).map((box) => box.value);
     checked(boxes[0], () => !events().length && t('projects.error.noEvents'));
     settingsDialog(hook ? t('projects.hooks.edit') : t('projects.hooks.new'), (fields) => [
         fields.row('hookURL', url),
         fields.track('events', {
-            node: h('fieldset', h('legend', t('projects.hooks.events')),
-                boxes.map((box) => h('label.check', box, t(`projects.event.${box.value}`)))),
+            node: h('fieldset', h('legend', t('projects.hooks.events')), h('div.ps-events',
+                boxes.map((box) => h('label.check', box, t(`projects.event.${box.value}`))))),
             value: events,
         }),
+        fields.row('hookContent', content),
     ], {
         verb: hook ? t('common.save') : t('projects.hooks.create'),
         reload: refresh,
         submit: async () => {
-            const body = { url: url.value(), events: events() };
+            const body = { url: url.value(), events: events(), includeContent: content.value() };
             try {
                 if (hook) await put(`/hooks/${hook.id}`, body, hook.etag);
-                else showSecret((await post(`/projects/${project}/hooks`, body)).data);
+                else showSecret((await post(`/projects/${project.id}/hooks`, body)).data);
             } catch (problem) {
                 if (problem.code === 'private_address') {
                     return reject(url.input, t('projects.error.privateAddress'));

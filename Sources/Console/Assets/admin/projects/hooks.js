@@ -28,6 +28,7 @@ function status({ enabled, failures }) {
 
 const hookFacts = (hook) => facts([
     [t('projects.hooks.events'), hook.events.map((each) => [pill(eventName(each)), ' '])],
+    [t('projects.hooks.content'), hook.includeContent && t('projects.hooks.contentIncluded')],
     [t('projects.hooks.deliveries'), t('projects.hooks.counts', hook)],
     [t('projects.hooks.lastDelivered'), hook.lastDelivered && full(hook.lastDelivered)],
     [t('projects.lastError'), hook.lastError
@@ -56,7 +57,7 @@ function deliveryTable(hook, button) {
     ]));
 }
 
-function hookCard(hook, refresh, showMore) {
+function hookCard(project, hook, refresh, showMore) {
     const path = `/hooks/${hook.id}`;
     const button = (key, name, run) => h('button', {
         type: 'button', 'data-key': `${hook.id}-${key}`,
@@ -78,7 +79,7 @@ function hookCard(hook, refresh, showMore) {
             }),
             opener('history', t('deliveries.title'),
                 () => showHistory(hook, eventName, refocus).catch(alertOf)),
-            opener('edit', t('common.edit'), () => editHook(hook.project, hook, refresh)),
+            opener('edit', t('common.edit'), () => editHook(project, hook, refresh)),
             button('switch',
                 hook.enabled ? t('projects.hooks.disable') : t('projects.hooks.enable'),
                 () => put(path, { enabled: !hook.enabled }, hook.etag)),
@@ -89,7 +90,7 @@ function hookCard(hook, refresh, showMore) {
 export async function hooksTab({ project }) {
     const list = h('div.ps-stack');
     const refresh = () => again(load);
-    const add = h('button', { type: 'button', onclick: () => editHook(project.id, null, refresh) },
+    const add = h('button', { type: 'button', onclick: () => editHook(project, null, refresh) },
         icon('plus'), t('projects.hooks.new'));
     let limit = PAGE;
     let shown = null;
@@ -108,7 +109,7 @@ export async function hooksTab({ project }) {
         shown = JSON.stringify(hooks);
         const { key } = document.activeElement.dataset;
         const showMore = () => { limit = Math.min(MAX_SHOWN, limit * 2); };
-        list.replaceChildren(...hooks.map((hook) => hookCard(hook, refresh, showMore)));
+        list.replaceChildren(...hooks.map((hook) => hookCard(project, hook, refresh, showMore)));
         if (!hooks.length) {
             list.append(empty(t('projects.hooks.none'), t('projects.hooks.noneText')));
         }

@@ -1,0 +1,98 @@
+import Wire
+
+/// The customer data of a queued event. It has a row of its own, which erasure and retention
+/// delete while the event keeps its place in the queue.
+public struct HookContent: Hashable, Sendable {
+    /// The session whose erasure or deletion removes it.
+    let session: SessionID
+    /// A message's text or caption.
+    public var text: Text = ""
+    /// The name of a message's file.
+    public var fileName: Text = ""
+    /// Why a message was not delivered.
+    public var failure: Text = ""
+    /// The session's tags before they changed.
+    public var tagsBefore: [Text] = []
+    /// The session's tags afterwards.
+    public var tags: [Text] = []
+
+    private static let extras = ExtraFields<HookContent>([
+        .init(1, \.text, default: ""), .init(2, \.fileName, default: ""),
+        .init(3, \.failure, default: ""), .init(4, \.tagsBefore, default: []),
+        .init(5, \.tags, default: []),
+    ])
+
+    /// The size that counts against `Hook.Limits.contentBytes`.
+    var bytes: Int {
+        ([text, fileName, failure] + tagsBefore + tags).reduce(0) { $0 + $1.utf8.count }
+    }
+
+    /// The part that a webhook with these settings may receive; nil if that is empty.
+    public func permitted(by settings: HookSettings) -> HookContent? {
+        var content = self
+        if !settings.includesContent { (content.text, content.fileName) = ("", "") }
+        return content.bytes > 0 ? content : nil
+    }
+}
+
+extension HookContent: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(session)
+        Self.extras.encode(self, into: &writer)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(session: try reader.take())
+        try Self.extras.decode(into: &self, from: &reader)
+    }
+}
+
+/// The contents of one webhook's queue, by the sequence numbers of their events.
+struct HookContents: Equatable, Sendable {
+    private(set) var all: [Int64: HookContent] = [:]
+    private(set) var bytes = 0
+    private var ofSession: [SessionID: Set<Int64>] = [:]
+
+    /// The events of a session that have content, ascending.
+    func sequences(of session: SessionID) -> [Int64] { ofSession[session]?.sorted() ?? [] }
+
+    mutating func insert(_ content: HookContent, for sequence: Int64) {
+        all[sequence] = content
+        bytes += content.bytes
+        ofSession[content.session, default: []].insert(sequence)
+    }
+
+    /// Returns false if the event had no content.
+    mutating func remove(_ sequence: Int64) -> Bool {
+        guard let content = all.removeValue(forKey: sequence) else { return false }
+        bytes -= content.bytes
+        ofSession[content.session]?.remove(sequence)
+        if ofSession[content.session]?.isEmpty == true { ofSession[content.session] = nil }
+        return true
+    }
+}
+
+extension RoutingState {
+    /// The content of a queued event; nil from the moment that its customer's erasure begins.
+    public func content(of delivery: HookDelivery, to hook: HookID) -> HookContent? {
+        guard let content = hooks.queues[hook]?.contents.all[delivery.sequence],
+            let session = sessions[content.session], !isForgotten(session)
+        else { return nil }
+        return content
+    }
+
+    /// Deletes the content of a session's queued events.
+    mutating func removeHookContent(of session: Session) {
+        for id in hooks.ofProject[session.project] ?? [] {
+            for sequence in hooks.queues[id]?.contents.sequences(of: session.id) ?? [] {
+                removeContent(of: sequence, from: id)
+            }
+        }
+    }
+
+    /// Deletes the content of one event, if it has any.
+    mutating func removeContent(of sequence: Int64, from id: HookID) {
+        guard hooks.queues[id]?.contents.remove(sequence) == true else { return }
+        draft.applied.write(.hookContent, id.rawValue, sequence, as: nil)
+    }
+}
