@@ -87,6 +87,8 @@ package enum API {
             var tags: [String]
             /// Absent without a reply target. When it changes, any `replyDueAt` may have changed.
             var replyTargetRevision: String?
+            /// True while new conversations go to a bot.
+            var hasBot: Bool?
         }
     }
     /// A customer.
@@ -194,6 +196,8 @@ package enum API {
         var editedAt: String?
         /// Only for a session with an edit after its completion: the agent who had it last.
         var lastOwner: Named?
+        /// True if it began with the bot and has never been handed to a person.
+        var botOnly: Bool?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -232,6 +236,7 @@ package enum API {
             json.field("overdueIndex", ifAny: overdueIndex)
             json.field("editedAt", ifAny: editedAt)
             json.field("lastOwner", object: lastOwner)
+            json.field("botOnly", ifAny: botOnly)
             json.field("decision", object: decision)
             json.field("blockers", objects: blockers)
             json.field("releases", encoding: releases)
@@ -313,6 +318,10 @@ package enum API {
         var since: String
         var met: Bool
     }
+    /// Why a conversation went from the bot to a person.
+    struct HandoverDetails: Encodable {
+        var cause: String
+    }
     /// Something that happened in a session.
     package struct Item: JSONObject {
         var ordinal: String
@@ -373,6 +382,7 @@ package enum API {
         /// The colleagues that a team note mentions.
         var mentions: [Named]?
         var snooze: SnoozeDetails?
+        var handover: HandoverDetails?
         var bot: BotDetails?
         /// Tags that were set, and that were removed.
         var added: [String]?
@@ -420,6 +430,7 @@ package enum API {
             json.field("remark", ifAny: remark)
             json.field("mentions", objects: mentions)
             json.field("snooze", encoding: snooze)
+            json.field("handover", encoding: handover)
             json.field("bot", encoding: bot)
             json.field("added", texts: added)
             json.field("removed", texts: removed)

@@ -92,6 +92,11 @@ extension API {
                 return { settings throws(Problem) in
                     settings.hours = try hours.hours(replacing: settings.hours)
                 }
+            case .botProgram:
+                let program = try body.decode(BotProgramBody.self, forKey: key)
+                return { settings throws(Problem) in
+                    settings.botProgram = try program.settings(replacing: settings.botProgram)
+                }
             }
         }
     }
@@ -118,6 +123,7 @@ extension SettingField {
         case .text(let path, _): try put(settings[keyPath: path].string)
         case .assignOffline: try put(settings.assignOffline.map(API.AssignOfflineBody.init))
         case .hours: try put(settings.hours.map(API.HoursBody.init))
+        case .botProgram: try put(API.BotProgramBody(settings.botProgram))
         }
     }
 }

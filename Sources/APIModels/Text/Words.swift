@@ -20,6 +20,17 @@ extension Session.State {
         case .unassigned: "unassigned"
         case .assigned: "assigned"
         case .completed: "completed"
+        case .bot: "bot"
+        }
+    }
+}
+
+extension Session.Side {
+    var word: String {
+        switch self {
+        case .customer: "customer"
+        case .agent: "agent"
+        case .bot: "bot"
         }
     }
 }
@@ -38,6 +49,7 @@ extension Decision.Cause {
         case .gone: "gone"
         case .claim: "claim"
         case .reopenByHand: "reopenByHand"
+        case .handover: "handover"
         }
     }
 }

@@ -22,6 +22,7 @@ extension RoutingState {
             case .none: nil
             case .opened: "opened"
             case .reopened: "reopened"
+            case .bot: "bot"
             }
         view.source = message.touch.flatMap(linkName)
     }
@@ -69,7 +70,7 @@ extension RoutingState {
         let limit = Session.Preview.previewBytes - (level < .third ? 4 : 0)
         return API.LastMessage(
             text: last.text.shortened(toBytes: limit).string, kind: last.kind.string,
-            at: last.at.text, from: last.from == .customer ? "customer" : "agent",
+            at: last.at.text, from: last.from.word,
             summary: isSummary(last.text, of: last.kind), forwarded: last.isForwarded ? true : nil)
     }
 

@@ -69,7 +69,8 @@ extension RoutingState {
                 summary($0.agent, presence: presence(of: $0.agent, in: project.id, at: time))
             },
             tags: deskBook(of: project.id).tags.map(\.string),
-            replyTargetRevision: replyTargetRevision(of: project.id))
+            replyTargetRevision: replyTargetRevision(of: project.id),
+            hasBot: project.settings.botProgram.enabled ? true : nil)
     }
 
     /// A session as lists show it to an agent.
@@ -97,7 +98,8 @@ extension RoutingState {
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
             overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,
-            lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map { named($0) } : nil)
+            lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map { named($0) } : nil,
+            botOnly: session.isBotOnly ? true : nil)
     }
 
     /// Where a customer came from.
@@ -210,6 +212,14 @@ extension RoutingState {
             (view.kind, view.agent) = ("snoozed", named(agent))
             view.snooze = API.SnoozeDetails(until: until.text)
         case .woke(let waker): show(waker, in: &view)
+        case .handover(let handover):
+            (view.kind, view.agent) = ("handover", handover.by.map { named($0) })
+            view.handover = API.HandoverDetails(cause: handover.cause.word)
+            view.to = item.decision?.chosen.map { named($0) }
+            view.text = handover.note.isEmpty ? nil : handover.note.string
+            view.added = handover.tags.isEmpty ? nil : handover.tags.map(\.string)
+        case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
+        case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
         case .tagged(let agent, let added, let removed):
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))

@@ -163,7 +163,9 @@ final class ChangeFeed {
                 appearances.removeAll()
                 guard changedProjects.contains(id) else { continue }
                 append(.project(id), to: stream(.project(id)), at: index)
-            case .linkChanged, .outboxQueued, .hookChanged, .signedOut, .sessionAssigned: break
+            case .linkChanged, .outboxQueued, .hookChanged, .signedOut, .sessionAssigned,
+                .handedOver:
+                break
             }
         }
         return Set(projectChanges.flatMap(\.agents))

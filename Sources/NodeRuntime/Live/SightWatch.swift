@@ -18,7 +18,7 @@ struct SightWatch {
         /// That of a session by where it stands, and whose it is or was last.
         init(of state: Session.State, _ agent: AgentID?) {
             switch state {
-            case .unassigned: self = .everyone
+            case .unassigned, .bot: self = .everyone
             case .assigned, .completed: self = agent.map(Audience.one) ?? .nobody
             }
         }

@@ -24,7 +24,7 @@ extension RoutingState {
 
     /// Whether an agent may find and read a session.
     ///
-    /// *reply*: own, waiting, and completed ones last owned. *view* and *manage*: all.
+    /// *reply*: own, waiting, the bot's, and completed ones last owned. *view* and *manage*: all.
     public func canSee(_ agent: AgentID, _ id: SessionID) -> Bool {
         guard let project = sessions.project(of: id) else { return false }
         return canSee(agent, in: project, sessions.standing(of: id)!)
@@ -45,7 +45,7 @@ extension RoutingState {
         guard permissions.contains(.reply) else { return false }
         let (state, holder) = standing()
         switch state {
-        case .unassigned: return true
+        case .unassigned, .bot: return true
         case .assigned, .completed: return holder == agent
         }
     }

@@ -26,6 +26,8 @@ public struct Decision: Hashable, Sendable {
         case claim = 9
         /// A completed session was opened again by an agent, for themselves.
         case reopenByHand = 10
+        /// The bot handed it to a person (level 4).
+        case handover = 11
     }
     /// How the chosen agent was found.
     public enum Way: UInt8, Hashable, Sendable, CaseIterable {

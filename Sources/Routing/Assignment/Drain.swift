@@ -128,7 +128,7 @@ extension RoutingState {
         let decision = decide(
             Question(
                 session: session, cause: .drain, waitsSince: session.place,
-                lastOwner: session.isReturning ? session.lastOwner : nil),
+                lastOwner: session.isReturning ? session.lastOwner ?? session.earlierOwner : nil),
             in: slot, at: now)
         precondition(decision.chosen != nil, "the drain and the decision differ")
         noteWait(of: session)

@@ -127,9 +127,10 @@ extension RoutingState {
         session.wokeAt = nil
         session.leaveQueue()
         clearExclusions(&session)
-        listCompleted(session.id, lastOwner: session.lastOwner, in: slot)
+        listCompleted(
+            session.id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
         forgetUndelivered(in: session)
-        tellHooks(completed: session)
+        if !session.isBotOnly { tellHooks(completed: session) }
     }
 
     /// Excludes an agent from a session that is about to wait.

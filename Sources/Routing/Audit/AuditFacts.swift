@@ -125,6 +125,15 @@ extension RoutingState {
                 for fact in settings.hours?.auditFacts(at: level) ?? [] {
                     facts.add(fact.field, fact.value)
                 }
+            case .botProgram:
+                let program = settings.botProgram
+                guard program != BotProgramSettings() else { continue }
+                facts.add(name, program.enabled)
+                facts.add(
+                    "handoverCommands", Text(program.handoverCommands.map { "\($0)" }.joined(" ")))
+                facts.add("unreachableSeconds", program.unreachableSeconds)
+                facts.add("duringHandover", Text(program.duringHandover.word))
+                facts.add("idleSeconds", program.idleSeconds)
             }
         }
     }

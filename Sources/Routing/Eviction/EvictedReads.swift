@@ -39,6 +39,7 @@ extension RoutingState {
             if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
                 return [id].filter(isEvicted)
             }
+            if let ids = command.asBot?.evictedSessions(in: self) { return ids }
             if let chat = command.erasedChat {
                 let last = latestSession(project: chat.project, user: chat.user)
                 return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []

@@ -45,7 +45,7 @@ extension RoutingState {
         guard level >= .fourth, erasures.underWay == nil, let slot = roomSlots[project] else {
             return ([], nil)
         }
-        let ids = rooms[slot].completed.ascending(after: after, limit: Self.maxEvictionCandidates)
+        let ids = completedInMemory(in: slot, after: after, limit: Self.maxEvictionCandidates)
         lazy var announced = sessionsWithPendingHooks(in: project)
         var found: [SessionID] = []
         for id in ids {
@@ -186,8 +186,8 @@ extension RoutingState {
     private mutating func addToMemory(_ session: Session) {
         let (id, slot) = (session.id, roomSlots[session.project]!)
         sessions.put(session)
-        rooms[slot].sessions.insert(id)
-        listCompleted(id, lastOwner: session.lastOwner, in: slot)
+        if !session.isBotOnly { rooms[slot].sessions.insert(id) }
+        listCompleted(id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
         if session.isErased { erasures.sessions.insert(id, of: session.chat) }
         for key in session.startingTouches.map(\.key) {
             let other = started[key] ?? id
@@ -205,7 +205,10 @@ extension RoutingState {
         precondition(latest.allSatisfy { chat, _ in evicted.latest(of: chat) == nil })
         let all = evicted[.all].ascending(after: nil, limit: .max).map(SessionID.init)
         precondition(all.count == evicted[.all].count)
-        precondition(all.count == rooms.reduce(0) { $0 + evicted[.project($1.project.id)].count })
+        let listed = rooms.map {
+            evicted[.project($0.project.id)].count + evicted[.bot($0.project.id)].count
+        }
+        precondition(all.count == listed.reduce(0, +))
         for id in all {
             let stub = evicted.stub(of: id)!
             precondition(sessions.row(of: id) == nil && retention.tombstones[id] == nil)

@@ -8,6 +8,7 @@ struct EvictionIndex: Equatable, Sendable {
         let project: ProjectID
         let lastOwner: AgentID?
         let isErased: Bool
+        let isBotOnly: Bool
 
         fileprivate var value: Int64 { (lastOwner?.rawValue ?? 0) << 1 | (isErased ? 1 : 0) }
     }
@@ -18,6 +19,8 @@ struct EvictionIndex: Equatable, Sendable {
         case all
         /// Session and `Stub.value`.
         case project(ProjectID)
+        /// The same for the sessions that never reached a person, which `project` does not have.
+        case bot(ProjectID)
         /// Session and project, for the sessions that an agent owned last.
         case agent(AgentID, ProjectID)
         /// Customer and their latest session, if that one is evicted.
@@ -30,6 +33,7 @@ struct EvictionIndex: Equatable, Sendable {
             switch self {
             case .all: (.evictedByProject, 0)
             case .project(let project): (.evictedByProject, project.rawValue)
+            case .bot(let project): (.evictedByProject, -project.rawValue)
             case .agent(let agent, _): (.evictedByAgent, agent.rawValue)
             case .latest(let project): (.evictedByCustomer, project.rawValue)
             case .starts(let epoch): (.evictedByClick, Int64(bitPattern: epoch))
@@ -65,12 +69,15 @@ struct EvictionIndex: Equatable, Sendable {
 
     /// Nil unless the session is evicted.
     func stub(of id: SessionID) -> Stub? {
-        guard !isEmpty, let project = self[.all].values(of: id.rawValue).first.map(ProjectID.init),
-            let value = self[.project(project)].values(of: id.rawValue).first
+        guard !isEmpty, let project = self[.all].values(of: id.rawValue).first.map(ProjectID.init)
         else { return nil }
+        let listed = self[.project(project)].values(of: id.rawValue).first
+        guard let value = listed ?? self[.bot(project)].values(of: id.rawValue).first else {
+            return nil
+        }
         return Stub(
             project: project, lastOwner: value >> 1 == 0 ? nil : AgentID(value >> 1),
-            isErased: value & 1 == 1)
+            isErased: value & 1 == 1, isBotOnly: listed == nil)
     }
 
     /// A customer's latest session, if it is evicted.
@@ -107,7 +114,8 @@ struct EvictionIndex: Equatable, Sendable {
     private static func entries(of session: Session, isLatest: Bool) -> [(List, PackedPairs.Pair)] {
         let (id, project) = (session.id.rawValue, session.project)
         var entries: [(List, PackedPairs.Pair)] = [
-            (.all, (id, project.rawValue)), (.project(project), (id, session.stub.value)),
+            (.all, (id, project.rawValue)),
+            (session.isBotOnly ? .bot(project) : .project(project), (id, session.stub.value)),
         ]
         if let owner = session.lastOwner {
             entries.append((.agent(owner, project), (id, project.rawValue)))
@@ -123,6 +131,7 @@ struct EvictionIndex: Equatable, Sendable {
 extension Session {
     /// What memory keeps of the session when it is evicted.
     var stub: EvictionIndex.Stub {
-        EvictionIndex.Stub(project: project, lastOwner: lastOwner, isErased: isErased)
+        EvictionIndex.Stub(
+            project: project, lastOwner: lastOwner, isErased: isErased, isBotOnly: isBotOnly)
     }
 }

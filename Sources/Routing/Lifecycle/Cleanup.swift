@@ -24,7 +24,7 @@ extension RoutingState {
         let state = lifecycle(of: target)
         switch target {
         case .project(let id):
-            return (state != .active && openCount(in: id) > 0)
+            return (state != .active && openCount(in: id) + botSessionCount(in: id) > 0)
                 || (state == .deleted && hooks.ofProject[id] != nil)
         case .link: return false
         case .agent(let id): return state == .deleted && !desks[deskSlots[id]!].rooms.isEmpty
@@ -67,12 +67,11 @@ extension RoutingState {
                 after = id
             }
         }
+        ids += botSessions[project]?.open.ascending(limit: budget - ids.count) ?? []
         budget -= ids.count
         for id in ids {
             var session = sessions[id]!
-            if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
-            close(&session, in: slot)
-            record(by.map { .completed(by: $0) } ?? .autoCompleted, in: &session)
+            complete(&session, by: by, in: slot)
             store(session)
         }
     }

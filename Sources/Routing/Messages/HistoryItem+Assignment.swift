@@ -2,11 +2,11 @@ extension HistoryItem {
     /// Whose the session became by it; nil: nobody's.
     public var assignee: AgentID? {
         switch what {
-        case .inbound, .assigned, .gaveBack, .requeued, .rerouted: decision?.chosen
+        case .inbound, .assigned, .gaveBack, .requeued, .rerouted, .handover: decision?.chosen
         case .claimed(let agent, _), .reopened(let agent), .tookOver(_, let agent),
             .handedOver(_, let agent), .transferred(_, let agent, _, _):
             agent
-        case .snoozed, .woke: nil
+        case .snoozed, .woke, .returnedToBot, .botEnded: nil
         case .bot: nil
         case .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred,
             .flooded,

@@ -67,6 +67,9 @@ private enum HistoryTag: UInt8 {
     case editedWithContext = 91
     case outboundWithFields = 103
     case replyTarget = 108
+    case handover = 119
+    case returnedToBot = 120
+    case botEnded = 121
     case bot = 123
 }
 
@@ -145,6 +148,9 @@ extension HistoryItem.What: Coded {
         case .remarked(let agent, let text, _): writer.put(.remarked, agent, text)
         case .snoozed(let agent, let until): writer.put(.snoozed, agent, until)
         case .woke(let waker): writer.put(.woke, waker)
+        case .handover(let handover): writer.put(.handover, handover)
+        case .returnedToBot(let agent): writer.put(.returnedToBot, agent)
+        case .botEnded(let agent): writer.put(.botEnded, agent)
         case .tagged(let agent, let added, let removed):
             writer.put(.tagged, agent, added, removed)
         case .moderated(let agent, let verdict): writer.put(.moderated, agent, verdict)
@@ -239,6 +245,9 @@ extension HistoryItem.What: Coded {
             self = .remarked(by: try r.take(), text: try r.take(), mentions: try r.take())
         case .snoozed: self = .snoozed(by: try r.take(), until: try r.take())
         case .woke: self = .woke(try r.take())
+        case .handover: self = .handover(try r.take())
+        case .returnedToBot: self = .returnedToBot(by: try r.take())
+        case .botEnded: self = .botEnded(by: try r.take())
         case .tagged:
             self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
         case .moderated: self = .moderated(by: try r.take(), try r.take())

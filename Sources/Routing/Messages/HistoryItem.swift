@@ -66,6 +66,13 @@ public struct HistoryItem: Hashable, Sendable {
         /// Rules speak of a text: of the item before, unless it was blocked and not taken; of an
         /// agent's, or of the customer's (nil).
         case moderated(by: AgentID?, Verdict)
+        /// The conversation went from the bot to a person; see the decision. If an agent took it,
+        /// there is none, and the item of that action follows.
+        case handover(Handover)
+        /// An agent gave the session to the bot.
+        case returnedToBot(by: AgentID)
+        /// The session was completed while the bot had it: by an agent, or (nil) by itself.
+        case botEnded(by: AgentID?)
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {
@@ -84,6 +91,8 @@ public struct HistoryItem: Hashable, Sendable {
             case opened = 1
             /// It opened a completed one again.
             case reopened = 2
+            /// It began a conversation with the bot, in a new or a completed session (level 4).
+            case bot = 3
         }
         /// Whether the message opened the session.
         public var opening: Opening

@@ -147,7 +147,8 @@ extension RoutingState {
     /// Whether a session's undelivered messages are forgotten; at the first level those were kept
     /// that failed after the end.
     private func isOver(_ id: SessionID) -> Bool {
-        level >= .second && sessions[id]?.state == .completed
+        let state = sessions.standing(of: id)?.state
+        return level >= .second && (state == .completed || state == .bot)
     }
 
     /// A message reached a state that the history shows, as did the others in its call.

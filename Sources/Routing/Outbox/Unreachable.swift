@@ -32,9 +32,8 @@ extension RoutingState {
         let (wasBlocked, wasOutOfReach) = (session.isBlocked, session.isOutOfReach)
         session.unreachable = unreachable
         if session.isOutOfReach { pauseReply(&session) } else { resumeReply(&session, in: slot) }
-        if session.isOutOfReach, session.state == .unassigned {
-            dequeue(&session, in: slot)
-            close(&session, in: slot)
+        if session.isOutOfReach, session.state == .unassigned || session.state == .bot {
+            closeOpen(&session, in: slot)
         }
         switch unreachable {
         case .blockedBot: record(.blocked(true), in: &session)

@@ -125,7 +125,7 @@ extension RoutingState {
         unplacedSessions.append(
             UnplacedSession(
                 id: session.id, chat: session.chat, lastOwner: session.lastOwner,
-                isOpen: session.state != .completed))
+                isOpen: session.state != .completed, isOfBot: session.isOfBot))
     }
 
     /// Puts a session where it belongs: a queue, its agent's desk, the completed ones.
@@ -134,11 +134,13 @@ extension RoutingState {
         if sessions.evicted.latest(of: unplaced.chat) != nil {
             latest.removeValue(forKey: unplaced.chat)
         }
-        rooms[slot].sessions.insert(unplaced.id)
+        if !unplaced.isOfBot { rooms[slot].sessions.insert(unplaced.id) }
         // A completed one need not be read again.
         guard unplaced.isOpen, let session = sessions[unplaced.id] else {
-            return listCompleted(unplaced.id, lastOwner: unplaced.lastOwner, in: slot)
+            return listCompleted(
+                unplaced.id, lastOwner: unplaced.lastOwner, isBotOnly: unplaced.isOfBot, in: slot)
         }
+        if session.state == .bot { return listWithBot(session, in: slot) }
         if session.needsManager { rooms[slot].alerted.insert(session.id) }
         rooms[slot].unanswered.update(session)
         if session.isUntold { untold.insert(session.id) }
@@ -166,4 +168,5 @@ struct UnplacedSession: Sendable {
     var chat: Chat
     var lastOwner: AgentID?
     var isOpen: Bool
+    var isOfBot: Bool
 }

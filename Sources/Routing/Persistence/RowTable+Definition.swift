@@ -228,7 +228,8 @@ extension RowTable {
         case .evictedSession, .evictedTags: .onDisk(.major, customerData: true)
         case .evictedByProject:
             .evictionPages(customerData: false) {
-                $0.major == 0 ? .all : .project(ProjectID($0.major))
+                if $0.major < 0 { return .bot(ProjectID(0 &- $0.major)) }
+                return $0.major == 0 ? .all : .project(ProjectID($0.major))
             }
         case .evictedByAgent:
             .evictionPages(customerData: false) { row throws(WireError) in

@@ -147,7 +147,7 @@ extension RoutingState {
         }
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
-        endForErasure(&session, by: agent, in: slot)
+        if session.state != .completed { complete(&session, by: agent, in: slot) }
         for message in outgoing.messages(of: chat) {
             outgoing.remove(message.id)
             draft.messages.note(message.id)
@@ -164,19 +164,6 @@ extension RoutingState {
         forgetHead(&session, place)
         store(session)
         return .done(id: now.index)
-    }
-
-    private mutating func endForErasure(
-        _ session: inout Session, by agent: AgentID, in slot: Int
-    ) {
-        guard session.state != .completed else { return }
-        if session.state == .assigned {
-            release(&session)
-        } else {
-            dequeue(&session, in: slot)
-        }
-        close(&session, in: slot)
-        record(.completed(by: agent), in: &session)
     }
 
     /// A session says no more whose it was, and is filed under no tags.

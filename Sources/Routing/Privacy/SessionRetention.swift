@@ -61,9 +61,10 @@ extension RoutingState {
     public func expiryCandidates(in project: ProjectID, after: SessionID?) -> [SessionID] {
         guard let slot = roomSlots[project] else { return [] }
         let limit = RetentionLimits.candidates
-        let evicted = sessions.evicted[.project(project)]
-            .ascending(after: after?.rawValue, limit: limit).map(SessionID.init)
-        let ids = rooms[slot].completed.ascending(after: after, limit: limit) + evicted
+        let evicted = [EvictionIndex.List.project(project), .bot(project)].flatMap {
+            sessions.evicted[$0].ascending(after: after?.rawValue, limit: limit).map(SessionID.init)
+        }
+        let ids = completedInMemory(in: slot, after: after, limit: limit) + evicted
         return Array(ids.sorted().prefix(limit))
     }
 

@@ -28,7 +28,8 @@ extension HistoryItem.What {
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")
         case .remarked(let agent, _, _): .remarked(by: agent, text: "")
-        case .snoozed, .woke: self
+        case .handover(let handover): .handover(Handover(handover.cause, by: handover.by))
+        case .snoozed, .woke, .returnedToBot, .botEnded: self
         case .tagged(let agent, _, _): .tagged(by: agent, added: [], removed: [])
         // A rule's text was in what was said.
         case .moderated(let agent, let verdict):

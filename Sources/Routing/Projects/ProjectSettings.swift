@@ -126,6 +126,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var clickRetentionDays: UInt32 = 0
     /// How long a session is kept after its completion; nil is forever.
     public var sessionRetentionMilliseconds: Int64?
+    /// How the bot is shared with the operator's own program.
+    public var botProgram = BotProgramSettings()
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -194,6 +196,7 @@ extension ProjectSettings {
             .timeout(\.sessionRetentionMilliseconds, max: longestSessionRetentionSeconds, never: 0),
             fixedSince: .third),
         SettingField("hours", .hours, fixedSince: .second),
+        SettingField("botProgram", .botProgram, number: 8, since: .fourth),
     ]
     private static let year = 31_536_000
 

@@ -53,6 +53,7 @@ extension RoutingState {
         schedulePatience(slot)
         scheduleRest(slot)
         scheduleTarget(slot)
+        scheduleBot(slot)
         return .done(id: id.rawValue)
     }
 

@@ -28,6 +28,8 @@ public struct SettingField: Sendable {
         case assignOffline
         /// `ProjectSettings.hours`.
         case hours
+        /// `ProjectSettings.botProgram`.
+        case botProgram
 
         /// One of the cases of an enum.
         static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
@@ -87,6 +89,7 @@ extension SettingField {
         case .text(let path, _): return coded(path)
         case .assignOffline: return coded(\.assignOffline)
         case .hours: return coded(\.hours)
+        case .botProgram: return coded(\.botProgram)
         case .word(let words, let get, let set):
             // Stored as the word, so that the order of the cases can change.
             let standard = words.firstIndex(of: get(Self.defaults))!
@@ -107,6 +110,7 @@ extension SettingField {
     func isInRange(in settings: ProjectSettings) -> Bool {
         switch kind {
         case .flag, .word, .assignOffline, .hours: true
+        case .botProgram: settings.botProgram.isInRange
         case .count(let path, let max, _): settings[keyPath: path] <= max
         case .optionalCount(let path, let max):
             settings[keyPath: path].map { (1...max).contains($0) } ?? true
@@ -121,6 +125,7 @@ extension SettingField {
     func redact(_ settings: inout ProjectSettings) {
         switch kind {
         case .text(let path, _): settings[keyPath: path] = settings[keyPath: path].presence
+        case .botProgram: settings.botProgram.handoverCommands = []
         case .flag, .word, .count, .optionalCount, .seconds, .timeout, .assignOffline, .hours: break
         }
     }

@@ -40,7 +40,7 @@ extension RoutingState {
     }
 
     /// A customer's message on its way into a session.
-    private struct Arrival {
+    struct Arrival {
         var message: InboundMessage
         let verdict: Verdict?
         /// Telegram's number of the update.
@@ -70,6 +70,9 @@ extension RoutingState {
         }
         guard let id = latest[chat], var session = sessions[id] else {
             if isBarred { return keep(arrival, chat, in: slot) }
+            if rooms[slot].project.settings.botProgram.enabled {
+                return openForBot(arrival, chat, after: nil, in: slot)
+            }
             return open(arrival, chat, after: nil, in: slot)
         }
         if isFlooding(&session, arrival.message.extras, in: slot) { return id }
@@ -88,8 +91,16 @@ extension RoutingState {
             wakeForCustomer(&session)
             if session.state == .assigned { wrote(&session, in: slot) }
             tellIfClosed(&session)
+        case .bot:
+            joinBot(arrival, &session, in: slot)
+            if !rooms[slot].project.settings.botProgram.enabled {
+                route(&session, Handover(.disabled), in: slot)
+            }
         case .completed:
-            guard mayReopen(session, arrival.touch, in: slot) else {
+            if rooms[slot].project.settings.botProgram.enabled {
+                return openForBot(arrival, chat, after: session, in: slot)
+            }
+            guard !session.isBotOnly, mayReopen(session, arrival.touch, in: slot) else {
                 return open(arrival, chat, after: session, in: slot)
             }
             unlistCompleted(session, in: slot)
@@ -107,7 +118,7 @@ extension RoutingState {
     }
 
     /// Whether a message opens a completed session again: soon enough, and not by a new link.
-    private func mayReopen(_ session: Session, _ touch: Touch?, in slot: Int) -> Bool {
+    func mayReopen(_ session: Session, _ touch: Touch?, in slot: Int) -> Bool {
         if let touch, touch.via != .foreignToken,
             !session.touches.contains(where: { $0.key == touch.key })
         {
@@ -119,10 +130,17 @@ extension RoutingState {
             && now.time < session.completedAt!.adding(milliseconds: span)
     }
 
-    /// Makes a new session the customer's latest, and continues what their previous one counted.
+    /// Adds a new session to its project, and counts its first message.
     private mutating func begin(
         _ session: inout Session, _ extras: MessageExtras, after previous: Session?, in slot: Int
     ) {
+        makeLatest(&session, after: previous)
+        if session.flood == Flood() { _ = isFlooding(&session, extras, in: slot) }
+        rooms[slot].sessions.insert(session.id)
+    }
+
+    /// Makes a new session the customer's latest, and continues what their previous one counted.
+    mutating func makeLatest(_ session: inout Session, after previous: Session?) {
         if let previous {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
@@ -133,9 +151,7 @@ extension RoutingState {
                 retention.link(session.id, to: previous.id)
             }
         }
-        if session.flood == Flood() { _ = isFlooding(&session, extras, in: slot) }
         latest[Chat(project: session.project, user: session.user)] = session.id
-        rooms[slot].sessions.insert(session.id)
     }
 
     /// A barred customer without any session writes: it is kept in one that is over from the
@@ -145,7 +161,7 @@ extension RoutingState {
         begin(&session, arrival.message.extras, after: nil, in: slot)
         session.state = .completed
         session.completedAt = now.time
-        listCompleted(session.id, lastOwner: nil, in: slot)
+        listCompleted(session.id, lastOwner: nil, isBotOnly: false, in: slot)
         take(arrival, opening: .none, nil, into: &session)
         store(session)
         return session.id
@@ -168,7 +184,7 @@ extension RoutingState {
 
     /// What the link says about who is given the session: its pool or whom it prefers, and the
     /// language, where the parameters of the click come first.
-    private func apply(_ touch: Touch, _ message: InboundMessage, to session: inout Session) {
+    func apply(_ touch: Touch, _ message: InboundMessage, to session: inout Session) {
         guard touch.via != .foreignToken, let slot = linkSlots[touch.link] else { return }
         let link = linkList[slot].settings
         // A parameter rule leads to another project, where the link's agents and pool are not.
@@ -210,7 +226,7 @@ extension RoutingState {
     }
 
     /// Adds a customer's message to its session.
-    private mutating func take(
+    mutating func take(
         _ arrival: Arrival, opening: HistoryItem.Inbound.Opening, _ decision: Decision?,
         into session: inout Session
     ) {
@@ -299,7 +315,7 @@ extension RoutingState {
             if let verdict { record(.moderated(by: nil, verdict), in: &session) }
         }
         if !rooms[slot].barred.contains(chat.user) {
-            noteEdit(of: &session, in: slot)
+            if !session.isOfBot { noteEdit(of: &session, in: slot) }
             if isKept { showEdit(message, verdict, in: &session) }
             wakeForCustomer(&session)
         }

@@ -28,14 +28,7 @@ extension RoutingState {
         draft.applied.write(
             .customer, project.rawValue, user.rawValue, as: isBarred ? [Self.barredMark] : nil)
         guard var session else { return .done(id: 0) }
-        if isBarred, session.state != .completed {
-            if session.state == .assigned {
-                release(&session)
-            } else {
-                dequeue(&session, in: slot)
-            }
-            close(&session, in: slot)
-        }
+        if isBarred, session.state != .completed { closeOpen(&session, in: slot) }
         record(.barred(by: agent, isBarred), in: &session)
         store(session)
         return .done(id: session.id.rawValue)

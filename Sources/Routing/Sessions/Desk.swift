@@ -35,10 +35,10 @@ extension RoutingState {
         if let refusal = standingRefusal(session, by: agent, at: now.time) {
             return .refused(refusal)
         }
-        if session.state == .unassigned,
-            claimRefusal(session, by: agent, at: now.time) == nil
-        {
+        if session.state != .assigned, claimRefusal(session, by: agent, at: now.time) == nil {
             claim(&session, by: agent)
+        } else if session.state == .bot {
+            route(&session, Handover(.agent, by: agent), in: roomSlots[session.project]!)
         }
         answer(&session, by: agent, text, kind: files.first?.kind.word ?? "text")
         for (number, part) in parts.enumerated() {
@@ -80,7 +80,7 @@ extension RoutingState {
     ) -> Refusal? {
         switch session.state {
         case .completed: return .wrongState
-        case .unassigned:
+        case .unassigned, .bot:
             let stepsIn = level >= .second && isManager(agent, of: session.project)
             return stepsIn ? nil : claimRefusal(session, by: agent, at: time)
         case .assigned:
@@ -143,15 +143,42 @@ extension RoutingState {
             return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
         }
         let slot = roomSlots[session.project]!
-        if session.state == .assigned {
-            release(&session)
-        } else {
-            dequeue(&session, in: slot)
-        }
-        close(&session, in: slot)
-        record(.completed(by: agent), in: &session)
+        complete(&session, by: agent, in: slot)
         store(session)
         return .done(id: id.rawValue)
+    }
+
+    /// Completes an open session, on an agent's request or (nil) by itself.
+    mutating func complete(_ session: inout Session, by agent: AgentID?, in slot: Int) {
+        let wasWithBot = session.state == .bot
+        closeOpen(&session, in: slot)
+        let item: HistoryItem.What = agent.map { .completed(by: $0) } ?? .autoCompleted
+        record(wasWithBot ? .botEnded(by: agent) : item, in: &session)
+    }
+
+    /// Takes an open session from its agent, the queue or the bot, and ends it.
+    mutating func closeOpen(_ session: inout Session, in slot: Int) {
+        switch session.state {
+        case .assigned: release(&session)
+        case .unassigned: dequeue(&session, in: slot)
+        case .bot:
+            unlistWithBot(session, in: slot)
+            if !session.isBotOnly { rooms[slot].sessions.insert(session.id) }
+        case .completed: preconditionFailure("the session is completed already")
+        }
+        close(&session, in: slot)
+    }
+
+    /// Takes an open session from its agent, the queue or the bot, because an agent assigns it.
+    mutating func detach(_ session: inout Session, by agent: AgentID, in slot: Int) {
+        switch session.state {
+        case .assigned: release(&session)
+        case .unassigned:
+            noteWait(of: session)
+            dequeue(&session, in: slot)
+        case .bot: takeFromBot(&session, by: agent, in: slot)
+        case .completed: preconditionFailure("the session is completed")
+        }
     }
 
     /// Opens a completed session again for the agent who asks, who must see it. More than they may
@@ -178,6 +205,11 @@ extension RoutingState {
         }
         unlistCompleted(session, in: slot)
         tellHooks(reopening: session, by: agent)
+        if session.isBotOnly {
+            takeFromBot(&session, by: agent, in: slot)
+        } else if rooms[slot].project.settings.botProgram.enabled {
+            withholdBacklog(chat)
+        }
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.reopened(by: agent), decision, in: &session)
@@ -224,13 +256,16 @@ extension RoutingState {
         switch session.state {
         case .assigned: return .ownedBy(session.owner!)
         case .completed: return .wrongState
-        case .unassigned: break
+        case .unassigned, .bot: break
         }
         let slot = roomSlots[session.project]!
         let reasons = objections(to: agent, in: slot, at: time, for: session)
-        let barring = reasons.intersection([.rules, .atCapacity])
+        // Taking back one's own session undoes Return to bot, as reopening undoes a completion.
+        let isUndo = session.state == .bot && session.lastOwner == agent
+        let barring = reasons.intersection(
+            isUndo ? [.deactivated, .cannotReply, .overSeat] : [.rules, .atCapacity])
         guard barring.isEmpty else { return .refusedBy(barring) }
-        if rooms[slot].project.settings.claim == .head,
+        if rooms[slot].project.settings.claim == .head, session.state == .unassigned,
             let head = head(for: agent, in: slot), head.session != session.id
         {
             return .notHead(head.session)
@@ -248,12 +283,12 @@ extension RoutingState {
 
     private mutating func claim(_ session: inout Session, by agent: AgentID) {
         let slot = roomSlots[session.project]!
-        let isOverride = objections(to: agent, in: slot, at: now.time).contains(.rateLimited)
+        let reasons = objections(to: agent, in: slot, at: now.time)
+        let isOverride = !reasons.isDisjoint(with: [.rateLimited, .atCapacity])
         let decision =
             level < .second
             ? nil : byHand(.claim, agent, for: session, isOverride: isOverride, in: slot)
-        noteWait(of: session)
-        dequeue(&session, in: slot)
+        detach(&session, by: agent, in: slot)
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.claimed(agent, isOverride: isOverride), decision, in: &session)

@@ -87,6 +87,8 @@ extension Session {
         static let toldClosedAt = Extras(rawValue: 32)
         static let snooze = Extras(rawValue: 64)
         static let wokeAt = Extras(rawValue: 128)
+        static let earlierOwner = Extras(rawValue: 256)
+        static let botOnly = Extras(rawValue: 512)
     }
 
     private var extras: Extras {
@@ -99,6 +101,8 @@ extension Session {
         if toldClosedAt != nil { extras.insert(.toldClosedAt) }
         if snooze != nil { extras.insert(.snooze) }
         if wokeAt != nil { extras.insert(.wokeAt) }
+        if earlierOwner != nil { extras.insert(.earlierOwner) }
+        if isBotOnly { extras.insert(.botOnly) }
         return extras
     }
 
@@ -112,6 +116,7 @@ extension Session {
         if let toldClosedAt { writer.put(toldClosedAt) }
         if let snooze { writer.put(snooze) }
         if let wokeAt { writer.put(wokeAt) }
+        if let earlierOwner { writer.put(earlierOwner) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -125,6 +130,8 @@ extension Session {
         if found.contains(.toldClosedAt) { toldClosedAt = try reader.zigzag() }
         if found.contains(.snooze) { snooze = try Snooze(from: &reader) }
         if found.contains(.wokeAt) { wokeAt = try LogTime(from: &reader) }
+        if found.contains(.earlierOwner) { earlierOwner = try AgentID(from: &reader) }
+        isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)
         }

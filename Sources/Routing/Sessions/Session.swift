@@ -10,6 +10,8 @@ public struct Session: Hashable, Sendable {
         case assigned = 1
         /// It is over, until the customer or an agent opens it again.
         case completed = 2
+        /// The project's bot has it (level 4).
+        case bot = 3
     }
     /// Who spoke last.
     public enum Side: UInt8, Hashable, Sendable, CaseIterable {
@@ -17,6 +19,8 @@ public struct Session: Hashable, Sendable {
         case customer = 0
         /// An agent.
         case agent = 1
+        /// The project's bot (level 4).
+        case bot = 2
     }
     /// The last message, for lists.
     public struct Preview: Hashable, Sendable {
@@ -148,6 +152,10 @@ public struct Session: Hashable, Sendable {
     /// The business clock's reading when the customer last got the out-of-hours message. The clock
     /// stands while the project is closed, so its reading identifies the closed period.
     var toldClosedAt: Int64?
+    /// The agent of the conversation that this one continues, who is preferred at a handover.
+    var earlierOwner: AgentID?
+    /// Whether it began with the bot and has never been handed to a person.
+    public internal(set) var isBotOnly = false
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

@@ -15,12 +15,7 @@ extension RoutingState {
         case .failure(let refusal): return .refused(refusal)
         case .success(let decision):
             let from = session.owner
-            if from == nil {
-                noteWait(of: session)
-                dequeue(&session, in: slot)
-            } else {
-                release(&session)
-            }
+            detach(&session, by: agent, in: slot)
             carryOut(decision, &session, in: slot)
             record(.tookOver(from: from, by: agent), decision, in: &session)
             store(session)

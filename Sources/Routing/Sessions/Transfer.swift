@@ -31,12 +31,7 @@ extension RoutingState {
         case .failure(let refusal): return .refused(refusal)
         case .success(let decision):
             let from = session.owner
-            if from == nil {
-                noteWait(of: session)
-                dequeue(&session, in: slot)
-            } else {
-                release(&session)
-            }
+            detach(&session, by: agent, in: slot)
             session.forgetNeglect(byHand: false)
             carryOut(decision, &session, in: slot)
             record(

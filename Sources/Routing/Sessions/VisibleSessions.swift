@@ -16,6 +16,7 @@ public struct VisibleSessions: Sendable {
     public func contains(_ id: SessionID) -> Bool {
         if sets.contains(where: { $0.contains(id) }) { return true }
         guard !lists.isEmpty, let stub = evicted.stub(of: id) else { return false }
+        if stub.isBotOnly { return lists.contains(.bot(stub.project)) }
         return lists.contains(.project(stub.project))
             || stub.lastOwner.map { lists.contains(.agent($0, stub.project)) } ?? false
     }
@@ -61,6 +62,8 @@ public struct SessionCounts: Sendable {
     public var all = 0
     /// Open sessions without a first reply; 0 unless the agent manages the project.
     public var alerted = 0
+    /// Open sessions that are with the bot.
+    public var bot = 0
 }
 
 extension RoutingState {
@@ -86,6 +89,23 @@ extension RoutingState {
                 visible.add(rooms[slot].queue.sessions)
                 visible.add(desks[desk].openSessions(in: project))
             }
+        }
+        return visible
+    }
+
+    /// The sessions of bots that an agent may see in these projects: the open ones, those that were
+    /// completed without a person, or both.
+    public func botSessions(
+        seenBy agent: AgentID, in projects: [ProjectID], open: Bool, completed: Bool
+    ) -> VisibleSessions {
+        var visible = VisibleSessions()
+        visible.evicted = sessions.evicted
+        for project in projects {
+            let seesAll = seesAllSessions(agent, of: project)
+            if open, seesAll || canReply(agent, project) { visible.add(botSessions[project]?.open) }
+            guard completed, seesAll else { continue }
+            visible.add(botSessions[project]?.completed)
+            visible.add(.bot(project))
         }
         return visible
     }
@@ -117,6 +137,7 @@ extension RoutingState {
         counts.mine = desks[desk].activeCount(in: project)
         counts.snoozed = desks[desk].snoozedCount(in: project)
         counts.waiting = rooms[slot].queue.count
+        counts.bot = botSessionCount(in: project)
         if permissions.isDisjoint(with: [.view, .manage]) {
             counts.completed = desks[desk].completed[project]?.count ?? 0
             counts.completed += sessions.evicted[.agent(agent, project)].count
@@ -165,14 +186,28 @@ extension RoutingState {
     }
 
     /// Adds a session to the completed ones of its project and of its last owner.
-    mutating func listCompleted(_ id: SessionID, lastOwner: AgentID?, in slot: Int) {
+    mutating func listCompleted(_ id: SessionID, lastOwner: AgentID?, isBotOnly: Bool, in slot: Int)
+    {
+        if isBotOnly {
+            return changeBotSessions(of: rooms[slot].project.id) { $0.completed.insert(id) }
+        }
         rooms[slot].completed.insert(id)
         guard let desk = lastOwner.flatMap({ deskSlots[$0] }) else { return }
         desks[desk].completed[rooms[slot].project.id, default: OrderedSet()].insert(id)
     }
 
+    /// The next completed sessions of a project that are in memory, including the bot's.
+    func completedInMemory(in slot: Int, after: SessionID?, limit: Int) -> [SessionID] {
+        let ids = rooms[slot].completed.ascending(after: after, limit: limit)
+        guard let ofBot = botSessions[rooms[slot].project.id]?.completed else { return ids }
+        return Array((ids + ofBot.ascending(after: after, limit: limit)).sorted().prefix(limit))
+    }
+
     /// Undoes `listCompleted` for a session that is about to be reopened or deleted.
     mutating func unlistCompleted(_ session: Session, in slot: Int) {
+        if session.isBotOnly {
+            return changeBotSessions(of: session.project) { $0.completed.remove(session.id) }
+        }
         rooms[slot].completed.remove(session.id)
         guard let desk = session.lastOwner.flatMap({ deskSlots[$0] }) else { return }
         desks[desk].completed[session.project]?.remove(session.id)

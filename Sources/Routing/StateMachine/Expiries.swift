@@ -57,6 +57,7 @@ extension RoutingState {
         case .rest(let project): endRest(project)
         case .replyTarget(let project): endTarget(project)
         case .snooze(let session): endSnooze(of: session)
+        case .bot(let project): endIdle(project)
         }
     }
 }

@@ -12,13 +12,17 @@ extension RoutingState {
         var waiting = 0
         var owned = 0
         var completed = 0
+        var ofBots = 0
         for id in sessions.sortedKeys {
             let session = sessions[id]!
             let slot = roomSlots[session.project]!
             check(session, in: slot)
             checkSnooze(of: session)
-            precondition(rooms[slot].sessions.contains(id))
-            precondition(rooms[slot].completed.contains(id) == (session.state == .completed))
+            checkBot(of: session)
+            precondition(rooms[slot].sessions.contains(id) == !session.isOfBot)
+            precondition(
+                rooms[slot].completed.contains(id)
+                    == (session.state == .completed && !session.isBotOnly))
             if let owner = session.lastOwner {
                 let listed = desks[deskSlots[owner]!].completed[session.project]?.contains(id)
                 precondition((listed ?? false) == (session.state == .completed))
@@ -26,12 +30,16 @@ extension RoutingState {
             switch session.state {
             case .unassigned: waiting += 1
             case .assigned: owned += 1
-            case .completed: completed += 1
+            case .completed where !session.isBotOnly: completed += 1
+            case .completed, .bot: ofBots += 1
             }
         }
         precondition(waiting == rooms.reduce(0) { $0 + $1.queue.count })
         precondition(completed == rooms.reduce(0) { $0 + $1.completed.count })
-        precondition(sessions.count == rooms.reduce(0) { $0 + $1.sessions.count })
+        precondition(sessions.count == rooms.reduce(ofBots) { $0 + $1.sessions.count })
+        precondition(botSessions.values.allSatisfy { $0.open.count == $0.byActivity.count })
+        precondition(
+            ofBots == botSessions.values.reduce(0) { $0 + $1.open.count + $1.completed.count })
         precondition(owned == desks.reduce(0) { $0 + $1.open.count })
         for room in rooms { check(room) }
         for desk in desks { check(desk) }

@@ -94,6 +94,8 @@ public enum Event: Hashable, Sendable {
     case sessionDeleted(SessionID, of: ProjectID, lastOwner: AgentID?)
     /// A session without an agent got one, after this long in the queue.
     case sessionAssigned(in: ProjectID, waitedMilliseconds: Int64)
+    /// A session went from the bot to a person.
+    case handedOver(in: ProjectID, HandoverCause)
     /// Something was added to a session's history; the row's `minor` key.
     case historyAdded(SessionID, ordinal: Int64)
     /// An agent's account or presence changed.

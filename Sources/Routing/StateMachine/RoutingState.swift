@@ -33,6 +33,8 @@ public struct RoutingState: Sendable {
 
     var sessions = SessionTable()
     var restorations = Restorations()
+    /// Only for projects that have such sessions.
+    var botSessions: [ProjectID: BotSessions] = [:]
     /// The latest session of each customer, unless it is evicted.
     var latest = ShardedDictionary<Chat, SessionID>()
     /// The session in which each click's token came back first, of those in memory.
@@ -99,6 +101,7 @@ public struct RoutingState: Sendable {
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
         if !draft.woken.isEmpty { rerouteWoken() }
+        if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
         let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
         let outcome = isReady ? performAudited(command) : .refused(.evicted)
         if !cleanups.isEmpty { cleanUp() }
@@ -230,7 +233,7 @@ extension RoutingState: Equatable {
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
-            && a.expiries == b.expiries
+            && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }
@@ -292,6 +295,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case rest(ProjectID)
     case replyTarget(ProjectID)
     case snooze(SessionID)
+    case bot(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

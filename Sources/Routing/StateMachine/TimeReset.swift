@@ -131,6 +131,7 @@ extension RoutingState {
         if rooms[slot].clock.at > now.time { storeBusinessTime(slot) }
         forgetHours(slot, wasHeld: true)
         scheduleTarget(slot)
+        resetBotSessions(slot)
         for pool in rooms[slot].pools { scheduleRestriction(pool.id, in: slot) }
         schedulePatience(slot)
         noteDrain(slot)

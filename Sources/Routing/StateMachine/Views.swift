@@ -196,7 +196,8 @@ extension RoutingState {
 
     /// Whether an agent could claim this session now.
     public func canClaim(_ agent: AgentID, _ id: SessionID, at time: LogTime) -> Bool {
-        guard sessions.standing(of: id)?.state == .unassigned, let session = sessions[id],
+        let state = sessions.standing(of: id)?.state
+        guard state == .unassigned || state == .bot, let session = sessions[id],
             canSee(agent, session)
         else { return false }
         return claimRefusal(session, by: agent, at: time) == nil

@@ -49,7 +49,7 @@ public struct SessionFacts: Sendable {
         }
         switch item.what {
         case .inbound(let inbound):
-            guard inbound.opening != .none else { return }
+            guard inbound.opening != .none, inbound.opening != .bot else { return }
             end(at)
             opening = Opening(at: at, isHeld: item.decision?.way == .held)
             facts.append(Fact(.opened, at: at))
@@ -72,7 +72,7 @@ public struct SessionFacts: Sendable {
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)
         case .completed: complete(at, resolvedAt: at)
         case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
-        case .snoozed, .woke: return
+        case .snoozed, .woke, .handover, .returnedToBot, .botEnded: return
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
         case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }

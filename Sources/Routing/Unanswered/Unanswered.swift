@@ -5,7 +5,7 @@ import Wire
 extension Session {
     /// When the oldest unanswered message arrived; nil if the customer is not waiting.
     public var unansweredSince: LogTime? {
-        isAnswered || isSnoozed || state == .completed ? nil : waitStart
+        isAnswered || isSnoozed || state == .completed || state == .bot ? nil : waitStart
     }
 
     /// Whether the customer edited a message after the session was completed.

@@ -189,7 +189,7 @@ extension Text {
 }
 
 extension InboundUpdate {
-    fileprivate var forJournal: InboundUpdate {
+    var forJournal: InboundUpdate {
         let kept: Content =
             switch content {
             // A text that was blocked opened nothing, and is told in a history alone.

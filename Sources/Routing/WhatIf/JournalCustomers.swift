@@ -62,6 +62,7 @@ extension Command {
             return .ifUnchanged(since: since, command.replacingCustomers(at: index, replace))
         }
         guard case .family(let family) = self else { return self }
+        if let command = asBot { return .bot(command.replacingCustomers(at: index, replace)) }
         if case .eraseCustomer(let user, let project, let by)? = family.base as? ErasureCommand {
             return .erasure(.eraseCustomer(replaced(user, project), of: project, by: by))
         }

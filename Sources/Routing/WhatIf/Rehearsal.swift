@@ -148,7 +148,7 @@ struct Rehearsal: Sendable {
         case (.assigned, _):
             // Somebody's own reason to hand it on is not another's.
             return session.owner == deed.by ? deed.command.done(with: session, by: deed.by) : nil
-        case (.unassigned, _), (.completed, _): return nil
+        case (.unassigned, _), (.completed, _), (.bot, _): return nil
         }
     }
 
@@ -232,7 +232,7 @@ struct Rehearsal: Sendable {
         switch session.state {
         case .unassigned where !deed.claims: return nil
         // It is done at its place, if somebody has opened the session again by then.
-        case .unassigned, .completed: break
+        case .unassigned, .completed, .bot: break
         case .assigned:
             guard let start = pace.start(session) else { return nil }
             let paced = start.adding(milliseconds: deed.pause)

@@ -36,7 +36,7 @@ struct RoutingTally: Sendable {
 
     /// A session may have changed.
     mutating func note(_ session: Session, at now: Moment) {
-        guard session.project == project else { return }
+        guard session.project == project, !session.isBotOnly else { return }
         let before = known[session.id] ?? Known()
         switch session.state {
         case .unassigned:
@@ -56,7 +56,7 @@ struct RoutingTally: Sendable {
                     session: session.id, index: now.index, agent: owner,
                     waitedMilliseconds: waited, isUndo: session.isByHand && isSoon == true))
             known[session.id] = Known(owner: owner)
-        case .completed:
+        case .completed, .bot:
             endWait(before, at: now.time)
             known[session.id] = Known(
                 completedAt: before.owner == nil ? before.completedAt : now.time)

@@ -91,8 +91,9 @@ extension APIServer {
 
     /// The sessions that a search looks through.
     private func searched(_ filter: SearchFilter, by agent: AgentID) -> VisibleSessions {
-        state.sessions(
-            seenBy: agent, in: filter.project.map { [$0] } ?? state.projects(seenBy: agent))
+        let projects = filter.project.map { [$0] } ?? state.projects(seenBy: agent)
+        guard filter.state == .bot else { return state.sessions(seenBy: agent, in: projects) }
+        return state.botSessions(seenBy: agent, in: projects, open: true, completed: true)
     }
 
     // MARK: Without a text

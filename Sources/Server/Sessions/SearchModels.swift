@@ -60,7 +60,7 @@ struct SearchFilter {
             state = Session.State.allCases.first { $0.word == word }
             guard state != nil else {
                 throw .invalidParameter(
-                    "status", .choice, "must be unassigned, assigned or completed.")
+                    "status", .choice, "must be unassigned, assigned, completed or bot.")
             }
         }
         let (from, to) = (try moment("from") ?? .min, try moment("to") ?? .max)
@@ -73,7 +73,9 @@ struct SearchFilter {
     /// Whether a session is one of those, whenever it was.
     func matches(_ session: Session, _ state: RoutingState) -> Bool {
         if let project, session.project != project { return false }
-        if let wanted = self.state, session.state != wanted { return false }
+        if let wanted = self.state, wanted != (session.isOfBot ? .bot : session.state) {
+            return false
+        }
         if let agent, session.owner != agent, session.lastOwner != agent { return false }
         if let link, !session.touches.contains(where: { $0.link == link }) { return false }
         if let tag, !state.tags(of: session.id).contains(tag) { return false }

@@ -45,6 +45,7 @@ extension APIServer {
         change("take-over", &routes) { .takeOver($0, by: $1, version: $2) }
         change("give-back", &routes) { .giveBack($0, by: $1, version: $2) }
         change("complete", &routes) { .complete($0, by: $1, version: $2) }
+        change("return-to-bot", &routes) { .bot(.returnToBot($0, by: $1, version: $2)) }
         change("reopen", &routes) { .reopen($0, by: $1, version: $2) }
         api(.post, "/api/v1/sessions/*/transfer", &routes) { server, call throws(Problem) in
             try server.transfer(call)
@@ -219,6 +220,7 @@ extension APIServer {
             }
             projects = [ProjectID(number)]
         }
+        if call.parameter("state") != nil { return try listBotSessions(projects, limit, call) }
         let list = call.parameter("list") ?? "mine"
         if list == "snoozed" {
             return listSnoozed(in: projects, limit: limit, after: try call.placeCursor, call)
@@ -241,11 +243,30 @@ extension APIServer {
         respondPage(page, next: page.count == limit ? page.last.map { "\($0)" } : nil, call)
     }
 
+    /// A page of the bots' open sessions, or of those completed without a person, newest first.
+    private func listBotSessions(
+        _ projects: [ProjectID], _ limit: Int, _ call: APICall
+    ) throws(Problem) {
+        guard call.parameter("state") == "bot" else {
+            throw .invalidParameter(
+                "state", .choice, "must be bot.", hint: "Select other sessions with list.")
+        }
+        let list = call.parameter("list")
+        guard list == nil || list == "completed" else {
+            throw .invalidParameter("list", .choice, "must be completed or absent with state=bot.")
+        }
+        let page = state.botSessions(
+            seenBy: call.caller.agent, in: projects, open: list == nil, completed: list != nil
+        ).newest(before: try call.idCursor.map { SessionID($0) }, limit: limit)
+        respondPage(page, next: page.count == limit ? page.last.map { "\($0)" } : nil, call)
+    }
+
     /// The length of each of the caller's lists, by project.
     private func countSessions(_ call: APICall) {
         struct Counts: Encodable {
             var project: String
             var mine, snoozed, waiting, completed, all, alerted: Int
+            var bot: Int?
         }
         let agent = call.caller.agent
         call.respond(items: state.projects(seenBy: agent), next: nil) { [self] project -> Counts in
@@ -253,7 +274,8 @@ extension APIServer {
             return Counts(
                 project: "\(project)", mine: counts.mine, snoozed: counts.snoozed,
                 waiting: counts.waiting,
-                completed: counts.completed, all: counts.all, alerted: counts.alerted)
+                completed: counts.completed, all: counts.all, alerted: counts.alerted,
+                bot: counts.bot > 0 ? counts.bot : nil)
         }
     }
 

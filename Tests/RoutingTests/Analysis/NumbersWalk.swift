@@ -78,7 +78,7 @@ struct NumbersWalk: Sendable {
         case .bot: return
         case .replyTarget(let result): targets[result.since] = result
         case .completed: resolve(at, &numbers)
-        case .snoozed, .woke: break
+        case .snoozed, .woke, .handover, .returnedToBot, .botEnded: break
         case .autoCompleted: resolve(opening?.lastAnswer ?? at, endingAt: at, &numbers)
         case .barred(_, true): end(at, &numbers)
         case .blocked(true): if owning == nil { end(at, &numbers) }

@@ -56,6 +56,9 @@ import Wire
             case .seconds(_, let max), .timeout(_, let max, _): ["1", "\(max)"]
             case .text(_, let maxBytes): ["\"\(String(repeating: "s", count: maxBytes))\""]
             case .assignOffline: [#""never""#, #"{"afterSeconds":5}"#]
+            case .botProgram:
+                [#"{"enabled":true,"handoverCommands":["/agent"],"unreachableSeconds":5,"#]
+                    .map { $0 + #""duringHandover":"refuse","idleSeconds":60}"# }
             case .hours:
                 [#"{"zone":"UTC","week":[{"day":"mon","from":"09:00","to":"17:00"}],"#]
                     .map { $0 + #""outside":"hold"}"# }
@@ -136,6 +139,7 @@ import Wire
             var kept = settings
             kept.name = "x"
             if case .text(let path, _) = field.kind { kept[keyPath: path] = "x" }
+            kept.botProgram.handoverCommands = []
             #expect(settings.forJournal == kept)
         }
     }
@@ -148,6 +152,8 @@ import Wire
         var above = defaults
         switch field.kind {
         case .flag, .word, .assignOffline, .hours: return
+        case .botProgram:
+            above.botProgram.idleSeconds = BotProgramSettings.Limits.idleSeconds.upperBound + 1
         case .count(let path, let max, _): above[keyPath: path] = max + 1
         case .optionalCount(let path, let max): above[keyPath: path] = max + 1
         case .seconds(let path, let max): above[keyPath: path] = Int64(max) * 1000 + 1

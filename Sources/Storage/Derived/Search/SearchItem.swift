@@ -59,6 +59,7 @@ extension HistoryItem.What {
         case .inbound(let message): (0, message.text.joined(message.extras.enclosureWords))
         case .edited(let edited): (1, edited.text.joined(edited.extras.enclosureWords))
         case .transferred(_, _, _, let remark): (2, remark)
+        case .handover(let handover): handover.note.isEmpty ? nil : (2, handover.note)
         case .remarked(_, let text, _): (3, text)
         case .rewritten(_, _, let text, _): (4, text)
         case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))
@@ -69,7 +70,7 @@ extension HistoryItem.What {
                 message.text.joined(message.file?.attachment.name ?? "")
             )
         // No words of people are in these; of a private note the history has none.
-        case .snoozed, .woke: nil
+        case .snoozed, .woke, .returnedToBot, .botEnded: nil
         case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted,
             .replyTarget,
             .autoCompleted, .tookOver, .handedOver, .barred, .flooded, .completed, .reopened,

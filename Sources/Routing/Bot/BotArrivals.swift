@@ -1,0 +1,132 @@
+import Wire
+
+/// What became of an update in a project with a bot.
+struct BotReceipt {
+    var outcome: Outcome
+    /// Whether the bot may see the update: no person has the chat, the customer did not ask for
+    /// one, and no block, moderation rule or flood limit discarded it.
+    var isForBot: Bool
+}
+
+// What customers and the bot say while no person has their chat.
+extension RoutingState {
+    /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
+    mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
+        let outcome = receive(update)
+        let withheld = BotReceipt(outcome: outcome, isForBot: false)
+        guard outcome.isDone, let slot = roomSlots[update.project],
+            rooms[slot].project.settings.botProgram.enabled
+        else { return withheld }
+        let passed = BotReceipt(outcome: outcome, isForBot: true)
+        guard let chat = update.chat else { return passed }
+        if case .blocked = update.content { return passed }
+        guard update.verdict?.action != .block, !rooms[slot].barred.contains(chat.user),
+            !isWithPerson(chat)
+        else { return withheld }
+        if case .message = update.content, isOverFloodLimit(chat, in: slot) { return withheld }
+        if let asks {
+            return BotReceipt(outcome: handOver(chat, HandoverRequest(asks)), isForBot: false)
+        }
+        guard case .callback(_, let data) = update.content else { return passed }
+        if var session = latest[chat].flatMap({ sessions[$0] }), session.state == .bot {
+            noteActivity(in: &session, slot)
+            store(session)
+        }
+        return BotButton.isReserved(data) ? withheld : passed
+    }
+
+    /// Whether the flood limit discarded the customer's latest message.
+    private func isOverFloodLimit(_ chat: Chat, in slot: Int) -> Bool {
+        let limit = rooms[slot].project.settings.messagesPerMinute
+        return limit > 0 && latest[chat].flatMap { sessions[$0] }?.flood.count ?? 0 > limit
+    }
+
+    /// A message of a customer without an open session begins a conversation with the bot.
+    mutating func openForBot(
+        _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
+    ) -> SessionID {
+        let isContinued = previous.map { mayReopen($0, arrival.touch, in: slot) } ?? false
+        var session = beginWithBot(chat, after: previous, isContinued: isContinued, in: slot)
+        if session.flood == Flood() { _ = isFlooding(&session, arrival.message.extras, in: slot) }
+        if session.historyCount == 0 { session.language = arrival.message.language }
+        if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        take(arrival, opening: .bot, nil, into: &session)
+        store(session)
+        return session.id
+    }
+
+    /// A message joins a session in the state `bot`. A link in it applies to a later handover.
+    mutating func joinBot(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
+        if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        noteActivity(in: &session, slot)
+        take(arrival, opening: .none, nil, into: &session)
+    }
+
+    /// Returns a session in the state `bot` for a customer without an open one; the caller stores
+    /// it. A continued conversation reopens the previous session if no person had that. Otherwise
+    /// it takes over what a reopening would keep: the pool, the language and the agent.
+    mutating func beginWithBot(
+        _ chat: Chat, after previous: Session?, isContinued: Bool, in slot: Int
+    ) -> Session {
+        if isContinued, var session = previous, session.hadOnlyBotConversation {
+            unlistCompleted(session, in: slot)
+            giveToBot(&session, in: slot)
+            return session
+        }
+        var session = newBotSession(chat, after: previous, in: slot)
+        if isContinued, let previous {
+            (session.pool, session.prefer) = (previous.pool, previous.prefer)
+            session.fixedLanguage = previous.fixedLanguage
+            session.earlierOwner = previous.lastOwner
+        }
+        giveToBot(&session, in: slot)
+        return session
+    }
+
+    private mutating func newBotSession(
+        _ chat: Chat, after previous: Session?, in slot: Int
+    ) -> Session {
+        var session = Session(
+            id: SessionID(now.index), project: chat.project, user: chat.user,
+            name: previous?.name ?? "", username: previous?.username ?? "",
+            language: previous?.language ?? "", openedAt: now.time, place: now.time)
+        session.isBotOnly = true
+        makeLatest(&session, after: previous)
+        return session
+    }
+
+    /// Adds what the bot did to a chat's latest session, which must not be evicted. A chat without
+    /// one gets a completed session. This affects no routing, so the journal need not have it.
+    /// Returns nil, and records nothing, unless it is a private chat of an active project.
+    @discardableResult mutating func recordForBot(
+        _ what: HistoryItem.What, preview: (text: Text, kind: Text)?, in chat: Chat
+    ) -> SessionID? {
+        guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
+            chat.user.rawValue > 0
+        else { return nil }
+        var session = latest[chat].flatMap { sessions[$0] } ?? keepForBot(chat, in: slot)
+        // The auto-complete timer of an answered session counts from its preview.
+        if let preview, session.isOfBot, !session.isAnswered {
+            session.last = Session.Preview(
+                of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
+            (session.lastKey, session.unread) = (nil, 0)
+        }
+        record(what, in: &session)
+        store(session)
+        return session.id
+    }
+
+    private mutating func keepForBot(_ chat: Chat, in slot: Int) -> Session {
+        var session = newBotSession(chat, after: nil, in: slot)
+        session.state = .completed
+        session.completedAt = now.time
+        listCompleted(session.id, lastOwner: nil, isBotOnly: true, in: slot)
+        return session
+    }
+}
+
+extension Session {
+    /// Whether the session was open, and only with the bot. One that `recordForBot` created was
+    /// never open and is never reopened, because a replay of the journal does not have it.
+    var hadOnlyBotConversation: Bool { isBotOnly && version > 1 }
+}

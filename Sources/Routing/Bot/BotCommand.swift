@@ -1,0 +1,116 @@
+import Wire
+
+/// The commands that move a chat between a project's bot and its agents.
+public enum BotCommand: Hashable, Sendable {
+    /// An update in a project with a bot, without the bot's copy of it. The journal has this form.
+    case receive(InboundUpdate, asks: HandoverCause?)
+    /// Routes a chat to a person.
+    case handOver(Chat, HandoverRequest)
+    /// The owner or a manager gives an open session to the bot.
+    case returnToBot(SessionID, by: AgentID, version: UInt64)
+}
+
+extension Command {
+    /// A command that moves a chat between a project's bot and its agents.
+    public static func bot(_ command: BotCommand) -> Command { Command(command) }
+
+    /// The command, if it is of that family.
+    var asBot: BotCommand? {
+        if case .family(let command) = self { command.base as? BotCommand } else { nil }
+    }
+}
+
+extension BotCommand {
+    /// The evicted sessions that the command needs, beyond the one in its traits.
+    func evictedSessions(in state: RoutingState) -> [SessionID]? {
+        switch self {
+        case .receive(let update, _): state.evictedSessions(neededBy: .update(update))
+        case .handOver(let chat, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
+        case .returnToBot: nil
+        }
+    }
+
+    /// Replaces the user ID in the journal form of the entry `index`.
+    func replacingCustomers(at index: Int64, _ replace: CustomerReplacement) -> BotCommand {
+        switch self {
+        case .receive(let update, let asks):
+            guard
+                case .update(let new) = Command.update(update).replacingCustomers(
+                    at: index, replace)
+            else { return self }
+            return .receive(new, asks: asks)
+        case .handOver(let chat, let request):
+            return .handOver(Chat(project: chat.project, user: replace(chat, index)), request)
+        case .returnToBot: return self
+        }
+    }
+}
+
+extension BotCommand: CommandFamily {
+    var traits: CommandTraits {
+        switch self {
+        case .receive: CommandTraits(.fourth, isIdempotent: true)
+        case .handOver: CommandTraits(.fourth)
+        case .returnToBot(let id, let by, _): CommandTraits(.fourth, by: by, on: .session(id))
+        }
+    }
+
+    var forJournal: Command {
+        switch self {
+        case .receive(let update, let asks):
+            var kept = update.forJournal
+            // A press restarts the idle time, and may hand the chat over.
+            if case .callback(let user, _) = update.content {
+                kept.content = .callback(user: user, data: "")
+            }
+            return .bot(.receive(kept, asks: asks))
+        case .handOver(let chat, let request):
+            let kept = HandoverRequest(
+                request.cause, pool: request.pool, language: request.language)
+            return .bot(.handOver(chat, kept))
+        case .returnToBot: return Command(self)
+        }
+    }
+
+    var customerTraces: [CustomerTrace] {
+        switch self {
+        case .receive(let update, _): Command.update(update).customerTraces
+        case .handOver(let chat, _): [.customer(chat)]
+        case .returnToBot: []
+        }
+    }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .receive(let update, let asks): state.receiveForBot(update, asks: asks).outcome
+        case .handOver(let chat, let request): state.handOver(chat, request)
+        case .returnToBot(let id, let by, let version): state.returnToBot(id, by: by, version)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case receive = 192
+        case handOver = 193
+        case returnToBot = 194
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .receive(let update, let asks): put(.receive, update, asks, into: &writer)
+        case .handOver(let chat, let request):
+            put(.handOver, chat.project, chat.user, request, into: &writer)
+        case .returnToBot(let id, let by, let version):
+            put(.returnToBot, id, by, version, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .receive: self = .receive(try r.take(), asks: try r.take())
+        case .handOver:
+            self = .handOver(Chat(project: try r.take(), user: try r.take()), try r.take())
+        case .returnToBot:
+            self = .returnToBot(try r.take(), by: try r.take(), version: try r.take())
+        }
+    }
+}

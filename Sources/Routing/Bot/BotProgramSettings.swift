@@ -1,0 +1,125 @@
+import Wire
+
+/// How a project shares its bot with the operator's own program (level 4).
+public struct BotProgramSettings: Hashable, Sendable {
+    /// What happens to the program's messages to a chat that a person has.
+    public enum DuringHandover: UInt8, SettingChoice {
+        /// They are sent.
+        case pass = 0
+        /// The program gets an error.
+        case refuse = 1
+
+        /// The API's name of the case.
+        public var word: String {
+            switch self {
+            case .pass: "pass"
+            case .refuse: "refuse"
+            }
+        }
+    }
+
+    /// The allowed values.
+    public enum Limits {
+        /// The most handover commands.
+        public static let commands = 20
+        /// The longest command without its slash, as in Telegram.
+        public static let commandBytes = 32
+        /// The range of `unreachableSeconds`.
+        public static let unreachableSeconds = 1...86_400
+        /// The range of `idleSeconds`.
+        public static let idleSeconds = 1...604_800
+    }
+
+    /// Whether new conversations go to the program.
+    public var enabled = false
+    /// The commands with which a customer asks for a person, such as `/agent`.
+    public var handoverCommands: [Text] = []
+    /// How long the program may be unreachable before its customers are handed over.
+    public var unreachableSeconds = 120
+    /// What happens to the program's messages to a chat that a person has.
+    public var duringHandover = DuringHandover.pass
+    /// How long after the customer's last message or button press a bot conversation ends.
+    public var idleSeconds = 3600
+
+    /// The defaults.
+    public init() {}
+
+    /// Whether a text is a slash followed by Latin letters, digits and underscores.
+    public static func isCommand(_ text: Text) -> Bool {
+        text.utf8.first == UInt8(ascii: "/")
+            && (1...Limits.commandBytes).contains(text.utf8.count - 1)
+            && text.utf8.dropFirst().allSatisfy(\.isOfCommand)
+    }
+
+    var isInRange: Bool {
+        handoverCommands.count <= Limits.commands && handoverCommands.allSatisfy(Self.isCommand)
+            && Limits.unreachableSeconds.contains(unreachableSeconds)
+            && Limits.idleSeconds.contains(idleSeconds)
+    }
+}
+
+extension BotProgramSettings: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(enabled)
+        writer.put(handoverCommands)
+        writer.put(Int64(unreachableSeconds))
+        writer.put(duringHandover)
+        writer.put(Int64(idleSeconds))
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        enabled = try reader.take()
+        handoverCommands = try reader.take()
+        unreachableSeconds = Int(try reader.zigzag())
+        duringHandover = try reader.takeCase()
+        idleSeconds = Int(try reader.zigzag())
+    }
+}
+
+/// The callback data of buttons that Roundhouse handles, and that the bot never sees.
+public enum BotButton {
+    /// Asks for a person.
+    public static let agent: Text = "roundhouse:agent"
+    private static let prefix: Text = "roundhouse:"
+
+    /// Whether a press is Roundhouse's to answer.
+    public static func isReserved(_ data: Text) -> Bool { data.utf8.starts(with: prefix.utf8) }
+}
+
+extension ProjectSettings {
+    /// How an update asks for a person; nil if it does not. The ingress decides this, because the
+    /// routing journal keeps no text to decide it from.
+    public func handoverCause(of update: InboundUpdate) -> HandoverCause? {
+        switch update.content {
+        case .message(let message): isHandoverCommand(message) ? .command : nil
+        case .callback(_, let data): data == BotButton.agent ? .button : nil
+        case .edit, .blocked, .unsupported: nil
+        }
+    }
+
+    /// Matches `/agent` and `/Agent@this_bot more words`, but not a command for another bot.
+    private func isHandoverCommand(_ message: InboundMessage) -> Bool {
+        let text = message.text.utf8
+        guard text.first == UInt8(ascii: "/"), message.kind == "text" else { return false }
+        let name = text.dropFirst().prefix(while: \.isOfCommand)
+        let rest = text[name.endIndex...]
+        if rest.first == UInt8(ascii: "@") {
+            let addressee = Text(Array(rest.dropFirst().prefix(while: \.isOfCommand)))
+            guard addressee.lowercased == botUsername.lowercased else { return false }
+        }
+        let command = Text(Array(text[..<name.endIndex])).lowercased
+        return botProgram.handoverCommands.contains { $0.lowercased == command }
+    }
+}
+
+extension UInt8 {
+    /// Whether the byte can be part of a command's name or of a username.
+    fileprivate var isOfCommand: Bool {
+        switch self {
+        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
+            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"):
+            true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,152 @@
+import Wire
+
+// A chat changes between the bot and a person only here, and by completion.
+extension RoutingState {
+    /// Names the field of a request that a project cannot accept; nil if it is valid.
+    public func refusal(of request: HandoverRequest, in project: ProjectID) -> Refusal? {
+        if let id = request.pool, poolRooms[id] != roomSlots[project] { return .invalid("pool") }
+        guard request.tags.count <= DeskBook.Limits.tagsPerSession,
+            request.tags.allSatisfy({ deskBook(of: project).tags.contains($0) })
+        else { return .invalid("tags") }
+        guard request.language.isEmpty || request.language.isLanguage else {
+            return .invalid("language")
+        }
+        return request.note.utf8.count <= PrivateNote.maxBytes ? nil : .invalid("note")
+    }
+
+    /// Routes a chat to a person, unless one has it. Its latest session must be in memory.
+    ///
+    /// An entry can open one session and greet one customer, so only the cause `unreachable`, which
+    /// does neither, may be used for several chats in one entry.
+    @discardableResult
+    mutating func handOver(_ chat: Chat, _ request: HandoverRequest) -> Outcome {
+        guard let slot = roomSlots[chat.project], chat.user.rawValue > 0 else {
+            return .refused(.notFound)
+        }
+        if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
+        guard rooms[slot].project.settings.botProgram.enabled else { return .refused(.wrongState) }
+        if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
+        guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
+        let known = latest[chat].flatMap { sessions[$0] }
+        if let known, isWithPerson(chat) { return .done(id: known.id.rawValue) }
+        // A press proves that the customer exists and has not blocked the bot.
+        if request.cause != .button {
+            guard let known else { return .refused(.notFound) }
+            guard !known.isOutOfReach else { return .refused(.wrongState) }
+        }
+        var session: Session
+        if let known, known.state == .bot {
+            session = known
+        } else if request.cause == .unreachable {
+            guard known?.hadOnlyBotConversation == true else { return .refused(.wrongState) }
+            session = beginWithBot(chat, after: known, isContinued: true, in: slot)
+        } else {
+            let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
+            session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
+            session.unreachable = nil
+        }
+        if let pool = request.pool { (session.pool, session.prefer) = (pool, MemberRule()) }
+        if !request.language.isEmpty { session.fixedLanguage = request.language }
+        let added = addTags(request.tags, to: session.id)
+        route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)
+        store(session)
+        return .done(id: session.id.rawValue)
+    }
+
+    /// Takes a session from the bot, and assigns or queues it like a new one.
+    mutating func route(_ session: inout Session, _ handover: Handover, in slot: Int) {
+        let isFirst = session.isBotOnly && session.earlierOwner == nil
+        beginHandover(&session, handover.cause, in: slot)
+        let decision = arrive(
+            &session, cause: .handover, lastOwner: session.lastOwner ?? session.earlierOwner,
+            in: slot)
+        record(.handover(handover), decision, in: &session)
+        switch handover.cause {
+        case .command, .button, .program: greet(&session, isNew: isFirst, decision)
+        case .unreachable, .disabled:
+            let waits = decision.chosen == nil || decision.way == .offline
+            if waits, records.books[session.project] != nil { noteUntold(&session) }
+        // The agent's own reply follows.
+        case .agent: break
+        }
+    }
+
+    /// An agent takes a session of the bot; the caller assigns it.
+    mutating func takeFromBot(_ session: inout Session, by agent: AgentID, in slot: Int) {
+        beginHandover(&session, .agent, in: slot)
+        record(.handover(Handover(.agent, by: agent)), in: &session)
+        draft.applied.events.append(.sessionAssigned(in: session.project, waitedMilliseconds: 0))
+    }
+
+    /// Every handover passes here. The customer's wait begins now, unless an agent takes back a
+    /// session in which an agent wrote last.
+    private mutating func beginHandover(
+        _ session: inout Session, _ cause: HandoverCause, in slot: Int
+    ) {
+        if session.state == .bot { unlistWithBot(session, in: slot) }
+        rooms[slot].sessions.insert(session.id)
+        session.isBotOnly = false
+        session.place = now.time
+        if cause != .agent || !session.isAnswered {
+            (session.isAnswered, session.answer) = (false, nil)
+            session.unread = max(1, session.unread)
+            beginWait(&session)
+        }
+        withholdBacklog(session.chat)
+        draft.applied.events.append(.handedOver(in: session.project, cause))
+    }
+
+    /// Adds the tags that a session lacks and has room for, and returns those.
+    private mutating func addTags(_ wanted: [Text], to id: SessionID) -> [Text] {
+        let before = tags(of: id)
+        var after = before
+        for tag in wanted where after.count < DeskBook.Limits.tagsPerSession { after.note(tag) }
+        guard after != before else { return [] }
+        records.tags[id] = after
+        draft.applied.write(.tags, id.rawValue, as: after.encodedAlone())
+        return Array(after[before.count...])
+    }
+
+    /// Hands over some sessions of the bots that were switched off. It runs after the drain, so
+    /// that they cannot overtake the queue. The rest is due in the next entry.
+    mutating func handOverFromDisabledBots() {
+        var budget = Limits.requeuesPerEntry
+        for slot in draft.withoutBot {
+            let project = rooms[slot].project.id
+            while budget > 0, let first = botSessions[project]?.byActivity.first {
+                budget -= decisionCost(in: slot)
+                var session = sessions[first.session]!
+                route(&session, Handover(.disabled), in: slot)
+                store(session)
+            }
+            scheduleBot(slot)
+        }
+        draft.withoutBot.removeAll()
+    }
+
+    /// The owner or a manager gives an open session to the bot. Replies that are still queued are
+    /// sent, and failed ones are given up, as on completion.
+    mutating func returnToBot(_ id: SessionID, by agent: AgentID, _ version: UInt64) -> Outcome {
+        guard var session = visible(id, to: agent) else { return .refused(.notFound) }
+        if let conflict = conflict(session, version) { return .refused(conflict) }
+        guard session.state == .assigned || session.state == .unassigned else {
+            return .refused(.wrongState)
+        }
+        guard session.owner == agent || isManager(agent, of: session.project) else {
+            return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
+        }
+        let slot = roomSlots[session.project]!
+        guard rooms[slot].project.settings.botProgram.enabled, !session.isOutOfReach else {
+            return .refused(.wrongState)
+        }
+        if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
+        session.leaveQueue()
+        session.forgetNeglect(byHand: false)
+        (session.wokeAt, session.editedAt) = (nil, nil)
+        forgetUndelivered(in: session)
+        giveToBot(&session, in: slot)
+        record(.returnedToBot(by: agent), in: &session)
+        store(session)
+        return .done(id: id.rawValue)
+    }
+}

@@ -1,0 +1,105 @@
+import Wire
+
+/// Why a conversation went from the bot to a person.
+public enum HandoverCause: UInt8, Hashable, Sendable, CaseIterable {
+    /// The customer sent a handover command.
+    case command = 0
+    /// The customer pressed `BotButton.agent`.
+    case button = 1
+    /// The bot program asked.
+    case program = 2
+    /// The bot program was unreachable for too long.
+    case unreachable = 3
+    /// An agent took the conversation.
+    case agent = 4
+    /// The bot was switched off.
+    case disabled = 5
+
+    /// The API's name of the case.
+    public var word: String {
+        switch self {
+        case .command: "command"
+        case .button: "button"
+        case .program: "program"
+        case .unreachable: "unreachable"
+        case .agent: "agent"
+        case .disabled: "disabled"
+        }
+    }
+}
+
+/// A request to hand a conversation to a person.
+public struct HandoverRequest: Hashable, Sendable {
+    /// Why.
+    public var cause: HandoverCause
+    /// The pool to route it in; nil keeps the session's.
+    public var pool: PoolID?
+    /// Tags from the project's list, to be added to the session.
+    public var tags: [Text]
+    /// The language to route by, in lower case; empty keeps the session's.
+    public var language: Text
+    /// A note for the agent; may be empty.
+    public var note: Text
+
+    /// A request of these parts.
+    public init(
+        _ cause: HandoverCause, pool: PoolID? = nil, tags: [Text] = [], language: Text = "",
+        note: Text = ""
+    ) {
+        (self.cause, self.pool, self.tags) = (cause, pool, tags)
+        (self.language, self.note) = (language, note)
+    }
+}
+
+/// A handover in a session's history.
+public struct Handover: Hashable, Sendable {
+    /// Why.
+    public var cause: HandoverCause
+    /// The agent, if the cause is `agent`.
+    public var by: AgentID?
+    /// The tags that it added to the session.
+    public var tags: [Text]
+    /// The bot's note for the agent; may be empty.
+    public var note: Text
+
+    /// A handover of these parts.
+    public init(_ cause: HandoverCause, by: AgentID? = nil, tags: [Text] = [], note: Text = "") {
+        (self.cause, self.by, self.tags, self.note) = (cause, by, tags, note)
+    }
+}
+
+extension HandoverCause: Coded {
+    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+}
+
+extension HandoverRequest: Coded {
+    func encode(into writer: inout ByteWriter) {
+        cause.encode(into: &writer)
+        writer.put(pool)
+        writer.put(tags)
+        writer.put(language)
+        writer.put(note)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            try reader.takeCase(), pool: try reader.take(), tags: try reader.take(),
+            language: try reader.take(), note: try reader.take())
+    }
+}
+
+extension Handover: Coded {
+    func encode(into writer: inout ByteWriter) {
+        cause.encode(into: &writer)
+        writer.put(by)
+        writer.put(tags)
+        writer.put(note)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            try reader.takeCase(), by: try reader.take(), tags: try reader.take(),
+            note: try reader.take())
+    }
+}
