@@ -68,7 +68,14 @@ def test_a_webhook_is_created_tested_changed_and_deleted(new_office, receiver):
 
     click(card, "Edit")
     page.get_by_label("Session completed").check()
+    expect(page.get_by_label("Handed to a person")).to_have_count(0)
+    expect(page.get_by_label("Include message text and names")).not_to_be_checked()
+    page.get_by_label("Message received").check()
+    page.get_by_label("Include message text and names").check()
+    assert violations(page) == []
     click(dialog, "Save")
+    expect(card).to_contain_text("Message received")
+    expect(card).to_contain_text("Included")
     expect(card).to_contain_text("Session completed")
     click(card, "Disable")
     expect(card.get_by_role("button", name="Send test event")).to_have_count(0)

@@ -124,6 +124,9 @@ def test_hooks_are_made_changed_renewed_and_removed(admin, desk):
     assert "WAITING" in admin("hook", "list", desk.id)
     changed = admin.json("hook", "set", made["id"], 'events:=["session.completed"]')
     assert changed["events"] == ["session.completed"]
+    with_text = admin.json("hook", "create", desk.id, url, "message.sent", "--include-content")
+    assert with_text["includeContent"] and not made["includeContent"]
+    admin("hook", "remove", with_text["id"])
     assert admin.json("hook", "set", made["id"], "enabled:=false")["enabled"] is False
     assert "[hook_off]" in admin("hook", "ping", made["id"], code=EX_TEMPFAIL)
     assert admin.json("hook", "waiting", made["id"]) == []
@@ -252,7 +255,8 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
         "welcome": "Hi", "tags": ["vip"], "outOfHours": "Closed"})
     rules = [{"text": "casino", "match": "word", "direction": "both", "action": "flag"}]
     desk.admin.put(f"/api/v1/projects/{desk.id}/moderation", {"rules": rules})
-    hook = {"url": "https://crm.invalid/h", "events": ["link.clicked"], "enabled": False}
+    hook = {"url": "https://crm.invalid/h", "events": ["link.clicked"], "enabled": False,
+            "includeContent": True}
     desk.admin.post(f"/api/v1/projects/{desk.id}/hooks", hook)
     link = desk.admin.get("/api/v1/links")["items"]
     link = next(each for each in link if each["code"] == desk.links["ad"])

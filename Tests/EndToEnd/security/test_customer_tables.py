@@ -13,6 +13,7 @@ import sqlite3
 import pytest
 from driver.api import request
 from driver.waiting import wait_until
+from hook_receiver import Receiver
 from markers import back_up, new_marker, search, user_bytes
 from test_customer_data import AT_ONCE, STORED, Customer, erase, expire, make_desk
 
@@ -43,13 +44,18 @@ NUMBERS, CUSTOMER_TABLES = declared_tables()
 class Scenario:
     """A customer with every kind of data on one node, and the rows that this has added."""
 
-    def __init__(self, cluster, standin):
+    def __init__(self, cluster, standin, receiver):
         [self.node] = cluster.nodes
         self.desk = desk = make_desk(cluster, standin)
         self.customer = customer = Customer(desk)
         self.faults = f"/standin/bots/{desk.bot}/faults"
         self.markers = {name: new_marker() for name in (*STORED, "tag", "unsent reply")}
         desk.admin.put(f"{customer.project}/desk", {"tags": [self.markers["tag"]]})
+        # Events stay queued for as long as their receiver fails.
+        receiver.answers = [500] * 1000
+        desk.admin.post(f"{customer.project}/hooks", {
+            "url": receiver.url, "includeContent": True,
+            "events": ["message.received", "message.sent", "session.tagged"]})
         desk.open_console("Ana")
         self.before = {}
         self.before = self.rows()
@@ -101,8 +107,15 @@ class Scenario:
 
 
 @pytest.fixture
-def scenario(new_cluster, standin):
-    made = Scenario(new_cluster(nodes=1, telegram=standin.url, changes=AT_ONCE), standin)
+def receiver():
+    with contextlib.closing(Receiver()) as made:
+        yield made
+
+
+@pytest.fixture
+def scenario(new_cluster, standin, receiver):
+    changes = {**AT_ONCE, "hooks": {"allowPrivate": True}}
+    made = Scenario(new_cluster(nodes=1, telegram=standin.url, changes=changes), standin, receiver)
     for table, rows in made.planted.items():
         kinds = made.kinds_in(rows)
         if table not in CUSTOMER_TABLES:

@@ -6,9 +6,14 @@ extension RandomWorld {
     /// A manager does something with a hook, or the leader tells what became of deliveries.
     mutating func hooking() -> Command {
         let project = dice.pick(projects)
-        let settings = HookSettings(
+        var settings = HookSettings(
             url: Text("https://crm.example/\(dice.roll(1...3))"),
             events: HookEvents(rawValue: UInt64(dice.roll(0...15))), isEnabled: !dice.once(in: 5))
+        if settings.events.contains(.overdue) {
+            settings.events.formUnion(
+                HookEvents.all.subtracting([.assigned, .completed, .clicked]))
+            settings.includesContent = settings.events.contains(.assigned)
+        }
         let hooks = world.state.hooks(of: project)
         guard hooks.count > 1, !dice.once(in: 6) else {
             return .hooks(.createHook(by: nil, project, settings, sealedSecret: [7]))

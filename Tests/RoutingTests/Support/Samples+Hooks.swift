@@ -8,6 +8,10 @@ extension Samples {
     private static let hookOff = HookSettings(
         url: "https://crm.example/h", events: [.assigned, .completed, .clicked], isEnabled: false)
 
+    private static let hookWithContent = HookSettings(
+        url: "https://crm.example/h", events: [.assigned, HookEvents(of: .messageReceived)],
+        includesContent: true)
+
     static var hooks: [Command] {
         [
             .hooks(.createHook(by: AgentID(1), ProjectID(8), hook, sealedSecret: [9, 8, 7])),
@@ -31,6 +35,7 @@ extension Samples {
                             sequence: 300, failures: 0, result: .failed(reason: "500"), status: 500,
                             milliseconds: 12))
                 ])),
+            .hooks(.updateHook(HookID(90), by: nil, hookWithContent, sealedSecret: [])),
         ]
     }
 }
