@@ -88,7 +88,7 @@ package struct HookPost: Encodable {
             data.session?.withBot = event.isWithBot
             data.agent = event.agent.map(state.named)
             data.link = event.link.map { HookPost.link($0, in: state) }
-            data.cause = event.queueCause?.word
+            data.cause = event.queueCause?.word ?? event.handoverCause?.word
             data.message = Data.Message(event, content)
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
         }

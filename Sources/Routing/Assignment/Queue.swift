@@ -121,6 +121,7 @@ extension RoutingState {
 
     /// Ends a session that is in no queue and nobody's.
     mutating func close(_ session: inout Session, in slot: Int) {
+        let wasWithBot = session.state == .bot
         session.state = .completed
         session.version += 1
         session.completedAt = now.time
@@ -130,6 +131,9 @@ extension RoutingState {
         listCompleted(
             session.id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
         forgetUndelivered(in: session)
+        if wasWithBot {
+            tellHooks(.botCompleted, in: session) { event, _ in event.isWithBot = true }
+        }
         if !session.isBotOnly { tellHooks(completed: session) }
     }
 

@@ -46,7 +46,8 @@ extension RoutingState {
         _ arrival: Arrival, _ chat: Chat, after previous: Session?, in slot: Int
     ) -> SessionID {
         let isContinued = previous.map { mayReopen($0, arrival.touch, in: slot) } ?? false
-        var session = beginWithBot(chat, after: previous, isContinued: isContinued, in: slot)
+        var session = beginWithBot(
+            chat, after: previous, isContinued: isContinued, touch: arrival.touch, in: slot)
         if session.flood == Flood() { _ = isFlooding(&session, arrival.message.extras, in: slot) }
         if session.historyCount == 0 { session.language = arrival.message.language }
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
@@ -66,11 +67,12 @@ extension RoutingState {
     /// it. A continued conversation reopens the previous session if no person had that. Otherwise
     /// it takes over what a reopening would keep: the pool, the language and the agent.
     mutating func beginWithBot(
-        _ chat: Chat, after previous: Session?, isContinued: Bool, in slot: Int
+        _ chat: Chat, after previous: Session?, isContinued: Bool, touch: Touch? = nil, in slot: Int
     ) -> Session {
         if isContinued, var session = previous, session.hadOnlyBotConversation {
             unlistCompleted(session, in: slot)
             giveToBot(&session, in: slot)
+            tellHooks(.reopened, in: session)
             return session
         }
         var session = newBotSession(chat, after: previous, in: slot)
@@ -80,6 +82,7 @@ extension RoutingState {
             session.earlierOwner = previous.lastOwner
         }
         giveToBot(&session, in: slot)
+        tellHooks(opened: session, by: touch)
         return session
     }
 
@@ -111,6 +114,7 @@ extension RoutingState {
                 of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
             (session.lastKey, session.unread) = (nil, 0)
         }
+        if case .bot(let message) = what { tellHooks(fromBot: message, in: session) }
         record(what, in: &session)
         store(session)
         return session.id

@@ -47,7 +47,7 @@ extension RoutingState {
         }
         if let pool = request.pool { (session.pool, session.prefer) = (pool, MemberRule()) }
         if !request.language.isEmpty { session.fixedLanguage = request.language }
-        let added = addTags(request.tags, to: session.id)
+        let added = addTags(request.tags, to: session)
         route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)
         store(session)
         return .done(id: session.id.rawValue)
@@ -73,7 +73,7 @@ extension RoutingState {
 
     /// An agent takes a session of the bot; the caller assigns it.
     mutating func takeFromBot(_ session: inout Session, by agent: AgentID, in slot: Int) {
-        beginHandover(&session, .agent, in: slot)
+        beginHandover(&session, .agent, by: agent, in: slot)
         record(.handover(Handover(.agent, by: agent)), in: &session)
         draft.applied.events.append(.sessionAssigned(in: session.project, waitedMilliseconds: 0))
     }
@@ -81,7 +81,7 @@ extension RoutingState {
     /// Every handover passes here. The customer's wait begins now, unless an agent takes back a
     /// session in which an agent wrote last.
     private mutating func beginHandover(
-        _ session: inout Session, _ cause: HandoverCause, in slot: Int
+        _ session: inout Session, _ cause: HandoverCause, by agent: AgentID? = nil, in slot: Int
     ) {
         if session.state == .bot { unlistWithBot(session, in: slot) }
         rooms[slot].sessions.insert(session.id)
@@ -94,16 +94,21 @@ extension RoutingState {
         }
         withholdBacklog(session.chat)
         draft.applied.events.append(.handedOver(in: session.project, cause))
+        tellHooks(.handover, in: session) { event, _ in
+            (event.handoverCause, event.agent, event.isWithBot) = (cause, agent, false)
+        }
     }
 
     /// Adds the tags that a session lacks and has room for, and returns those.
-    private mutating func addTags(_ wanted: [Text], to id: SessionID) -> [Text] {
+    private mutating func addTags(_ wanted: [Text], to session: Session) -> [Text] {
+        let id = session.id
         let before = tags(of: id)
         var after = before
         for tag in wanted where after.count < DeskBook.Limits.tagsPerSession { after.note(tag) }
         guard after != before else { return [] }
         records.tags[id] = after
         draft.applied.write(.tags, id.rawValue, as: after.encodedAlone())
+        tellHooks(tagged: session, by: nil, before: before)
         return Array(after[before.count...])
     }
 
@@ -146,6 +151,7 @@ extension RoutingState {
         forgetUndelivered(in: session)
         giveToBot(&session, in: slot)
         record(.returnedToBot(by: agent), in: &session)
+        tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
         store(session)
         return .done(id: id.rawValue)
     }

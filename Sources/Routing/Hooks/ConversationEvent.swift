@@ -27,7 +27,7 @@ public struct ConversationEvent: Hashable, Sendable {
     public let session: SessionID
     /// The session's version after the event.
     public var version: UInt64
-    /// Whether the bot has the conversation after the event.
+    /// Whether it belongs to a conversation with the bot.
     public var isWithBot = false
     /// The agent who acted; for `unassigned`, the one who had the session last.
     public var agent: AgentID?
@@ -35,6 +35,8 @@ public struct ConversationEvent: Hashable, Sendable {
     public var link: LinkID?
     /// Why the session entered the queue.
     public var queueCause: Decision.Cause?
+    /// Why the conversation went from the bot to a person.
+    public var handoverCause: HandoverCause?
     /// The message of a message event.
     public var message: Message?
     /// Whether a message that failed may have arrived after all.
@@ -43,6 +45,7 @@ public struct ConversationEvent: Hashable, Sendable {
     private static let extras = ExtraFields<ConversationEvent>([
         .init(1, \.isWithBot, default: false), .init(2, \.agent), .init(3, \.link),
         .init(4, \.queueCause), .init(5, \.message), .init(6, \.isUncertain, default: false),
+        .init(7, \.handoverCause),
     ])
 }
 
@@ -73,10 +76,10 @@ extension ConversationEvent.Message: Coded {
     }
 }
 
-// One function per event. Each is called where the event happens, and builds nothing unless a
-// webhook of the project subscribes to it.
+// These are called where an event happens, and build nothing unless a webhook of the project
+// subscribes to it.
 extension RoutingState {
-    /// A customer's message opens a session. Call it before the session is routed.
+    /// A customer opens a session. Call it before the session is routed.
     mutating func tellHooks(opened session: Session, by touch: Touch?) {
         tellHooks(.opened, in: session) { event, _ in
             if let touch, touch.via != .foreignToken { event.link = touch.link }
@@ -143,6 +146,17 @@ extension RoutingState {
         }
     }
 
+    /// A message of the bot is about to be recorded.
+    mutating func tellHooks(fromBot message: BotMessage, in session: Session) {
+        guard message.action == .sent else { return }
+        tellHooks(.messageSent, in: session) { event, content in
+            event.message = ConversationEvent.Message(
+                ordinal: session.historyCount, from: .bot, kind: message.kind)
+            content.text = message.text
+            content.fileName = message.extras.attachment.name
+        }
+    }
+
     /// A session's tags have changed.
     mutating func tellHooks(tagged session: Session, by agent: AgentID?, before: [Text]) {
         let after = tags(of: session.id)
@@ -159,6 +173,7 @@ extension RoutingState {
     ) {
         guard hasSubscriber(to: kind, in: session.project) else { return }
         var event = ConversationEvent(kind: kind, session: session.id, version: session.version)
+        event.isWithBot = session.isOfBot
         var content = HookContent(session: session.id)
         describe(&event, &content)
         tell(hooks.ofProject[session.project]!, .conversation(event), content)

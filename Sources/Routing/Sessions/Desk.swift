@@ -204,12 +204,12 @@ extension RoutingState {
                 .reopenByHand, agent, for: session, isOverride: isOverride, in: slot)
         }
         unlistCompleted(session, in: slot)
-        tellHooks(reopening: session, by: agent)
         if session.isBotOnly {
             takeFromBot(&session, by: agent, in: slot)
         } else if rooms[slot].project.settings.botProgram.enabled {
             withholdBacklog(chat)
         }
+        tellHooks(reopening: session, by: agent)
         assign(&session, to: deskSlots[agent]!, in: slot)
         session.forgetNeglect(byHand: level >= .second)
         record(.reopened(by: agent), decision, in: &session)
