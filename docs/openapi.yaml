@@ -5588,10 +5588,32 @@ components:
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget]
         from:
           type: string
-          enum: [customer, agent, system]
+          enum: [customer, agent, system, bot]
           description: >-
-            The origin of the item. `system` covers automatic messages and all events that the customer did not cause,
-            such as claims and transfers.
+            The origin of the item. `bot` is the project's bot program. `system` covers automatic messages and all
+            other events that the customer did not cause, such as claims and transfers.
+        bot:
+          type: object
+          description: >-
+            Present if the bot sent (`message`), edited (`revised`) or deleted (`deleted`) a message. An edit has the
+            whole new message. Telegram does not return the content of a copy, whose `messageKind` is `copy`.
+          required: [action, buttons]
+          properties:
+            messageId: {type: string, description: The Telegram message ID. Absent after an erasure.}
+            action: {type: string, enum: [sent, edited, deleted]}
+            replyKeyboard: {type: boolean, description: True if the buttons replace the customer's keyboard.}
+            buttons:
+              type: array
+              description: The rows of buttons.
+              items:
+                type: array
+                items:
+                  type: object
+                  required: [text]
+                  properties:
+                    text: {type: string}
+                    data: {type: string, description: The callback data.}
+                    url: {type: string}
         agent: {$ref: '#/components/schemas/Named'}
         to: {$ref: '#/components/schemas/Named'}
         text: {type: string}
@@ -7899,7 +7921,7 @@ components:
             properties:
               index: {type: integer}
               kind: {type: string}
-              from: {type: string, enum: [customer, agent, system]}
+              from: {type: string, enum: [customer, agent, system, bot]}
               message: {type: integer, description: The Telegram message ID of a customer's message.}
               agent: {type: string}
               to: {type: string}

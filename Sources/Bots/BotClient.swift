@@ -191,6 +191,23 @@ final class BotClient {
         send(Call(method: method.name, request: request, completion: completion), token: token)
     }
 
+    /// Sends a bot program's request, whose target is relative to the Bot API's URL. Metrics count
+    /// it under one name, because the program chooses the method's. With `onBody` it is a download.
+    func relay(
+        _ request: HTTPRequest, token: Text, begin: @escaping () -> Bool,
+        onBody: ServiceClient.BodyReceiver? = nil, completion: @escaping Completion
+    ) {
+        var headers = request.headers
+        headers.append("Host", service.url.authority)
+        let request = HTTPRequest(
+            method: request.method, target: Array(service.url.path.utf8) + request.target,
+            headers: headers, body: request.body)
+        let call = Call(
+            method: onBody == nil ? "botProgram" : nil, request: request, begin: begin,
+            onBody: onBody, completion: completion)
+        send(call, token: token)
+    }
+
     /// Downloads the file under a path that `getFile` told.
     func download(
         _ path: Text, token: Text, begin: @escaping () -> Bool,

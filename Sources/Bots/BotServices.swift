@@ -18,6 +18,7 @@ package final class BotServices {
     package let inquiries: BotInquiries
     package let callbackAnswers: CallbackAnswers
     package let typing: TypingIndicator
+    package let programCalls: ProgramCalls
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
     let webhookCertificates: WebhookCertificates
     private let reachWatch: ReachWatch
@@ -41,13 +42,14 @@ package final class BotServices {
         inquiries = BotInquiries(loop: node.loop, client: client)
         callbackAnswers = CallbackAnswers(client: client)
         typing = TypingIndicator(client: client)
+        programCalls = ProgramCalls(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)
         reachWatch = ReachWatch(node: node)
     }
 
     /// The parts that belong in the node's job list.
     package var jobs: [any Job] {
-        [delivery, fileSender, intake, frontDoor, reachWatch, webhookCertificates]
+        [delivery, fileSender, intake, frontDoor, reachWatch, webhookCertificates, programCalls]
     }
 
     /// Fills in what the peers need for webhook failover and for choosing a leader.

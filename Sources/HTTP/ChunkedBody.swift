@@ -15,9 +15,17 @@ struct ChunkedBody: Sendable {
     private let maxBodyBytes: Int
     /// The data so far.
     private(set) var body: [UInt8] = []
+    /// Whether a body beyond `maxGrownBytes` gets room for `maxBodyBytes` at once.
+    private let reservesBound: Bool
+
+    /// Doubling a larger array would stall the event loop. Reserved pages cost nothing until used.
+    private static let maxGrownBytes = 1 << 20
 
     /// A body that may have this many bytes of data.
-    init(maxBodyBytes: Int) { self.maxBodyBytes = maxBodyBytes }
+    init(maxBodyBytes: Int, reservesBound: Bool = false) {
+        self.maxBodyBytes = maxBodyBytes
+        self.reservesBound = reservesBound
+    }
 
     /// Removes and returns the data so far, which then no longer counts against the bound.
     mutating func takeBody() -> [UInt8] {
@@ -39,6 +47,9 @@ struct ChunkedBody: Sendable {
                 state = size > 0 ? .data(size) : .trailer
             case .data(let left):
                 let count = min(left, buffer.count)
+                if reservesBound, body.count > Self.maxGrownBytes {
+                    body.reserveCapacity(maxBodyBytes)
+                }
                 buffer.withUnread { body.append(contentsOf: $0.part(0..<count)) }
                 buffer.consume(count)
                 state = left == count ? .dataEnd : .data(left - count)

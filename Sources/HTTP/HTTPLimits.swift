@@ -15,6 +15,8 @@ public struct HTTPLimits: Sendable, Equatable {
     public var asksForLargeBodies = false
     /// Requests about which the owner is asked even though their bodies are within the bound.
     public var uploads: Uploads?
+    /// The part of the site whose requests are passed on to another server.
+    public var relay: Relay?
     /// Bytes of chunk extensions in one body, which nobody needs. Past it: 400.
     public var maxChunkExtensionBytes = 4 << 10
     /// Bytes that may wait behind an unanswered request before `wantsInput` turns false.
@@ -46,6 +48,31 @@ public struct HTTPLimits: Sendable, Equatable {
         func needsAsking(_ request: HTTPRequest, byteCount: Int) -> Bool {
             byteCount > maxUnaskedBytes
                 && request.path.reversed().starts(with: pathSuffix.reversed())
+        }
+    }
+
+    /// Requests that may have a longer request line, and a large chunked body. The owner is asked
+    /// about every chunked body, so this needs `asksForLargeBodies`.
+    public struct Relay: Sendable, Equatable {
+        /// How their paths begin.
+        public var pathPrefix: [UInt8]
+        /// Replaces `HTTPLimits.maxRequestLineBytes`, and is added to `maxHeadBytes`.
+        public var maxRequestLineBytes: Int
+        /// The most bytes of a chunked body.
+        public var maxBodyBytes: Int
+
+        /// Bounds for paths that begin with `pathPrefix`.
+        public init(pathPrefix: [UInt8], maxRequestLineBytes: Int, maxBodyBytes: Int) {
+            self.pathPrefix = pathPrefix
+            self.maxRequestLineBytes = maxRequestLineBytes
+            self.maxBodyBytes = maxBodyBytes
+        }
+
+        /// Whether a head, which may be incomplete or invalid, is that of such a request.
+        func covers(head: UnsafeRawBufferPointer) -> Bool {
+            let maxMethodBytes = 16
+            guard let space = head.prefix(maxMethodBytes).firstIndex(of: 0x20) else { return false }
+            return head[(space + 1)...].starts(with: pathPrefix)
         }
     }
 

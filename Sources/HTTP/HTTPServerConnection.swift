@@ -47,6 +47,10 @@ public struct HTTPServerConnection: Sendable {
     private var buffer = ReceiveBuffer()
     private var hasPeerClosed = false
     private var hasOverflowed = false
+    /// Whether the latest request, or the one that failed, belongs to `HTTPLimits.relay`.
+    public private(set) var isRelayed = false
+    /// Whether the body in `question` is chunked. Its length there is then only its bound.
+    public private(set) var isQuestionChunked = false
     /// Set between `beginResponse` and the last part of its body.
     private var stream: (isChunked: Bool, keepAlive: Bool)?
 
@@ -88,6 +92,11 @@ public struct HTTPServerConnection: Sendable {
     public mutating func takeBody() {
         guard case .asking(let request, let byteCount, let expectsContinue) = state else {
             preconditionFailure("a body that was asked about")
+        }
+        if isQuestionChunked {
+            let chunks = ChunkedBody(maxBodyBytes: byteCount, reservesBound: true)
+            state = .body(request, .chunked(chunks), owesContinue: expectsContinue)
+            return
         }
         buffer.reserve(byteCount)
         state = .body(request, .length(byteCount), owesContinue: expectsContinue)
@@ -250,7 +259,14 @@ public struct HTTPServerConnection: Sendable {
     public mutating func respond(
         to error: HTTPError, date: Text? = nil, into out: inout [UInt8]
     ) {
-        error.response.serialize(into: &out, keepAlive: false, date: date)
+        close(with: error.response, date: date, into: &out)
+    }
+
+    /// Like `respond(to:date:into:)`, with the error in the caller's own format.
+    public mutating func close(
+        with response: HTTPResponse, date: Text? = nil, into out: inout [UInt8]
+    ) {
+        response.serialize(into: &out, keepAlive: false, date: date)
         finish()
     }
 
@@ -295,7 +311,12 @@ public struct HTTPServerConnection: Sendable {
     }
 
     private mutating func readHead() throws(HTTPError) -> HTTPRequest? {
-        let limits = limits
+        var limits = limits
+        isRelayed = buffer.withUnread { limits.relay?.covers(head: $0) ?? false }
+        if isRelayed, let relay = limits.relay {
+            limits.maxRequestLineBytes = relay.maxRequestLineBytes
+            limits.maxHeadBytes += relay.maxRequestLineBytes
+        }
         let read = try buffer.withUnread {
             (bytes) throws(HTTPError) -> RequestHeadParser.Head? in
             try parser.read(bytes, limits: limits)
@@ -311,6 +332,7 @@ public struct HTTPServerConnection: Sendable {
                 guard limits.asksForLargeBodies else {
                     throw HTTPError(413, "the body is too large")
                 }
+                isQuestionChunked = false
                 state = .asking(
                     head.request, byteCount: count, expectsContinue: head.expectsContinue)
                 return nil
@@ -318,6 +340,13 @@ public struct HTTPServerConnection: Sendable {
             return try readBody(
                 of: head.request, .length(count), owesContinue: head.expectsContinue)
         case .chunked:
+            if isRelayed, let relay = limits.relay {
+                isQuestionChunked = true
+                state = .asking(
+                    head.request, byteCount: relay.maxBodyBytes,
+                    expectsContinue: head.expectsContinue)
+                return nil
+            }
             return try readBody(
                 of: head.request, .chunked(ChunkedBody(maxBodyBytes: maxBytes)),
                 owesContinue: head.expectsContinue)

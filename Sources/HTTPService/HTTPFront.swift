@@ -11,6 +11,8 @@ package final class HTTPFront {
     /// Asked before a body that is larger than the ordinary bound is read; must say once, now or
     /// later, what becomes of it. Without it such a body is refused.
     package var onLargeBody: ((LargeBody) -> Void)?
+    /// Formats the protocol errors of requests below `programPrefix`.
+    package var programError: ((HTTPError) -> HTTPResponse)?
     /// Where it listens.
     var address: SocketAddress { listener.address }
     /// Open connections.
@@ -28,6 +30,12 @@ package final class HTTPFront {
     fileprivate static let maxHeldBytesPerAccount = 160 << 20
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
     private static let maxRequestLineBytes = 14 << 10
+    /// The beginning of the paths at which bot programs call the Bot API.
+    package static let programPrefix = Array("/api/telegram/".utf8)
+    /// The largest body of such a call: Telegram's 50 MB for a file, and the rest of the form.
+    package static let maxProgramBodyBytes = 64 << 20
+    /// Its longest request line: a text of 4,096 emoji, percent-encoded, fits.
+    private static let maxProgramLineBytes = 64 << 10
     /// The answer to a body that is larger than anybody's may be here.
     package static var tooLarge: HTTPResponse { HTTPError(413, "the body is too large").response }
 
@@ -114,6 +122,9 @@ package final class HTTPFront {
         limits.maxRequestLineBytes = min(HTTPFront.maxRequestLineBytes, bounds.headBytes)
         limits.asksForLargeBodies = true
         limits.uploads = HTTPLimits.Uploads(pathSuffix: "/files", maxUnaskedBytes: bodyUnit)
+        limits.relay = HTTPLimits.Relay(
+            pathPrefix: programPrefix, maxRequestLineBytes: maxProgramLineBytes,
+            maxBodyBytes: maxProgramBodyBytes)
         return limits
     }
 
@@ -210,12 +221,19 @@ package struct Exchange {
 package struct LargeBody {
     /// The request without its body: to be looked at, not to be answered.
     package let head: Exchange
-    /// How large the body is.
+    /// How large the body is, or may become if it is chunked.
     package let byteCount: Int
+    /// Whether the body's length is unknown. Only a bot program's call can be.
+    package let isChunked: Bool
 
     /// It is read, and the request comes to `onRequest` then. `room` is kept until that is answered
     /// or the connection ends. The body has no deadline: only the idle timeout applies.
     package func take(holding room: AnyObject) { head.session.take(holding: room) }
+    /// It is read, and counts against `quota` as it arrives and until it is answered.
+    package func take(charging quota: Quota, to requester: Requester) {
+        head.session.bodyQuota = (quota, requester)
+        head.session.take(holding: nil)
+    }
     /// It is not read: this is the answer, and the connection ends.
     package func refuse(_ response: HTTPResponse) { head.session.refuseBody(response) }
 }
@@ -255,6 +273,8 @@ private final class HTTPSession {
     }
     /// The account of the latest authenticated request.
     var account: Requester?
+    /// What the current request's body counts against instead of `HTTPFront.bodyBytes`.
+    var bodyQuota: (quota: Quota, requester: Requester)?
     private var core: HTTPServerConnection
     private var isPumping = false
     /// This connection's share of `HTTPFront.busyConnections`.
@@ -317,7 +337,8 @@ private final class HTTPSession {
             try chargeBody()
             if let interim = machine.takeInterimResponse() { connection.write(interim) }
         } catch {
-            connection.write { machine.respond(to: error, date: front.date, into: &$0) }
+            let response = (machine.isRelayed ? front.programError?(error) : nil) ?? error.response
+            connection.write { machine.close(with: response, date: front.date, into: &$0) }
         }
         isPumping = false
         settle()
@@ -327,7 +348,8 @@ private final class HTTPSession {
     private func chargeBody() throws(HTTPError) {
         guard received > chargedBytes, room == nil, machine.phase == .readingBody else { return }
         let amount = received - chargedBytes + HTTPFront.bodyUnit
-        guard let ticket = front.bodyBytes.take(amount, for: .client(at: peerAddress)) else {
+        let (quota, requester) = bodyQuota ?? (front.bodyBytes, .client(at: peerAddress))
+        guard let ticket = quota.take(amount, for: requester) else {
             throw HTTPError(503, "too many large request bodies are being received")
         }
         bodyTickets.append(ticket)
@@ -337,6 +359,7 @@ private final class HTTPSession {
     private func releaseBody() {
         (received, chargedBytes) = (0, HTTPFront.bodyUnit)
         if !bodyTickets.isEmpty { bodyTickets = [] }
+        bodyQuota = nil
     }
 
     /// A request waits for the client to read earlier responses, and for the loop to have time.
@@ -355,7 +378,8 @@ private final class HTTPSession {
         guard !hasAsked, let (request, byteCount) = machine.question else { return false }
         hasAsked = true
         let body = LargeBody(
-            head: Exchange(request: request, session: self), byteCount: byteCount)
+            head: Exchange(request: request, session: self), byteCount: byteCount,
+            isChunked: machine.isQuestionChunked)
         if let ask = front.onLargeBody { ask(body) } else { body.refuse(HTTPFront.tooLarge) }
         return machine.question == nil
     }
@@ -363,7 +387,7 @@ private final class HTTPSession {
     private static let slowestUploadBytesPerSecond = 4 << 10
 
     /// The large body is wanted, unless its sender has gone.
-    func take(holding room: AnyObject) {
+    func take(holding room: AnyObject?) {
         guard connection.isOpen, let (_, byteCount) = machine.question else { return }
         machine.takeBody()
         self.room = room

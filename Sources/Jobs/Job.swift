@@ -26,7 +26,7 @@ extension Job {
 
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
-    case session, assignment, history, agent, project, link, outbox, hook
+    case session, assignment, history, agent, project, link, outbox, hook, botUsage
 
     init(_ event: Event) {
         switch event {
@@ -36,6 +36,7 @@ package enum EventKind: Int, CaseIterable {
         case .agentChanged, .signedOut: self = .agent
         case .projectChanged: self = .project
         case .linkChanged: self = .link
+        case .botUsed: self = .botUsage
         case .outboxQueued, .outboxChanged: self = .outbox
         case .hookChanged: self = .hook
         }

@@ -325,6 +325,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     private func answerNotReady() {
         publicFront.onRequest = { [unowned self] exchange in answerNotReady(exchange) }
         operationsFront.onRequest = { [unowned self] exchange in answerNotReady(exchange) }
+        publicFront.programError = HTTPResponse.botError
         publicFront.onLargeBody = { [unowned self] body in
             body.refuse(notReady(body.head.request))
         }
@@ -355,6 +356,9 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
 
     private func notReady(_ request: HTTPRequest) -> HTTPResponse {
         let reason = whyNotReady ?? "starting"
+        if request.hasPathPrefix(HTTPFront.programPrefix) {
+            return .botUnavailable("this node is not ready: \(reason)")
+        }
         if request.hasPathPrefix(NodeHost.apiPrefix) {
             return Problem(
                 503, "not_ready", "Node not ready",

@@ -43,6 +43,8 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     /// Each link as it was at its last event.
     private var seenLinks: [LinkID: Link] = [:]
     var typing = TypingPace()
+    var programGate = ProgramGate()
+    let programHistory: ProgramHistory
     var routes = Router()
     var loginIndex = LoginIndex()
     /// The handlers of `dryRunOperations`.
@@ -57,6 +59,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         let configuration = services.configuration
         passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
         quotas = Quotas(configuration.limits)
+        programHistory = ProgramHistory(node: node, loop: services.loop, log: services.log)
         keysChanged()
         addRoutes()
     }
@@ -92,6 +95,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         webhookSecrets[id] = nil
         activeProjects.remove(id)
         moderators[id] = nil
+        programGate.forgetTokens()
     }
 
     /// Every click and every `/start` changes a link's counts, which no redirect depends on.
@@ -111,6 +115,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         visitorKey = HMACKey(secrets.active.visitorKey)
         requestKey = HMACKey(secrets.active.requestKey)
         webhookSecrets = [:]
+        programGate.forgetTokens()
         operatorGate.keys = secrets.listed.map(\.operatorKey)
     }
 

@@ -185,6 +185,16 @@ public struct Message: Hashable, Sendable {
         self.mediaGroup = mediaGroup
     }
 
+    /// A message as the result of a call has it; nil unless it is one in a private chat.
+    public init?(result: JSONValue) {
+        var json = JSONScanner(result.serialized(), itemLimit: UpdateLimits.items)
+        // A value that cannot be read is no message.
+        guard case .message(let message)? = try? MessageDecoder.decode(&json, kind: "") else {
+            return nil
+        }
+        self = message
+    }
+
     /// Whether the kind is one that the desk can show; others are "unsupported: kind".
     public var isSupported: Bool { Self.isSupported(kind: kind) }
 

@@ -1,4 +1,5 @@
 import Routing
+import Telegram
 import Wire
 
 extension API {
@@ -44,6 +45,9 @@ extension RoutingState {
         (view.text, view.messageKind) = (message.text.string, message.kind.string)
         view.file = API.File(message.fileID, of: message.kind, message.extras.attachment)
         view.summary = isSummary(message.text, of: message.kind)
+        if message.text.isEmpty, !Message.isSupported(kind: message.kind) {
+            view.unsupported = true
+        }
         show(message.extras, in: &view)
     }
 }

@@ -37,6 +37,21 @@ extension HTTPResponse {
         return response
     }
 
+    /// A request that breaks the protocol or a limit of the listener.
+    package static func botError(_ error: HTTPError) -> HTTPResponse {
+        switch error.status {
+        case 413: botTooLarge
+        case 503: botRetry(afterSeconds: 1)
+        default: botError(error.status, "Bad Request: \(error.reason)")
+        }
+    }
+
+    /// A body above its limit.
+    package static var botTooLarge: HTTPResponse { botError(413, "Request Entity Too Large") }
+
+    /// An unknown path.
+    package static var botNotFound: HTTPResponse { botError(404, "Not Found") }
+
     /// Telegram's 429, after which client libraries wait and repeat the call.
     package static func botRetry(afterSeconds seconds: Int) -> HTTPResponse {
         botError(429, "Too Many Requests: retry after \(seconds)", retryAfter: seconds)

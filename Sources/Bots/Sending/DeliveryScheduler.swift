@@ -175,7 +175,7 @@ final class DeliveryScheduler {
         resume(project, epoch: pass.epoch, now: now, into: &plan)
         if pace.uploads(of: project) > 0 { wake(project, after: FileTurns.Limits.look) }
         guard pass.state.hasQueuedMessages(project) else { return }
-        while isOpen(project, pace.admits(project, now: now)) {
+        while isOpen(project, pace.admits(project, now: now)), hasBudget(project, for: .agent) {
             guard let message = next(of: project, pass),
                 choose(message, now: now)
             else { return }
@@ -205,6 +205,13 @@ final class DeliveryScheduler {
         return answer == .go
     }
 
+    /// Whether a bot's program has left room for a message; sets the bot's timer if not.
+    private func hasBudget(_ project: ProjectID, for lane: OutboxLane) -> Bool {
+        guard let pause = node.bots.programCalls.pause(of: project, for: lane) else { return true }
+        wake(project, after: pause)
+        return false
+    }
+
     /// Whether a bot may have a connection; queues the bot if not.
     private func hasConnection(_ project: ProjectID) -> Bool {
         if connections.hasRoom(for: project) { return true }
@@ -217,6 +224,7 @@ final class DeliveryScheduler {
         guard isOpen(message.project, answer) else { return false }
         if message.file == nil { connections.take(for: message.project) }
         underWay.insert(message.id)
+        node.bots.programCalls.countOwnMessage(of: message.project)
         return true
     }
 
@@ -230,6 +238,7 @@ final class DeliveryScheduler {
         let run = agentRuns[project, default: 0]
         let isAutomaticTurn = run >= Limits.agentRun
         for lane in isAutomaticTurn ? [OutboxLane.automatic, .agent] : [.agent, .automatic] {
+            if lane == .automatic, !hasBudget(project, for: lane) { continue }
             if lane == .automatic, !isAutomaticTurn,
                 pass.state.outboxCount(of: project) >= Limits.flood,
                 !isOpen(project, pace.admits(project, yields: true, now: now))

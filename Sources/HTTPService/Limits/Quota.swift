@@ -5,6 +5,8 @@ import Wire
 package enum Requester: Hashable {
     /// A signed-in account, including its API tokens.
     case accountNumber(Int64)
+    /// A project's bot program.
+    case program(project: Int64)
     /// An unauthenticated client.
     case network(ClientNetwork)
 

@@ -46,6 +46,8 @@ package struct NodeServices {
     package let callbackAnswers: CallbackAnswers
     /// Sends typing indicators.
     package let typing: TypingIndicator
+    /// Passes the calls of bot programs on to Telegram.
+    package let programCalls: ProgramCalls
 
     init(of node: Node) {
         let bots = node.bots
@@ -70,5 +72,6 @@ package struct NodeServices {
         botInquiries = bots.inquiries
         callbackAnswers = bots.callbackAnswers
         typing = bots.typing
+        programCalls = bots.programCalls
     }
 }

@@ -156,7 +156,7 @@ extension API {
             var agent: String?
             /// Who was given the session.
             var to: String?
-            /// What an agent wrote; why a customer is out of reach.
+            /// What an agent or the bot wrote; why a customer is out of reach.
             var text: String?
             package var delivery: String?
             var opening: String?
@@ -169,6 +169,7 @@ extension API {
                 to = view.to?.id ?? item.decision?.chosen.map { "\($0)" }
                 if case .inbound(let inbound) = item.what { message = inbound.messageID }
                 if case .outbound(let outbound) = item.what { text = outbound.text.string }
+                if case .bot(let sent) = item.what { text = sent.text.string }
                 if case .unreachable(let why) = item.what { text = why.word }
                 delivery = view.delivery
                 opening = view.opening

@@ -28,6 +28,7 @@ protocol CommandFamily: Hashable, Sendable {
 public struct FamilyCommand: Hashable, Sendable {
     /// Every family. A new one needs an entry here and nothing else outside its own file.
     static let families: [any CommandFamily.Type] = [
+        BotCallCommand.self,
         BotCommand.self,
         ErasureCommand.self,
         EvictionCommand.self,

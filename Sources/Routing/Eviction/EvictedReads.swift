@@ -36,6 +36,9 @@ extension RoutingState {
             .revise(let id, _, _, _, _), .refuseReply(let id, _, _):
             return [id].filter(isEvicted)
         case .family(let family):
+            if case .record(let chat, _)? = family.base as? BotCallCommand {
+                return sessions.evicted.latest(of: chat).map { [$0] } ?? []
+            }
             if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
                 return [id].filter(isEvicted)
             }

@@ -110,6 +110,8 @@ public enum Event: Hashable, Sendable {
     case outboxChanged(OutboxID)
     /// A hook changed, or something waits for it.
     case hookChanged(HookID)
+    /// A node reported its use of a bot's rate limit. The state is unchanged.
+    case botUsed(BotUsage)
     /// A browser was signed out, or may now only enrol a second factor.
     case signedOut(AgentID, tokenHash: [UInt8])
 }

@@ -45,12 +45,7 @@ extension APIServer {
             username: message.from.username, language: message.from.languageCode,
             messageID: message.messageID, kind: message.knownKind, text: text,
             fileID: message.fileID, start: start)
-        if node.level >= .second {
-            inbound.extras = MessageExtras(
-                entities: message.entities.compactMap(TextEntity.init), of: text,
-                attachment: Attachment(message.file), album: message.mediaGroup,
-                replyTo: message.replyTo ?? 0, enclosure: Enclosure(message))
-        }
+        if node.level >= .second { inbound.extras = MessageExtras(message, keptText: text) }
         if let context = MessageContext(message, now: logTime) { add(context, to: &inbound) }
         if message.isFromBot { keepCustomer(of: &inbound, in: project) }
         return inbound
@@ -137,9 +132,19 @@ extension InboundMessage {
     ]
 }
 
+extension MessageExtras {
+    /// The extras of a message, without its context.
+    init(_ message: borrowing Message, keptText: Text) {
+        self.init(
+            entities: message.entities.compactMap(TextEntity.init), of: keptText,
+            attachment: Attachment(message.file), album: message.mediaGroup,
+            replyTo: message.replyTo ?? 0, enclosure: Enclosure(message))
+    }
+}
+
 extension Message {
     /// The kind, of which the name of a field that nobody knows is cut.
-    fileprivate var knownKind: Text {
+    var knownKind: Text {
         isSupported || kind.utf8.count <= 64 ? kind : "unknown"
     }
 }

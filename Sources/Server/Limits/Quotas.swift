@@ -19,6 +19,8 @@ final class Quotas {
     let whatIfs = Quota("what-if runs", each: 2)
     let botChecks = Quota("bot token checks", each: 2, total: 4)
     let downloads = Quota("file downloads", each: 64)
+    /// Bot programs' uploads, and the parts of their downloads that they have not read yet.
+    let programBytes = Quota("bytes", each: 192 << 20, total: 256 << 20)
     let consoles: Quota
     let passwords: PasswordQueue
     var clicks: ClickBudget

@@ -70,7 +70,7 @@ extension APIServer {
         let requester = requester(of: exchange)
         var ticket =
             switch requester {
-            case .accountNumber: quotas.waits.take(for: requester)
+            case .accountNumber, .program: quotas.waits.take(for: requester)
             case .network: quotas.anonymousWaits.take(for: requester)
             }
         guard ticket != nil else { return proceed(.failure(.overloaded)) }

@@ -113,9 +113,19 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, snoozesAndMentions, sends, zonesAndBots,
+            retention, security, botCalls, snoozesAndMentions, sends, zonesAndBots,
         ]
         return parts.flatMap { $0 }
+    }
+
+    private static var botCalls: [Command] {
+        var message = BotMessage(.sent, messageID: 5, kind: "text", text: "hi")
+        message.buttons = [[BotMessage.Button(text: "A", data: "a")]]
+        let usage = BotUsage(project: ProjectID(8), node: 2, calls: 30, isWaiting: true)
+        return [
+            .botCall(.record(Chat(project: ProjectID(8), user: TelegramID(7)), message)),
+            .botCall(.report(usage)),
+        ]
     }
 
     private static var zonesAndBots: [Command] {

@@ -68,7 +68,9 @@ import Wire
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             override: false, remark: "v", mentions: [Self.named],
-            snooze: API.SnoozeDetails(until: "w"), added: ["x"], removed: ["y"],
+            snooze: API.SnoozeDetails(until: "w"),
+            bot: API.BotDetails(messageId: "5", action: "sent", buttons: []), added: ["x"],
+            removed: ["y"],
             replyTarget: API.TargetResult(since: "z", met: true), decision: Self.decision)
         check(
             item,
