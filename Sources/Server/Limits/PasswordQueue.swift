@@ -21,7 +21,7 @@ final class PasswordQueue {
 
         var isAnonymous: Bool {
             switch requester {
-            case .accountNumber: false
+            case .accountNumber, .program: false
             case .network: true
             }
         }
