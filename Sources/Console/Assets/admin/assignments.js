@@ -20,7 +20,7 @@ await Promise.all([
 ]);
 
 const CAUSES = ['new', 'reopen', 'drain', 'claim', 'transfer', 'giveBack', 'unanswered', 'gone',
-    'leaving', 'reopenByHand'];
+    'leaving', 'reopenByHand', 'handover'];
 
 /** Shows the records, newest first. */
 export async function openAssignments(page) {

@@ -37,7 +37,7 @@ function hours(value) {
 const FORMATS = new Map([
     [word, ['isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
-        'twoFactorRequired', 'includeContent']],
+        'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],

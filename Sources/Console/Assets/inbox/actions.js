@@ -1,7 +1,8 @@
-// The actions on a session: claim, take over, transfer, unassign, snooze, complete and reopen.
+// The actions on a session: claim, take over, transfer, unassign, snooze, return to the bot,
+// complete and reopen.
 
 import { post } from '../lib/api.js';
-import { cancel, defer, deferred } from '../state/deferred.js';
+import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { dayAndTime } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
@@ -10,13 +11,13 @@ import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
 import { alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import {
-    absorbSession, forgetSession, hasWrittenSince, isErased, isInUse, isMine, isWritable, listed,
-    LISTS, may, maySee, project, session as latest, state,
+    absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
+    listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
 
 const ICONS = {
     claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
-    complete: 'check', reopen: 'reopen', snooze: 'snooze', wake: 'bell',
+    complete: 'check', reopen: 'reopen', snooze: 'snooze', wake: 'bell', 'return-to-bot': 'bot',
 };
 /** Routing accepts no session whose customer is unreachable for one of these reasons. */
 const OUT_OF_REACH = ['blockedBot', 'deactivated'];
@@ -37,19 +38,24 @@ export function actionsFor(session) {
         const mayReopen = replies && !isErased(session) && isInUse(project(session.project));
         return mayReopen ? [action('reopen', { isMain: true })] : [];
     }
+    const take = manages && !session.canClaim ? action('take-over', { isMain: true })
+        : action('claim', { isMain: true, isOff: !session.canClaim });
+    const assign = manages && action('transfer', { name: t('action.name.assign') });
+    if (session.state === 'bot') {
+        const takeOver = { ...take, name: t('action.name.take-over'), icon: ICONS['take-over'] };
+        return [assign, replies && takeOver].filter(Boolean);
+    }
+    const isReachable = !OUT_OF_REACH.includes(session.customer.unreachable);
+    const toBot = (mine || manages) && isReachable && hasBot(session.project)
+        && action('return-to-bot');
     if (session.state === 'unassigned') {
-        const take = manages && !session.canClaim ? action('take-over', { isMain: true })
-            : action('claim', { isMain: true, isOff: !session.canClaim });
-        return [
-            manages && action('transfer', { name: t('action.name.assign') }),
-            manages && action('complete'),
-            replies && take,
-        ].filter(Boolean);
+        return [assign, toBot, manages && action('complete'), replies && take].filter(Boolean);
     }
     return [
         (manages || (mine && may(session.project, 'transfer'))) && action('transfer'),
-        mine && !OUT_OF_REACH.includes(session.customer.unreachable) && action('give-back'),
+        mine && isReachable && action('give-back'),
         session.snoozedUntil ? (mine || manages) && action('wake') : mine && action('snooze'),
+        toBot,
         (mine || manages) && action('complete', { isMain: mine }),
         !mine && manages && replies && action('take-over', { isMain: !isOnline(session.owner) }),
     ].filter(Boolean);
@@ -64,7 +70,7 @@ export async function act(session, verb) {
         else if (verb === 'snooze') await snooze(session);
         else if (verb === 'wake') await wake(session);
         else if (verb === 'complete' && isMine(session)) await complete(session);
-        else if (verb === 'complete' || verb === 'give-back') actLater(session, verb);
+        else if (DEFERRED.includes(verb)) actLater(session, verb);
         else await take(session, verb);
     } catch (problem) {
         refused(problem, verb, session);
@@ -197,13 +203,17 @@ async function complete(session) {
     });
 }
 
-/** Unassigns a session, or completes somebody else's. No request could restore either. */
+/**
+ * Unassigns a session, returns it to the bot, or completes somebody else's. No request could undo
+ * these.
+ */
 function actLater(session, verb) {
     const { id, version, customer: { name } } = session;
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
-    // New messages do not change the version, and completing would bury them.
-    const isObsolete = () => verb === 'complete' && hasWrittenSince(session, latest(id) ?? session);
+    // New messages do not change the version, and neither an agent nor the bot would answer them.
+    const isObsolete = () => verb !== 'give-back'
+        && hasWrittenSince(session, latest(id) ?? session);
     let isKept = false;
     const undo = () => {
         isKept ||= deferred(id)?.undo === undo && Boolean(cancel(id));
@@ -212,7 +222,7 @@ function actLater(session, verb) {
     };
     const send = async () => {
         if (isObsolete()) {
-            inform(t('action.failed.complete'), { detail: t('action.newMessage', { name }) });
+            inform(t(`action.failed.${verb}`), { detail: t('action.newMessage', { name }) });
             return;
         }
         await carryOut(session, verb).catch((problem) => {

@@ -10,14 +10,18 @@ import { alertNotLoaded, inform, trouble } from '../lib/notice.js';
 import { openRows } from './rows.js';
 import { loadList, loadRestOfMine } from '../state/sessions.js';
 import {
-    BY_WAIT, LISTS, hasTargets, isEditedLate, listChanged, listed, manages, newsOf, orderOf,
+    BY_WAIT, LISTS, hasBot, hasTargets, isEditedLate, listChanged, listed, manages, newsOf, orderOf,
     seesAll, session, shownCount, state, unansweredCount, waitOf,
 } from '../state/store.js';
 
 const ICONS = {
     mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn',
-    snoozed: 'snooze',
+    snoozed: 'snooze', bot: 'bot',
 };
+/** The lists whose tab has a row of its own. */
+const WIDE = ['alerted', 'snoozed', 'bot'];
+/** The lists whose sessions need nobody at the moment. */
+const QUIET = ['snoozed', 'bot'];
 /** From this number on, the counts of Completed and All are abbreviated. */
 const LONG_COUNT = 10_000;
 /** UTF-16 units, so that the text stays within the API's 200 bytes. */
@@ -29,6 +33,7 @@ export function offeredLists() {
     const isOffered = {
         all: seesAll(), alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
         snoozed: area === 'snoozed' || countOf('snoozed') > 0,
+        bot: area === 'bot' || hasBot(state.project),
     };
     return LISTS.filter((name) => isOffered[name] ?? true);
 }
@@ -185,10 +190,11 @@ const hasUnreadLateEdit = (each) => isEditedLate(each) && state.seen.get(each.id
 function tabModel(name) {
     // Nothing else on the page shows that a customer has edited a completed session.
     const edits = name === 'completed' ? listed(name).filter(hasUnreadLateEdit).length : 0;
-    const count = edits || countOf(name);
-    const isArchive = !edits && (name === 'completed' || name === 'all');
-    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive && name !== 'snoozed';
     const isHere = name === state.route.area;
+    // The bot's sessions are kept current only while their list is shown.
+    const count = name === 'bot' && !isHere ? 0 : edits || countOf(name);
+    const isArchive = !edits && (name === 'completed' || name === 'all');
+    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive && !QUIET.includes(name);
     const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;
     return { key: name, stamp, count, isArchive, isCalling, isHere };
 }
@@ -208,7 +214,7 @@ function mentionsButton(count) {
 
 function tab({ key, count, isArchive, isCalling, isHere }) {
     if (key === 'mentions') return mentionsButton(count);
-    const isWide = key === 'alerted' || key === 'snoozed';
+    const isWide = WIDE.includes(key);
     const isLong = isArchive && count >= LONG_COUNT;
     const text = isLong ? count.toLocaleString(locale, { notation: 'compact' }) : number(count);
     return h(isWide ? `a.wide.${key}` : 'a',

@@ -63,6 +63,7 @@ function preview({ each: { lastMessage: last }, draft }) {
     if (!last) return t('list.noMessage');
     return [
         last.from === 'agent' && [icon('back'), h('bdi.unseen', t('list.agentReply'), ' ')],
+        last.from === 'bot' && [icon('bot'), h('bdi.unseen', t('list.botReply'), ' ')],
         last.forwarded && [h('i', { dir: 'auto' }, t('list.forwarded')), ' '],
         last.summary ? h('i', inlineLines(last.text)) : inlineLines(said(last)),
     ];
@@ -82,6 +83,7 @@ function badge({ each, isUnread }) {
 export function standingOf(each) {
     if (each.state === 'completed') return t('list.tab.completed');
     if (each.state === 'unassigned') return t('list.unassigned');
+    if (each.state === 'bot') return t('list.tab.bot');
     return isMine(each) ? t('list.assignedToYou') : each.owner?.name;
 }
 

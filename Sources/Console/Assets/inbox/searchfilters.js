@@ -5,7 +5,7 @@ import { field, select } from '../lib/dialog.js';
 import { h } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
-import { manages, state } from '../state/store.js';
+import { hasBot, manages, state } from '../state/store.js';
 
 /** Builds the filters. Returns { node, values }, where `values` returns the API parameters. */
 export function openFilters(onchange) {
@@ -13,7 +13,8 @@ export function openFilters(onchange) {
     const tags = new Set(state.me.projects.flatMap((each) => each.tags ?? []));
     const inputs = {
         status: select([any, ['unassigned', t('list.tab.waiting')],
-            ['assigned', t('search.assigned')], ['completed', t('list.tab.completed')]], ''),
+            ['assigned', t('search.assigned')], ['completed', t('list.tab.completed')],
+            ...hasBot() ? [['bot', t('list.tab.bot')]] : []], ''),
         tag: select([any, ...[...tags].map((tag) => [tag, tag])], ''),
         agent: select([any, ...[...state.agents.values()].map((each) => [each.id, each.name])
             .sort((a, b) => a[1].localeCompare(b[1]))], ''),

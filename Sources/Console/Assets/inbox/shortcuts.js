@@ -4,6 +4,7 @@ import { dialog } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
+import { hasBot } from '../state/store.js';
 import { doesEnterSend } from './conversation/sendkey.js';
 import { keyLabel, SHORTCUTS } from './conversation/toolbar.js';
 
@@ -20,7 +21,7 @@ export function showShortcuts(alt) {
     dialog(t('keys.title'), h('div.shortcut-groups',
         group(t('keys.navigation'), [
             [alt('j'), t('keys.next')], [alt('k'), t('keys.previous')],
-            [alt('1…6'), t('keys.tabs')], [alt('s'), t('search.label')],
+            [alt(hasBot() ? '1…7' : '1…6'), t('keys.tabs')], [alt('s'), t('search.label')],
             [alt('r'), t('keys.reply')], [alt('i'), t('keys.details')],
             [alt('u'), t('keys.close')], [alt('/'), t('keys.title')],
         ]),

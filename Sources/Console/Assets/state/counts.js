@@ -12,7 +12,8 @@ export function countOf(name) {
     const list = state.lists[name];
     if (list.isLoaded && !list.next) return listed(name).length;
     return state.counts.items?.reduce((sum, each) => (
-        !state.project || each.project === state.project ? sum + each[name] : sum), 0) ?? null;
+        !state.project || each.project === state.project ? sum + (each[name] ?? 0) : sum
+    ), 0) ?? null;
 }
 
 /** Reads the counts. Returns their log index, or NaN after a failure. */

@@ -8,6 +8,9 @@ import { changed, isWritable, state, watch } from './store.js';
 /** How long an action can be undone, in milliseconds. The toast with Undo stays as long. */
 const DELAY = 6_000;
 
+/** The actions that can be delayed. */
+export const DEFERRED = ['give-back', 'complete', 'return-to-bot'];
+
 /** The actions that are not sent yet, by session ID. */
 const waiting = new Map();
 /** The requests in flight. */
@@ -53,7 +56,7 @@ export const unsentActions = () => [...waiting].filter(([, action]) => !action.i
 
 /** Sends the result of `unsentActions` as soon as this node accepts changes. */
 export function resumeActions(actions) {
-    const known = actions.filter(({ verb }) => ['give-back', 'complete'].includes(verb));
+    const known = actions.filter(({ verb }) => DEFERRED.includes(verb));
     const unwatch = watch(() => {
         if (!isWritable()) return;
         unwatch();

@@ -88,6 +88,7 @@ function areaOf(event, session) {
     if (event === 'alerted') return 'alerted';
     if (session.state === 'completed') return 'completed';
     if (session.state === 'unassigned') return 'waiting';
+    if (session.state === 'bot') return 'bot';
     return isMine(session) ? 'mine' : 'all';
 }
 

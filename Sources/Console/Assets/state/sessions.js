@@ -56,7 +56,9 @@ export async function loadList(name, { more = false } = {}) {
     list.problem = null;
     listChanged();
     try {
-        const query = new URLSearchParams({ list: name, limit: more ? NEXT_PAGE : FIRST_PAGE });
+        const query = new URLSearchParams({
+            [name === 'bot' ? 'state' : 'list']: name, limit: more ? NEXT_PAGE : FIRST_PAGE,
+        });
         if (name !== 'mine' && state.project) query.set('project', state.project);
         if (more && list.next) query.set('cursor', list.next);
         const { data } = await get(`/sessions?${query}`);

@@ -5,8 +5,8 @@ import { t } from '../lib/i18n.js';
 import { ReadMarks } from './seen.js';
 import { SortedSessions } from './sorted.js';
 
-/** The lists of sessions, in the order of their keys 1 to 6; `alerted` is for managers. */
-export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted', 'snoozed'];
+/** The lists of sessions, in the order of their keys 1 to 7; `alerted` is for managers. */
+export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted', 'snoozed', 'bot'];
 
 /** The lists that the console sorts by wait and the API does not, so all pages are loaded. */
 export const BY_WAIT = ['mine', 'alerted'];
@@ -195,6 +195,20 @@ export function dropSessionsBefore(index) {
     changed();
 }
 
+/** Whether a session is with the bot, or has ended without a person. Other lists exclude it. */
+const isOfBot = (each) => each.state === 'bot' || Boolean(each.botOnly);
+
+/** Drops the bot's sessions that were last confirmed before a log index, unless one is in use. */
+export function dropBotSessionsBefore(index, { endedOnly = false } = {}) {
+    for (const [id, known] of state.sessions) {
+        const isKept = state.talks.has(id) || (endedOnly && known.session.state === 'bot');
+        if (isKept || !isOfBot(known.session) || !(known.index < index)) continue;
+        for (const order of orders.values()) order.replace(known.session, null);
+        state.sessions.delete(id);
+    }
+    listChanged();
+}
+
 /** Sessions of which is remembered when they went. */
 const KEPT_GONE = 2000;
 
@@ -268,6 +282,10 @@ export const isEditedLate = (each) => each.lastOwner?.id === state.me.agent.id;
 /** Whether any of this agent's projects has a reply target. */
 export const hasTargets = () => state.me.projects.some((each) => each.replyTargetRevision);
 
+/** Whether a bot answers first in a project; without one, in any of this agent's. */
+export const hasBot = (projectID) => state.me.projects.some((each) => each.hasBot
+    && isInUse(each) && (!projectID || each.id === projectID));
+
 /** Whether this agent manages a project; without one, any. */
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
     ? may(projectID, 'manage') : state.me.projects.some((each) => may(each.id, 'manage')));
@@ -284,8 +302,9 @@ const belongs = {
     mine: (each) => isMine(each) && !each.snoozedUntil,
     snoozed: (each) => isMine(each) && Boolean(each.snoozedUntil),
     waiting: (each) => each.state === 'unassigned',
-    completed: (each) => each.state === 'completed',
-    all: () => true,
+    completed: (each) => each.state === 'completed' && !each.botOnly,
+    all: (each) => !isOfBot(each),
+    bot: (each) => each.state === 'bot',
     alerted: (each) => isAlerted(each) || (each.isOverdue && manages(each.project)),
 };
 

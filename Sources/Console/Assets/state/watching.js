@@ -1,10 +1,14 @@
 // Tells the node what the page displays, so that it sends nothing else.
 
 import { hasSeen } from '../lib/api.js';
-import { seesAll, state } from './store.js';
+import { loadList } from './sessions.js';
+import { beginList, dropBotSessionsBefore, seesAll, state } from './store.js';
 
 /** The node's limit of sessions in a `watch` message. */
 const MAX_SESSIONS = 200;
+
+/** The bot's ended sessions are dropped from memory after about this many have arrived. */
+const KEPT_ENDED = 500;
 
 /** The conversations in memory, the open one first. An address may contain any text as an ID. */
 function named() {
@@ -18,6 +22,12 @@ function showsAll() {
     return seesAll() && (area === 'all' || (area !== 'admin' && state.isSearching));
 }
 
+/** Loads the list of the bot's sessions, or empties it once it is no longer kept current. */
+async function followBot(isFollowed) {
+    if (!isFollowed) beginList('bot');
+    dropBotSessionsBefore(isFollowed ? await loadList('bot') : Infinity);
+}
+
 /** The `watch` state of a page, across its connections. An older node ignores the message. */
 export class Watching {
     #live;
@@ -27,6 +37,9 @@ export class Watching {
     #isPartial = false;
     /** An earlier connection withheld changes, which only a reload brings. */
     #hasGaps = false;
+    /** The node sends the bot's sessions only on request, and replays none. */
+    #bot = { isAsked: false, isConfirmed: true };
+    #ended = { count: 0, index: 0 };
 
     constructor(live, reload) {
         this.#live = live;
@@ -34,26 +47,41 @@ export class Watching {
     }
 
     /** Call it for every message, before the message is handled. */
-    received({ type, all }) {
-        if (type === 'watching') this.#isPartial = !all;
+    received({ type, all, session, index }) {
+        if (session?.botOnly && session.state === 'completed') this.#noteEnded(Number(index));
+        if (type === 'watching') {
+            this.#isPartial = !all;
+            if (!this.#bot.isConfirmed) followBot(this.#bot.isAsked);
+            this.#bot.isConfirmed = true;
+        }
         if (type === 'refresh') this.#hasGaps = false;
         if (type !== 'hello') return;
         this.#hasGaps ||= this.#isPartial;
         this.#isPartial = false;
+        if (this.#bot.isAsked) this.#bot.isConfirmed = false;
         this.#sent = '';
         this.update();
+    }
+
+    /** The newest ones stay, because a list in flight may still have them as open. */
+    #noteEnded(index) {
+        if (++this.#ended.count < KEPT_ENDED) return;
+        dropBotSessionsBefore(this.#ended.index, { endedOnly: true });
+        this.#ended = { count: 0, index };
     }
 
     /** Sends `watch` if it has changed. Call it before requesting a conversation's history. */
     update() {
         if (this.#sent === null || !this.#live.isOpen || !state.me) return;
         const [sessions, all] = [named(), showsAll()];
-        const stamp = `${all} ${sessions}`;
+        const bot = state.route.area === 'bot';
+        const stamp = `${all} ${bot} ${sessions}`;
         if (stamp === this.#sent) return;
         this.#sent = stamp;
+        if (bot !== this.#bot.isAsked) this.#bot = { isAsked: bot, isConfirmed: false };
         // The node replays only later items, so the history must not come from a node that lags.
         hasSeen(this.#live.newest);
-        this.#live.send({ type: 'watch', sessions, all, after: String(this.#live.newest) });
+        this.#live.send({ type: 'watch', sessions, all, bot, after: String(this.#live.newest) });
         if (!all || !this.#hasGaps) return;
         this.#hasGaps = false;
         this.#reload();

@@ -26,6 +26,8 @@ export async function linkForm(link, reload) {
     const preferred = preference(link, project, deleted);
     const utm = UTM.map((key) => h('input', { maxlength: 100, value: link.utm?.[key] ?? '' }));
     const rules = rulesField(link, projects, poolsOf);
+    const start = project.botProgram?.enabled || link.programStart
+        ? codeInput({ value: link.programStart ?? '' }) : null;
     const said = h('p.said', { role: 'alert' });
     const show = () => { preferred.node.disabled = Boolean(inputs.pool.value); };
     const body = () => ({
@@ -35,7 +37,7 @@ export async function linkForm(link, reload) {
         pool: inputs.pool.value, prefer: inputs.pool.value ? NOBODY : preferred.value(),
         language: inputs.language.value.trim(), addresses: inputs.addresses.value,
         utm: Object.fromEntries(UTM.map((key, at) => [key, utm[at].value.trim()])),
-        rules: rules.value(),
+        rules: rules.value(), programStart: start?.value.trim(),
     });
     let saved = JSON.stringify(body());
     const form = h('form.card.grid.link-form', {
@@ -47,6 +49,7 @@ export async function linkForm(link, reload) {
             await reload();
         }, reload),
     }, h('h2', t('link.form.general')), basicFields(inputs),
+    start && field(t('link.form.programStart'), start, t('link.form.programStartHint')),
     h('h2', t('link.form.routing')),
     h('p.hint.link-wide', t('link.form.routingHint', { project: project.name })),
     field(t('link.pool'), inputs.pool, t('link.form.poolHint')),

@@ -10,7 +10,9 @@ import { COUNT, SHARE } from '../charts/units.js';
 import {
     managedProjects, parameter, projectFilter, setParameters, table, tiles,
 } from '../page.js';
-import { compared, comparison, noProject, reportView, tableSection } from '../reports/view.js';
+import {
+    BOT_OUTCOMES, compared, comparison, noProject, reportView, tableSection,
+} from '../reports/view.js';
 import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
 
@@ -68,7 +70,7 @@ function report(pathOf, groupsOf, footer) {
             note,
             keyFigures(data, before, gap),
             h('div.report-charts', clicksChart(data, earlier),
-                breakdownChart(groupsOf(data), by, property), funnel(data)),
+                breakdownChart(groupsOf(data), by, property), funnel(data), botChart(data.funnel)),
             footer?.(data, csvAddress(path, Object.entries({ ...current, ...asked }))),
         ];
     });
@@ -127,14 +129,27 @@ function funnel(data) {
     });
 }
 
+/** The bot's outcomes divide the starts, so they are not steps of the funnel. */
+function botChart({ bot }) {
+    return bot && barChart({
+        name: 'bot', title: t('report.botTitle'), hint: t('link.botHint'),
+        columns: [{ name: t('link.botOutcome') }, { name: t('chart.count'), unit: COUNT }],
+        rows: BOT_OUTCOMES.map((key) => [t(`report.bot.${key}`), bot[key]]),
+    });
+}
+
 function linkTable(data, download) {
+    const outcomes = data.funnel.bot ? BOT_OUTCOMES : [];
     const numeric = [t('link.total'), t('link.people'), t('link.unique'),
         ...STEPS.slice(1).map((step) => t(`link.step.${step}`)),
-        t('link.touch.first'), t('link.touch.last')].map((name) => ({ name, isNumeric: true }));
+        t('link.touch.first'), t('link.touch.last'),
+        ...outcomes.map((key) => t(`report.bot.${key}`)),
+    ].map((name) => ({ name, isNumeric: true }));
     const rows = data.items.map(({ link, name, status, clicks, funnel: steps, attribution }) => [
         h('a', { href: `#/admin/links/${link}` }, labelled({ name, status })),
         ...[clicks.total, clicks.human, clicks.unique, ...STEPS.slice(1).map((step) => steps[step]),
-            attribution.sessions.first, attribution.sessions.last].map(number)]);
+            attribution.sessions.first, attribution.sessions.last,
+            ...outcomes.map((key) => steps.bot?.[key] ?? 0)].map(number)]);
     return tableSection(t('link.compared'), download, 'links.csv',
         table(t('link.compared'), [t('common.name'), ...numeric], rows,
             [t('link.none'), t('link.noneHint')]));

@@ -61,7 +61,7 @@ function unitOf(seconds, units) {
  * A duration in seconds, as an amount and a unit. `off` is [value, name] for a setting that can be
  * turned off; `seconds` is then null while it is off. `step` is the unit that the server stores.
  */
-export function period(seconds, { max, off, step = 1 }) {
+export function period(seconds, { max, off, step = 1, min = off?.[0] === 0 ? step : 0 }) {
     const units = Object.keys(UNITS).filter((name) => UNITS[name] >= step && UNITS[name] <= max);
     const isOff = seconds === null || seconds === undefined;
     const first = isOff ? 'off' : unitOf(seconds, units);
@@ -74,7 +74,6 @@ export function period(seconds, { max, off, step = 1 }) {
         if (unit.value === 'off') return off[0];
         return Math.round(decimal(amount.value) * UNITS[unit.value]);
     };
-    const min = off?.[0] === 0 ? step : 0;
     checked(amount, () => {
         if (!(value() >= min && value() <= max)) {
             return t('projects.error.period', { min: duration(min), max: duration(max) });

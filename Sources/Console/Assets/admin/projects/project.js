@@ -25,6 +25,7 @@ const TABS = {
     messages: async (view) => (await queued(() => import('./messages.js'))).messagesTab(view),
     moderation: async (view) => (await queued(() => import('./moderation.js'))).moderationTab(view),
     telegram: async (view) => (await queued(() => import('./telegram.js'))).telegramTab(view),
+    bot: async (view) => (await queued(() => import('./program.js'))).programTab(view),
     webhooks: async (view) => (await queued(() => import('./hooks.js'))).hooksTab(view),
     privacy: async (view) => (await queued(() => import('./privacy.js'))).privacyTab(view.project),
     checkup: async (view) =>

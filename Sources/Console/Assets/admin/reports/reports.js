@@ -11,7 +11,9 @@ import {
 } from '../page.js';
 import { csvAddress } from '../zone.js';
 import { agentTable } from './agenttable.js';
-import { compared, comparison, noProject, reportView, tableSection } from './view.js';
+import {
+    BOT_OUTCOMES, compared, comparison, noProject, reportView, tableSection,
+} from './view.js';
 
 const TIMES = ['assignment', 'firstReply', 'resolution'];
 
@@ -98,6 +100,11 @@ function keyFigures(totals, previous, agent, gap) {
             })),
         figure(t('report.offline'), COUNT, (each) => each.offline, { better: -1 }),
         ...(target ? [target] : []),
+        ...(now.bot ? BOT_OUTCOMES : []).map((key) => figure(t(`report.bot.${key}`), COUNT,
+            (each) => each.bot?.[key], {
+                remark: now.bot[key] > 0 && t('report.botShare',
+                    { share: percent(now.bot[key] / (now.bot.alone + now.bot.reachedPerson)) }),
+            })),
     ]);
 }
 
@@ -110,6 +117,12 @@ function charts(data, agent) {
             series: [
                 series(volumeName(agent), 'bar', (each) => (agent ? each.assigned : each.opened)),
                 series(t('report.completed'), 'dotted', (each) => each.completed)],
+        }),
+        data.periods[0].bot && timeChart({
+            ...data, name: 'bot', title: t('report.botTitle'), unit: COUNT,
+            hint: t('report.botHint'),
+            series: BOT_OUTCOMES.map((key, at) => series(
+                t(`report.bot.${key}`), at ? 'dotted' : 'bar', (each) => each.bot?.[key] ?? null)),
         }),
         timeChart({
             ...data, name: 'success-rate', title: t('report.success'), unit: SHARE,

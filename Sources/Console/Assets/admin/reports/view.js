@@ -12,6 +12,9 @@ import { rangeFilter } from '../range.js';
 
 await loadTexts('report');
 
+/** How a conversation that began with the bot went, by the API's field names. */
+export const BOT_OUTCOMES = ['alone', 'reachedPerson'];
+
 const INTERVALS = ['hour', 'day'];
 /** The longest ranges, in days: by hour by default, by hour at all, and what the API accepts. */
 const HOURLY_DAYS = 2;

@@ -1,6 +1,6 @@
 // A message as a bubble on its sender's side of the conversation.
 
-import { h } from '../../lib/dom.js';
+import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
@@ -12,6 +12,7 @@ import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
 
 const TEXTS = ['text', 'rich_message'];
+const SIDES = { agent: 'ours', system: 'ours.system', bot: 'ours.bot' };
 
 /** The message of a row, or all messages of its album: [{ item, isHidden, revision }]. */
 const partsOf = (row) => row.parts ?? [row];
@@ -19,18 +20,18 @@ const partsOf = (row) => row.parts ?? [row];
 /** A bubble around `content`, with the sender, quotation, time, delivery state and buttons. */
 export function bubble(row, content) {
     const { item, isNext, id, isHidden, revision, quote, from } = row;
-    const isOurs = item.from === 'agent';
     const isMe = item.agent?.id === state.me.agent.id;
-    const side = isOurs ? 'ours' : item.from === 'system' ? 'ours.system' : 'theirs';
+    const side = SIDES[item.from] ?? 'theirs';
     const who = senderOf(item, isMe);
     const items = partsOf(row).map((each) => each.item);
-    const ordinals = items.map((each) => each.ordinal).join(' ');
+    const ordinals = items.flatMap((each) => each.ordinals ?? each.ordinal).join(' ');
     const progress = (items.find((each) => each.delivery !== 'sent') ?? item).delivery;
     return h(`li.message.${side}${isNext ? '.next' : ''}`,
         { 'data-session': id, 'data-ordinals': ordinals },
         // A tap focuses the message, which shows its buttons.
         { tabindex: '-1' },
-        !isNext && item.from !== 'customer' && !isMe && h('span.sender', who),
+        !isNext && item.from !== 'customer' && !isMe && h('span.sender',
+            item.from === 'bot' && icon('bot'), who),
         h(item.forwardedFrom ? 'div.bubble.forwarded' : 'div.bubble',
             h('span.unseen', `${who}: `),
             quoteOf(quote, id), origins(item, isHidden), content,
@@ -43,6 +44,7 @@ export function bubble(row, content) {
 
 function senderOf(item, isMe) {
     if (item.from === 'system') return t('message.automatic');
+    if (item.from === 'bot') return t('message.bot');
     if (item.from === 'customer') return t('common.customer');
     return isMe ? t('message.you') : nameOf(item.agent);
 }

@@ -148,7 +148,7 @@ export function openComposer({ onSent }) {
 
     /** What an answer claimed is among one's own now; where a manager steps in, it waits. */
     function follow(to) {
-        if (to !== state.route.id || state.route.area !== 'waiting') return;
+        if (to !== state.route.id || !['waiting', 'bot'].includes(state.route.area)) return;
         if (talk(to).stepsIn) return;
         history.replaceState(null, '', `#/mine/${to}`);
         dispatchEvent(new HashChangeEvent('hashchange'));
@@ -248,11 +248,16 @@ function modeFor(each, one) {
     if (reach?.closed) return { closed: reach.closed };
     if (each.state === 'completed') return { closed: t('composer.closed.completed') };
     if (isMine(each)) return { place: t('composer.place.reply', { name }) };
+    if (each.state === 'bot') {
+        return each.canClaim ? {
+            place: t('composer.place.takeOver', { name }), verb: t('composer.takeOverAndSend'),
+        } : { closed: cannotTakeText(each) };
+    }
     const isWaiting = each.state === 'unassigned';
     if (isWaiting && each.canClaim) {
         return { place: t('composer.place.claim', { name }), verb: t('composer.claimAndSend') };
     }
-    const closed = isWaiting ? t('composer.closed.cannotClaim') : assignedText(each.owner);
+    const closed = isWaiting ? cannotTakeText(each) : assignedText(each.owner);
     if (!may(each.project, 'manage')) return { closed };
     if (one.stepsIn) return { place: t('composer.place.stepIn', { name }) };
     const run = () => {
@@ -261,6 +266,12 @@ function modeFor(each, one) {
         dispatchEvent(new CustomEvent('compose'));
     };
     return { closed, step: { name: t('composer.stepIn'), run } };
+}
+
+/** Why this agent cannot claim a session that waits or is with the bot. */
+export function cannotTakeText(each) {
+    if (each.state !== 'bot') return t('composer.closed.cannotClaim');
+    return t(may(each.project, 'reply') ? 'composer.closed.botBusy' : 'composer.closed.bot');
 }
 
 function assignedText({ id, name: agent }) {

@@ -1,7 +1,7 @@
 // The middle: who writes, what can be done, what was said, and the answer.
 
 import { act, actionsFor } from '../actions.js';
-import { openComposer } from './composer.js';
+import { cannotTakeText, openComposer } from './composer.js';
 import { face, h, icon, reconcile, setText } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { dayAndTime, labelled, since } from '../../lib/format.js';
@@ -13,10 +13,10 @@ import { explain, trouble } from '../../lib/notice.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, isAlerted, isMine, isWritable, newsOf, project, session, state, talk,
+    changed, hasBot, isAlerted, isMine, isWritable, newsOf, project, session, state, talk,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
-import { timelineRow, timelineRows } from './timeline.js';
+import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
 import { fitAboveKeyboard } from './viewport.js';
 
 /** Further from the end than this many pixels, a button leads there. */
@@ -66,6 +66,7 @@ export function openConversation({ togglePanel }) {
     let position = new Position(null, scroller, log);
     current = { invite, showItem };
     fitAboveKeyboard();
+    if (hasBot()) loadBotMessages();
 
     function scrolled() {
         if (!shownID || !state.me) return;
@@ -253,7 +254,10 @@ function standing(each) {
 }
 
 function statusOf(each) {
-    if (each.state === 'completed') return t('talk.status.completed');
+    if (each.state === 'bot') return t('list.tab.bot');
+    if (each.state === 'completed') {
+        return t(each.botOnly ? 'talk.status.botOnly' : 'talk.status.completed');
+    }
     if (each.state === 'unassigned') {
         const time = each.waitingSince && since(each.waitingSince);
         return h('strong.waits', parts('talk.status.waiting', { time }));
@@ -266,7 +270,7 @@ function statusOf(each) {
 function actionButton(each, action) {
     return h(action.isMain ? 'button.main' : 'button', {
         type: 'button', disabled: action.isOff || !isWritable(), 'aria-label': action.name,
-        title: action.isOff ? t('composer.closed.cannotClaim') : action.name,
+        title: action.isOff ? cannotTakeText(each) : action.name,
         // A double click would act on the next session too.
         onclick: async ({ currentTarget: button, detail }) => {
             if (detail > 1) return;

@@ -59,7 +59,7 @@ function spoiler(inner) {
 const completed = (words) => (ADDRESS.test(words) ? words : `https://${words}`);
 
 /** Other addresses than those of the web lead nowhere. */
-function link(address, inner) {
+export function link(address, inner) {
     if (!ADDRESS.test(address ?? '')) return h('span', inner);
     return h('a', {
         href: address, target: '_blank', rel: 'noopener noreferrer', title: address,

@@ -2,7 +2,7 @@
 
 import { h } from '../../lib/dom.js';
 import { dayAndTime } from '../../lib/format.js';
-import { parts, t } from '../../lib/i18n.js';
+import { has, parts, t } from '../../lib/i18n.js';
 import { kindName, reachOf } from '../../lib/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
@@ -20,6 +20,8 @@ const RENDERERS = {
     autoCompleted: line('check'),
     barred: line('block'),
     blocked: line('warn'),
+    bot: line('bot'),
+    botEnded: line('check', (item) => item.agent && 'completedBy'),
     callback: line('info'),
     claimed: line('claim'),
     completed: line('check', (item) => item.agent && 'completedBy'),
@@ -28,6 +30,7 @@ const RENDERERS = {
     flooded: line('info'),
     gaveBack: line('back'),
     handedOver: line('transfer', (item) => !nameOf(item.to) && 'requeued'),
+    handover,
     message,
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
@@ -38,6 +41,7 @@ const RENDERERS = {
     replyTarget: line('clock'),
     requeued: line('back'),
     rerouted: line('transfer', (item) => item.text === 'gone' && 'reroutedOffline'),
+    returnedToBot: line('bot', (item) => item.agent && 'returnedToBotBy'),
     revised: line('reopen'),
     snoozed: line('snooze'),
     tagged: (row) => eventLine(row, 'list', tagged(row.item)),
@@ -85,6 +89,18 @@ function message(row) {
 function assigned(row) {
     const to = nameOf(row.item.decision?.chosen) || nameOf(row.item.to);
     return eventLine(row, 'claim', sentence(to ? 'assigned' : 'unassigned', row.item, to));
+}
+
+function handover(row) {
+    const { item } = row;
+    const key = `event.handover.${item.handover.cause}`;
+    const cause = has(key) ? t(key, { agent: actor(item) }) : t('why.cause.handover');
+    const to = nameOf(item.decision?.chosen);
+    const facts = [
+        cause, item.added?.length && item.added.map((tag) => `+ ${tag}`).join(', '),
+        to && sentence('assigned', item, to),
+    ];
+    return eventLine(row, 'person', facts.filter(Boolean).join(' · '), note('p.remark')(row));
 }
 
 /** A customer's message after an edit. */

@@ -7,13 +7,26 @@ import { joined } from './entities.js';
 import { paragraph } from './format.js';
 import { renderItem } from './kinds.js';
 import { revisionsOf } from './messages.js';
-import { explain } from '../../lib/notice.js';
+import { queued } from '../../lib/modules.js';
+import { alertNotLoaded, explain } from '../../lib/notice.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { discard, sendAgain } from './sending.js';
 import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
+
+/** The module for the bot's messages. Until it is loaded, they are plain bubbles. */
+let bot = null;
+let botLoading = null;
+
+/** Loads that module, which only projects with a bot need. */
+export function loadBotMessages() {
+    botLoading ??= queued(() => import('./botmessages.js')).then((loaded) => {
+        bot = loaded;
+        changed();
+    }, alertNotLoaded);
+}
 
 const timeOf = (item) => new Date(item.writtenAt ?? item.at);
 
@@ -29,9 +42,11 @@ export function timelineRows(one, names, unread = null) {
         .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
         .map((item) => String(Number(item.ordinal) - 1)));
     const revisions = revisionsOf(itemsOf(one));
-    const albums = albumsOf(itemsOf(one), revisions);
+    if (itemsOf(one).some((item) => item.bot)) loadBotMessages();
+    const items = bot?.withBotMessages(itemsOf(one), revisions) ?? itemsOf(one);
+    const albums = albumsOf(items, revisions);
     const quoted = quoter(itemsOf(one), hidden);
-    for (const item of itemsOf(one)) {
+    for (const item of items) {
         if (item.replyTarget?.met) continue; // Only reports show the targets that were met.
         const parts = albums.get(item.ordinal);
         if (parts === null) continue; // It is in the bubble of its album's first part.
@@ -67,7 +82,7 @@ export function timelineRows(one, names, unread = null) {
             })),
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
-                hidden.has(item.ordinal), revision, parts,
+                hidden.has(item.ordinal), revision, parts, Boolean(item.bot && bot),
                 parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
             ]),
         });
@@ -94,7 +109,8 @@ export function timelineRow(row) {
     if (row.today) return h('li.day', h('span', row.today));
     if (row.divider) return h('li.day.divider', h('span', row.divider));
     if (row.isFirstUnread) return h('li.first-unread', t('talk.firstUnread'));
-    return set(row.pending ? pendingBubble(row) : renderItem(row), { 'data-row': row.key });
+    const render = (row.item?.bot && bot?.renderBotItem) || renderItem;
+    return set(row.pending ? pendingBubble(row) : render(row), { 'data-row': row.key });
 }
 
 function pendingBubble({ pending, id }) {

@@ -10,7 +10,7 @@ import { presenceName, reasonTexts } from '../../lib/words.js';
 /** Asks for the receiving agent and a note. `send` takes the fields and returns its success. */
 export function openTransfer(session, verb, send) {
     const { name } = session.customer;
-    const isWaiting = session.state === 'unassigned';
+    const isWaiting = !session.owner;
     const people = colleagues(session);
     const choices = h('div.choices', { role: 'radiogroup', 'aria-label': t('common.agent') },
         option('any', t('transfer.anyone'), t('transfer.anyoneHint'), 'any'),

@@ -39,7 +39,7 @@ export function openDetails(body, redraw) {
 /** One line that opens the decision. `shown` remembers whether it is open. */
 function decisionPart(each, decision, shown) {
     const { chosen } = decision;
-    const isCurrent = chosen && each.state !== 'unassigned'
+    const isCurrent = chosen && !['unassigned', 'bot'].includes(each.state)
         && (each.owner ?? chosen).id === chosen.id;
     const title = !isCurrent ? t('why.lastDecision') : chosen.id === state.me.agent.id
         ? t('why.titleYou') : t('why.title', { name: chosen.name });
