@@ -140,7 +140,12 @@ extension API {
                         "token", .format, "is not a valid bot token.",
                         hint: "Copy the whole token from BotFather; it looks like 123456:ABC-DEF.")
                 }
-                settings.sealedToken = secrets.seal(Text(token), for: .botToken)
+                // Storing a token removes the bot program's webhook, so the same one is left alone.
+                if !settings.botProgram.enabled
+                    || secrets.open(settings.sealedToken, for: .botToken) != Text(token)
+                {
+                    settings.sealedToken = secrets.seal(Text(token), for: .botToken)
+                }
             }
             if let webhookSecret {
                 settings.sealedSecret = secrets.seal(
@@ -223,6 +228,7 @@ extension API {
         var utm: LinkTermsBody.UTM
         var rules: [LinkTermsBody.Rule]
         var addresses: String
+        var programStart: String?
         var etag: String?
 
         package init(_ link: Link, base: String, in state: RoutingState) {
@@ -246,6 +252,7 @@ extension API {
             utm = LinkTermsBody.UTM(link.terms.utm)
             rules = link.terms.rules.map(LinkTermsBody.Rule.init)
             addresses = link.terms.addresses.word
+            programStart = link.terms.programStart.isEmpty ? nil : link.terms.programStart.string
             etag = state.etag(of: Setting(.link, of: link.id))
         }
     }
@@ -264,12 +271,21 @@ extension API {
         var utm: LinkTermsBody.UTM?
         var rules: [LinkTermsBody.Rule]?
         var addresses: String?
+        var programStart: String?
         /// An edit's: the version that was seen.
         package var version: UInt64?
 
         package func apply(to terms: inout LinkTerms) throws(Problem) {
             if let utm { terms.utm = try utm.values(before: terms.utm) }
             if let rules { terms.rules = try LinkTermsBody.checked(rules) }
+            if let programStart {
+                guard programStart.isEmpty || StartLink.isValidPayload(Text(programStart)) else {
+                    throw .invalidField(
+                        "programStart", .format,
+                        "must be at most 64 of the characters A-Z, a-z, 0-9, _ and -.")
+                }
+                terms.programStart = Text(programStart)
+            }
             guard let addresses else { return }
             guard let kept = LinkTerms.Addresses(word: addresses) else {
                 throw .invalidField("addresses", .choice, "must be whole, truncated or dropped.")

@@ -26,7 +26,7 @@ extension Job {
 
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
-    case session, assignment, history, agent, project, link, outbox, hook, botUsage
+    case session, assignment, history, agent, project, link, outbox, hook, botUsage, program
 
     init(_ event: Event) {
         switch event {
@@ -39,6 +39,7 @@ package enum EventKind: Int, CaseIterable {
         case .botUsed: self = .botUsage
         case .outboxQueued, .outboxChanged: self = .outbox
         case .hookChanged: self = .hook
+        case .programChanged: self = .program
         }
     }
 }

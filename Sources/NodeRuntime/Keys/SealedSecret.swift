@@ -31,7 +31,7 @@ package struct SealedSecret {
     static func state(inFile file: String) -> RoutingState {
         var state = RoutingState()
         try? DirectoryInspection.visitRows(
-            of: [.project, .hook, .twoFactor, .keyRotation], in: file
+            of: [.project, .hook, .program, .twoFactor, .keyRotation], in: file
         ) {
             try? state.load(table: $0, major: $1, minor: $2, value: $3)
         }
@@ -44,7 +44,13 @@ package struct SealedSecret {
             SealedSecret(
                 owner: .agent, id: $0.agent.rawValue, purpose: .twoFactorSecret, bytes: $0.bytes)
         }
-        return factors
+        let webhooks = state.programProjects.compactMap { id in
+            state.program(of: id).webhook.map {
+                SealedSecret(
+                    owner: .program, id: id.rawValue, purpose: .programWebhook, bytes: $0.sealed)
+            }
+        }
+        return factors + webhooks
             + state.projects.flatMap { project in
                 all(
                     in: project.settings, replaced: project.intake.oldSecrets,

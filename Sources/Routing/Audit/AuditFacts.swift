@@ -59,6 +59,7 @@ extension RoutingState {
             id.flatMap { project($0) }.map { project in
                 if act.changesSettings { add(project.settings, to: &facts) }
                 add(project, to: &facts)
+                facts.add("programWebhook", programs[project.id]?.webhook?.origin ?? "")
             }
         case .pool(let id): id.flatMap { pool($0) }.map { add($0, to: &facts) }
         case .link(let id): id.flatMap { link($0) }.map { add($0, to: &facts) }
@@ -210,6 +211,7 @@ extension RoutingState {
                     return "\(rule.name)=\(rule.value): \(rule.project)\(pool)\(language)"
                 }.joined(", ")))
         facts.add("addresses", Text("\(link.terms.addresses)"))
+        facts.add("programStart", link.terms.programStart)
     }
 }
 

@@ -88,14 +88,15 @@ extension Command {
 
         case .createLink(let by, let settings):
             Traits(settings.routes ? .second : .first, by: by, audit: (.createdLink, .link(nil)))
-        case .makeLink(let by, _, _): Traits(.second, by: by, audit: (.createdLink, .link(nil)))
+        case .makeLink(let by, _, let terms):
+            Traits(terms.level, by: by, audit: (.createdLink, .link(nil)))
         case .updateLink(let id, let by, let settings):
             Traits(
                 settings.routes ? .second : .first, by: by, audit: (.changedLink, .link(id)),
                 on: .setting(Setting(.link, of: id)))
-        case .editLink(let id, let by, _, _, _):
+        case .editLink(let id, let by, _, _, let terms):
             Traits(
-                .second, by: by, audit: (.changedLink, .link(id)),
+                terms.level, by: by, audit: (.changedLink, .link(id)),
                 on: .setting(Setting(.link, of: id)))
         }
     }

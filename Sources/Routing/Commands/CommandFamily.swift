@@ -39,6 +39,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LifecycleCommand.self,
         MentionCommand.self,
         PreferenceCommand.self,
+        ProgramCommand.self,
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,

@@ -39,6 +39,9 @@ extension RoutingState {
             if case .record(let chat, _)? = family.base as? BotCallCommand {
                 return sessions.evicted.latest(of: chat).map { [$0] } ?? []
             }
+            if let update = command.programInbound {
+                return evictedSessions(neededBy: .update(update))
+            }
             if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
                 return [id].filter(isEvicted)
             }
@@ -101,6 +104,6 @@ extension Command {
 
     /// The chat of a customer's update.
     public var updatedChat: Chat? {
-        if case .update(let update) = self { update.chat } else { nil }
+        if case .update(let update) = self { update.chat } else { programInbound?.chat }
     }
 }

@@ -43,6 +43,8 @@ public struct Resealing: Hashable, Sendable {
         case hook = 1
         /// An account's two-factor secret.
         case agent = 2
+        /// The webhook of a project's bot program.
+        case program = 3
     }
     /// The most secrets in one command.
     public static let maxCount = 64
@@ -99,6 +101,10 @@ extension RoutingState {
             guard hooks.all[id]?.sealedSecret == secret.old else { return }
             hooks.all[id]?.sealedSecret = secret.new
             draft.hooks.note(id)
+        case .program:
+            let id = ProjectID(secret.id)
+            guard programs[id]?.webhook?.sealed == secret.old else { return }
+            changeProgram(of: id) { $0.webhook?.sealed = secret.new }
         case .agent:
             let id = AgentID(secret.id)
             guard var factor = twoFactor(of: id), factor.sealedSecret == secret.old else { return }

@@ -76,6 +76,7 @@ extension RoutingState {
             (project.settings.sealedToken, project.settings.sealedSecret) = ([], [])
             project.intake = IntakeState()
             removeFiles(of: project.id)
+            removeProgram(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
                 draft.applied.write(.webhookPoint, project.id.rawValue, as: nil)
             }

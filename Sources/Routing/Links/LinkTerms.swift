@@ -42,6 +42,9 @@ public struct LinkTerms: Hashable, Sendable {
     public var rules: [Rule]
     /// What is kept of a visitor's address.
     public var addresses: Addresses
+    /// The start value that a bot program receives in place of the click's token; empty for none.
+    /// Needs level 4.
+    public var programStart: Text = ""
     /// Terms of these parts.
     public init(
         utm: [Text] = Array(repeating: "", count: 5), rules: [Rule] = [],
@@ -61,8 +64,16 @@ public struct LinkTerms: Hashable, Sendable {
     /// How many rules a link may have.
     public static let maxRules = 32
 
+    /// The lowest feature level that has these terms.
+    var level: FeatureLevel { Self.extras.areDefault(in: self) ? .second : .fourth }
+
+    private static let extras = ExtraFields<LinkTerms>([.init(1, \.programStart, default: "")])
+    /// The bit beside `addresses` that announces `extras`.
+    private static let extrasFlag: UInt8 = 0x40
+
     /// What can't be as it is.
     var refusal: Text? {
+        guard programStart.utf8.count <= Self.maxBytes else { return "programStart" }
         guard utm.count == Self.utmNames.count,
             utm.allSatisfy({ $0.utf8.count <= Self.maxBytes })
         else { return "utm" }
@@ -83,7 +94,9 @@ extension LinkTerms: Coded {
         writer.put(rules)
         // Rules stand in a list: what came later stands behind it.
         let leads = rules.contains { $0.pool != nil || !$0.language.isEmpty }
-        writer.u8(addresses.rawValue, isLonger: leads)
+        let hasExtras = !Self.extras.areDefault(in: self)
+        writer.u8(addresses.rawValue | (hasExtras ? Self.extrasFlag : 0), isLonger: leads)
+        if hasExtras { Self.extras.encode(self, into: &writer) }
         guard leads else { return }
         for rule in rules {
             writer.put(rule.pool)
@@ -94,10 +107,16 @@ extension LinkTerms: Coded {
         self.init(utm: try reader.take(), rules: try reader.take())
         let start = reader.offset
         let (number, isLonger) = try reader.u8OrLonger()
-        guard let addresses = Addresses(rawValue: number) else {
+        guard let addresses = Addresses(rawValue: number & ~Self.extrasFlag) else {
             throw reader.unknown(number, at: start)
         }
         self.addresses = addresses
+        if number & Self.extrasFlag != 0 {
+            try Self.extras.decode(into: &self, from: &reader)
+            if Self.extras.areDefault(in: self) {
+                throw WireError(.badValue("link terms"), offset: start)
+            }
+        }
         guard isLonger else { return }
         for place in rules.indices {
             rules[place].pool = try reader.take()

@@ -134,4 +134,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case evictedByClick = 151
     /// When a session in memory was restored: (session).
     case restoration = 152
+    /// Bot programs: (project).
+    case program = 153
+    /// Updates that wait for a bot program: (project, update ID).
+    case programUpdate = 154
 }

@@ -243,6 +243,16 @@ extension RowTable {
                 state.restorations.ofSession[SessionID(row.major)] =
                     try Restoration(alone: row.value)
             }
+        case .program:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                try state.loadProgram(of: ProjectID(row.major), value: row.value)
+            }
+        case .programUpdate:
+            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+                state, row throws(WireError) in
+                let queued = try QueuedUpdate(id: row.minor, value: row.value)
+                state.programs[ProjectID(row.major), default: Program()].backlog.put(queued)
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

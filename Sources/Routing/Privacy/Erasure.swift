@@ -139,7 +139,8 @@ extension RoutingState {
         guard let slot = roomSlots[project] else { return .refused(.notFound) }
         guard isManager(agent, of: project) else { return .refused(.forbidden) }
         let chat = Chat(project: project, user: user)
-        guard user.rawValue > 0, let id = latest[chat], var session = sessions[id] else {
+        let last = latest[chat].flatMap { sessions[$0] }
+        guard user.rawValue > 0, last != nil || hasProgramUpdates(of: chat) else {
             return .refused(.notFound)
         }
         guard erasures.list.count(where: { $0.finishedAt == nil }) < Erasure.Limits.underWay else {
@@ -147,6 +148,12 @@ extension RoutingState {
         }
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
+        removeUpdates(of: project) { $0.user == user }
+        guard var session = last else {
+            erasures.list.append(erasure)
+            writeErasure(erasures.list.count - 1)
+            return .done(id: now.index)
+        }
         if session.state != .completed { complete(&session, by: agent, in: slot) }
         for message in outgoing.messages(of: chat) {
             outgoing.remove(message.id)
@@ -158,7 +165,7 @@ extension RoutingState {
         }
         listSessionsToErase(before: session)
         _ = latest.removeValue(forKey: chat)
-        latest[Chat(project: project, user: erasure.pseudonym)] = id
+        latest[Chat(project: project, user: erasure.pseudonym)] = session.id
         erasures.list.append(erasure)
         let place = erasures.list.count - 1
         forgetHead(&session, place)

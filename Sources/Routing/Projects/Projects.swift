@@ -41,6 +41,7 @@ extension RoutingState {
         }
         rooms[slot].project.settings = settings
         noteIntakeChange(slot, from: before)
+        noteProgramChange(slot, from: before)
         if before.hours != settings.hours { forgetHours(slot, wasHeld: wasHeld) }
         scheduleOpening(slot)
         changed(slot)

@@ -112,6 +112,9 @@ public enum Event: Hashable, Sendable {
     case hookChanged(HookID)
     /// A node reported its use of a bot's rate limit. The state is unchanged.
     case botUsed(BotUsage)
+    /// A lane of a bot program's backlog has something to deliver, or (nil) the program's webhook
+    /// or waiting `getUpdates` call was replaced.
+    case programChanged(ProjectID, lane: Int64?)
     /// A browser was signed out, or may now only enrol a second factor.
     case signedOut(AgentID, tokenHash: [UInt8])
 }

@@ -50,6 +50,7 @@ public struct RoutingState: Sendable {
     var frontDoor = FrontDoor()
     var trail = AuditTrail()
     var hooks = Hooks()
+    var programs: [ProjectID: Program] = [:]
     /// Of settings that were changed since they were made.
     var settingVersions: [Setting: Int64] = [:]
     var erasures = Erasures()
@@ -233,7 +234,7 @@ extension RoutingState: Equatable {
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
-            && a.expiries == b.expiries && a.botSessions == b.botSessions
+            && a.expiries == b.expiries && a.botSessions == b.botSessions && a.programs == b.programs
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

@@ -1,0 +1,47 @@
+import Wire
+
+/// The kinds of updates that a bot program asks for with `allowed_updates`.
+public struct AllowedUpdates: Hashable, Sendable {
+    /// Ascending. Empty for Telegram's default: every kind that needs no explicit request.
+    public private(set) var names: [Text] = []
+
+    private static let maxNames = 64
+    private static let maxNameBytes = 64
+    private static let explicitKinds: [Text] = [
+        "chat_member", "message_reaction", "message_reaction_count",
+    ]
+    private static let defaultKinds: [Text] = [
+        "business_connection", "business_message", "callback_query", "channel_post", "chat_boost",
+        "chat_join_request", "chosen_inline_result", "deleted_business_messages",
+        "edited_business_message", "edited_channel_post", "edited_message", "guest_message",
+        "inline_query", "managed_bot", "message", "my_chat_member", "poll", "poll_answer",
+        "pre_checkout_query", "purchased_paid_media", "removed_chat_boost", "shipping_query",
+    ]
+
+    /// Telegram's default.
+    public init() {}
+
+    /// Ignores case, and takes a list without a known kind for the default, as Telegram does.
+    /// Unknown names are kept, because Telegram adds kinds.
+    public init(_ requested: [Text]) {
+        let plausible = Set(
+            requested.filter { (1...Self.maxNameBytes).contains($0.utf8.count) }.map(\.lowercased))
+        let known = plausible.intersection(Self.defaultKinds + Self.explicitKinds)
+        guard !known.isEmpty else { return }
+        let unknown = plausible.subtracting(known).sorted().prefix(Self.maxNames - known.count)
+        names = (Array(known) + unknown).sorted()
+    }
+
+    /// Whether the program gets updates of this kind.
+    public func contains(_ kind: Text) -> Bool {
+        names.isEmpty ? !Self.explicitKinds.contains(kind) : names.contains(kind)
+    }
+
+    /// The kinds to request from Telegram, with the default spelled out.
+    public var kinds: [Text] { names.isEmpty ? Self.defaultKinds : names }
+}
+
+extension AllowedUpdates: Coded {
+    func encode(into writer: inout ByteWriter) { writer.put(names) }
+    init(from reader: inout ByteReader) throws(WireError) { names = try reader.take() }
+}

@@ -1,0 +1,108 @@
+import Wire
+
+// How updates enter a program's backlog, and how they leave it undelivered.
+extension RoutingState {
+    /// Larger IDs are not Telegram's, and JavaScript programs could not represent them.
+    private static let maxUpdateID: Int64 = 1 << 52
+
+    /// Applies `ProgramCommand.update`.
+    mutating func receive(
+        _ inbound: InboundUpdate, asks: HandoverCause?, forProgram update: ProgramUpdate?
+    ) -> Outcome {
+        let project = inbound.project
+        let receipt = receiveForBot(inbound, asks: asks)
+        guard receipt.outcome.isDone, hasProgram(project), let update,
+            receipt.isForBot || !update.isConversation
+        else { return receipt.outcome }
+        // The program's first call may ask for any kind.
+        let isKnown = programs[project]?.lastSeenAt != nil
+        if isKnown, !program(of: project).allowedUpdates.contains(update.kind) {
+            return receipt.outcome
+        }
+        guard !update.fields.isEmpty else {
+            countDropped(1, of: project)
+            return receipt.outcome
+        }
+        let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
+        let id = max(proposed, program(of: project).lastID + 1)
+        let awaitsAnswer = receipt.isForBot && (update.role == .message || update.role == .press)
+        changeProgram(of: project) { $0.lastID = id }
+        store(
+            QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update),
+            of: project)
+        while let surplus = programs[project]?.backlog.surplus {
+            removeUpdate(surplus, of: project)
+            countDropped(1, of: project)
+        }
+        draft.applied.events.append(.programChanged(project, lane: update.lane))
+        return receipt.outcome
+    }
+
+    /// Takes a customer's messages out of the backlog when a person gets the conversation. Their
+    /// payments and presses stay.
+    mutating func withholdBacklog(_ chat: Chat) {
+        for var queued in programs[chat.project]?.backlog.updates(in: chat.user.rawValue) ?? [] {
+            if queued.update.isConversation {
+                removeUpdate(queued.id, of: chat.project)
+            } else if queued.awaitsAnswer {
+                queued.awaitsAnswer = false
+                store(queued, of: chat.project)
+            }
+        }
+    }
+
+    /// Whether a backlog holds data of a person, who need not have a session.
+    public func hasProgramUpdates(of chat: Chat) -> Bool {
+        programs[chat.project]?.backlog.updates(of: chat.user).isEmpty == false
+    }
+
+    /// Whether a project's oldest update has outlived the backlog's limit or session retention.
+    public func hasExpiredUpdates(_ project: ProjectID, at time: LogTime) -> Bool {
+        guard let oldest = programs[project]?.backlog.first else { return false }
+        let retention = self.project(project)?.settings.sessionRetentionMilliseconds
+        let kept = min(ProgramBacklog.Limits.milliseconds, retention ?? .max)
+        return oldest.at.adding(milliseconds: kept) <= time
+    }
+
+    /// Applies `ProgramCommand.expire`.
+    mutating func expireUpdates(of project: ProjectID) -> Outcome {
+        var count: Int64 = 0
+        while hasExpiredUpdates(project, at: now.time), let id = programs[project]?.backlog.first?.id
+        {
+            removeUpdate(id, of: project)
+            count += 1
+        }
+        if count > 0 { countDropped(count, of: project) }
+        return .done(id: count)
+    }
+
+    mutating func store(_ queued: QueuedUpdate, of project: ProjectID) {
+        programs[project]?.backlog.put(queued)
+        draft.applied.write(.programUpdate, project.rawValue, queued.id, as: queued.encoded())
+    }
+
+    mutating func removeUpdate(_ id: Int64, of project: ProjectID) {
+        guard programs[project]?.backlog.remove(id) == true else { return }
+        draft.applied.write(.programUpdate, project.rawValue, id, as: nil)
+    }
+
+    mutating func removeUpdates(of project: ProjectID, where isRemoved: (ProgramUpdate) -> Bool) {
+        for queued in programs[project]?.backlog.page() ?? [] where isRemoved(queued.update) {
+            removeUpdate(queued.id, of: project)
+        }
+    }
+
+    /// Tells the sender to look at every lane again.
+    mutating func wakeLanes(of project: ProjectID) {
+        for lane in programs[project]?.backlog.lanes ?? [] {
+            draft.applied.events.append(.programChanged(project, lane: lane))
+        }
+    }
+
+    private mutating func countDropped(_ count: Int64, of project: ProjectID) {
+        changeProgram(of: project) { [now] in
+            $0.dropped += count
+            $0.lastDroppedAt = now.time
+        }
+    }
+}

@@ -1,0 +1,93 @@
+import Wire
+
+/// A Telegram update in the form in which a bot program receives it.
+public struct ProgramUpdate: Hashable, Sendable {
+    /// Decides whether an update is withheld from the program or dropped from a full backlog.
+    public enum Role: UInt8, Sendable {
+        /// A customer's message in a private chat.
+        case message = 0
+        /// A customer's edit or reaction in a private chat.
+        case change = 1
+        /// A press of one of the program's buttons in a private chat.
+        case press = 2
+        /// A step of a payment.
+        case payment = 3
+        /// Anything else, such as a group message or an inline query.
+        case other = 4
+    }
+
+    /// The name of the update's field, such as `message`.
+    public var kind: Text
+    /// How the backlog treats the update.
+    public var role: Role
+    /// Updates of one lane are delivered in order. It is the chat's ID if there is a chat.
+    public var lane: Int64
+    /// The person whose data the update holds, if it names one.
+    public var user: TelegramID?
+    /// The members of the JSON object except `update_id`, without the braces. Empty if the update
+    /// is too large to store.
+    public var fields: [UInt8]
+
+    /// An update of these parts.
+    public init(kind: Text, role: Role, lane: Int64, user: TelegramID?, fields: [UInt8]) {
+        self.kind = kind
+        self.role = role
+        self.lane = lane
+        self.user = user
+        self.fields = fields
+    }
+
+    /// Whether the program gets the update only while the bot has the conversation.
+    public var isConversation: Bool { role == .message || role == .change }
+}
+
+/// An update in a program's backlog.
+public struct QueuedUpdate: Hashable, Sendable {
+    /// The `update_id` that the program sees. It is Telegram's, unless that would not ascend.
+    public let id: Int64
+    /// When the update was queued.
+    public internal(set) var at: LogTime
+    /// Whether a customer waits for the bot to react, and gets a person if it is unreachable.
+    public internal(set) var awaitsAnswer: Bool
+    /// The update.
+    public let update: ProgramUpdate
+
+    /// The update as a JSON object.
+    public var json: [UInt8] {
+        Array("{\"update_id\":\(id),".utf8) + update.fields + [UInt8(ascii: "}")]
+    }
+}
+
+extension ProgramUpdate: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(kind)
+        writer.put(role)
+        writer.put(lane)
+        writer.put(user)
+        writer.blob(fields)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            kind: try reader.take(), role: try reader.takeCase(), lane: try reader.take(),
+            user: try reader.take(), fields: try reader.blob())
+    }
+}
+
+extension QueuedUpdate {
+    func encoded() -> [UInt8] {
+        var writer = ByteWriter(capacity: 64 + update.fields.count)
+        writer.put(at)
+        writer.put(awaitsAnswer)
+        writer.put(update)
+        return writer.bytes
+    }
+
+    init(id: Int64, value: [UInt8]) throws(WireError) {
+        var reader = ByteReader(value)
+        self.init(
+            id: id, at: try reader.take(), awaitsAnswer: try reader.take(),
+            update: try reader.take())
+        try reader.expectEnd()
+    }
+}
