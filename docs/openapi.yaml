@@ -2778,6 +2778,30 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/projects/{id}/bot-program:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getBotProgram
+      tags: [administration]
+      summary: Get the status of the bot program
+      description: Returns the program's connection and backlog. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The status, also while the `botProgram` setting is off.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BotProgramStatus'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/what-if:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -6987,6 +7011,33 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/HookPost'}}
         next: {$ref: '#/components/schemas/Next'}
 
+    BotProgramStatus:
+      type: object
+      required: [index, enabled, connected, unreachable, mode, lastSeenAt, webhookUrl, lastError, lastErrorAt, backlog]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        enabled: {type: boolean}
+        connected:
+          type: boolean
+          description: Whether the program has polled in the last 30 seconds, or has a webhook that is not failing.
+        unreachable:
+          type: boolean
+          description: Whether it has been silent or failing for `unreachableSeconds`, so that customers get a person.
+        mode: {type: string, enum: [none, polling, webhook]}
+        lastSeenAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        webhookUrl: {type: [string, 'null'], description: The program's webhook. A bot token in it is masked.}
+        lastError: {type: [string, 'null'], description: Why a delivery to the webhook last failed.}
+        lastErrorAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        backlog:
+          type: object
+          required: [updates, bytes, oldestAt, dropped, lastDroppedAt]
+          properties:
+            updates: {type: integer, minimum: 0}
+            bytes: {type: integer, minimum: 0}
+            oldestAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+            dropped: {type: integer, minimum: 0, description: The total number of updates lost to the backlog's limits.}
+            lastDroppedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+
     LinkChange:
       type: object
       properties:
@@ -7038,6 +7089,12 @@ components:
           description: >-
             How much of a visitor's IP address is stored: all of it (`whole`, the default), only the /24 IPv4 or /48
             IPv6 network (`truncated`), or nothing (`dropped`).
+        programStart:
+          type: string
+          pattern: '^[A-Za-z0-9_-]{0,64}$'
+          description: >-
+            The start value that the project's bot program receives, as in `/start spring`. With an empty string, the
+            default, it receives a plain `/start`. Requires feature level 4.
         version:
           type: integer
           minimum: 0
@@ -7344,6 +7401,10 @@ components:
           description: >-
             The cursor of the next page, or null on the last page. If the last session on this page was truncated, the
             next page repeats that session with its remaining items.
+        programUpdates:
+          type: array
+          items: {type: string}
+          description: The JSON of the customer's updates in the bot program's backlog. Only on the last page, if any wait.
         sessions:
           type: array
           items:
@@ -7667,6 +7728,7 @@ components:
         utm: {$ref: '#/components/schemas/LinkUTM'}
         rules: {type: array, items: {$ref: '#/components/schemas/LinkRule'}}
         addresses: {type: string, enum: [whole, truncated, dropped]}
+        programStart: {type: string, description: Absent if the link has none.}
     Links:
       type: object
       required: [index, items, next]

@@ -4,6 +4,7 @@ import Raft
 import Replica
 import Routing
 import Telegram
+import Wire
 
 /// What this module sees of its node: a job's view, and what failover needs to know about the other
 /// members. Loop's thread only.
@@ -39,8 +40,18 @@ package protocol BotContext: JobContext {
 /// Takes the updates of polled bots.
 package protocol UpdateReceiver: AnyObject {
     /// Commits a polled update as it would a webhook's. Completes with false if the update must be
-    /// delivered again.
-    func receive(_ update: Update, of project: ProjectID, completion: @escaping (Bool) -> Void)
+    /// delivered again. `body` is its JSON.
+    func receive(
+        _ update: Update, body: [UInt8], of project: ProjectID, completion: @escaping (Bool) -> Void
+    )
+}
+
+extension RoutingState {
+    /// The kinds of updates to request from Telegram: those for agents, and a bot program's.
+    func updateKinds(of project: ProjectID) -> [Text] {
+        let needed = WebhookSettings.neededUpdates
+        return needed + programUpdateKinds(of: project).filter { !needed.contains($0) }
+    }
 }
 
 /// Short names for the parts that call each other.

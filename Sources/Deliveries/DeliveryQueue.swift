@@ -29,8 +29,6 @@ final class DeliveryQueue {
     private enum Limits {
         /// Shorter than servers keep their idle connections.
         static let idle: Duration = .seconds(3)
-        /// How much is read of a body that the destination does not need.
-        static let ignoredBodyBytes = 64 << 10
         /// The pause after a failed commit.
         static let commitAgain: Duration = .milliseconds(500)
     }
@@ -92,7 +90,8 @@ final class DeliveryQueue {
                     self?.wake(key)
                 }
             case .commit(let attempts): commit(attempts)
-            case .release(let endpoint): clients[endpoint] = nil
+            case .release(let endpoint):
+                if !destination.traits.keepsConnections { clients[endpoint] = nil }
             }
         }
     }
@@ -106,7 +105,10 @@ final class DeliveryQueue {
         }
         let client = client(of: key.endpoint, for: request.server)
         let started = loop.now
-        client.send(request.http, begin: isLeading) { [weak self] outcome in
+        let isWanted = { [isLeading, destination] in
+            isLeading() && destination.isWanted(key, sequence: sequence)
+        }
+        client.send(request.http, begin: isWanted) { [weak self] outcome in
             // A client that is replaced while it connects would otherwise never complete.
             withExtendedLifetime(client) {}
             guard let self, isLeading() else { return }
@@ -129,7 +131,7 @@ final class DeliveryQueue {
         limits.connect = traits.timeout
         limits.answer = traits.timeout
         limits.idle = Limits.idle
-        limits.answerBytes = traits.maxBodyBytes ?? Limits.ignoredBodyBytes
+        limits.answerBytes = traits.maxBodyBytes ?? traits.optionalBodyBytes
         limits.isHeadEnough = traits.maxBodyBytes == nil
         let isPublic: (SocketAddress) -> Bool = { $0.isPublic }
         let client = ServiceClient(

@@ -100,7 +100,8 @@ struct DeliverySchedule {
         for id in changed {
             guard var endpoint = endpoints.removeValue(forKey: id) else { continue }
             endpoint.isChanged = false
-            while endpoint.sending < concurrency, let ordering = endpoint.woken.popFirst() {
+            let limit = min(concurrency, pending.concurrency(of: id) ?? .max)
+            while endpoint.sending < limit, let ordering = endpoint.woken.popFirst() {
                 var lane = endpoint.lanes[ordering, default: Lane()]
                 lane.isWoken = false
                 let key = DeliveryKey(endpoint: id, ordering: ordering)

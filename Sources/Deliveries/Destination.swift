@@ -23,6 +23,15 @@ package protocol PendingDeliveries {
     func next(for key: DeliveryKey, after sequence: Int64) -> Int64?
     /// The committed backoff of `key`.
     func retryState(of key: DeliveryKey) -> RetryState
+    /// An endpoint's own limit on requests in flight; nil if only the destination's applies.
+    func concurrency(of endpoint: Int64) -> Int?
+    /// Whether a delivery that had to wait for a connection may still be sent.
+    func isWanted(_ key: DeliveryKey, sequence: Int64) -> Bool
+}
+
+extension PendingDeliveries {
+    package func concurrency(of endpoint: Int64) -> Int? { nil }
+    package func isWanted(_ key: DeliveryKey, sequence: Int64) -> Bool { true }
 }
 
 /// A kind of outside service that a `DeliveryQueue` calls. Delivery is at least once: a new leader
@@ -60,6 +69,10 @@ package struct DestinationTraits {
     /// If set, a response counts only with its whole body, which may have this size. Otherwise the
     /// status and headers are enough.
     package var maxBodyBytes: Int?
+    /// Without `maxBodyBytes`: a body up to this size is read. A larger one is left out.
+    package var optionalBodyBytes = 64 << 10
+    /// Whether connections outlive a burst of deliveries, which saves the next one a handshake.
+    package var keepsConnections = false
 
     package init(
         label: String, failureMessage: String, events: Set<EventKind>, concurrency: Int,

@@ -22,7 +22,9 @@ extension Node {
             FirstAdministrator(node: self, pool: workers.passwords),
             clusterWatch,
             AssignmentCounter(node: self),
-            host.makeSender(of: self),
+            host.makeSender(to: HookDestination(node: self), of: self),
+            host.makeSender(to: ProgramDestination(node: self), of: self),
+            ProgramWatch(node: self),
         ] + bots.jobs
     }
 }

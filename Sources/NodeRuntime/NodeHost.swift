@@ -240,11 +240,11 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             ])
     }
 
-    func makeSender(of node: Node) -> DeliveryJob {
+    func makeSender(to destination: any Destination, of node: Node) -> DeliveryJob {
         let network = DeliveryNetwork(
             tls: hookTrust, resolver: hookNames, proxy: configuration.hooks.proxy,
             allowsPrivate: configuration.hooks.allowsPrivate)
-        return DeliveryJob(HookDestination(node: node), network: network, node: node)
+        return DeliveryJob(destination, network: network, node: node)
     }
 
     // MARK: In place of a node

@@ -34,6 +34,9 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     var webhookSecrets: [ProjectID: Text] = [:]
     /// Projects known to be active, so that an ordinary message needs no look at `state`.
     var activeProjects: Set<ProjectID> = []
+    /// Whether a project has a bot program; dropped when the project changes.
+    var projectsHaveProgram: [ProjectID: Bool] = [:]
+    let programPolls: ProgramPolls
     /// The `pendingSync` of projects whose new secret the cluster cannot register itself.
     var unconfirmedSyncs: [ProjectID: UInt64] = [:]
     /// The rules about texts, by project; dropped when the project changes.
@@ -58,6 +61,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         self.services = services
         let configuration = services.configuration
         passwordGate = PasswordGate(perMinute: configuration.limits.signInsPerMinute)
+        programPolls = ProgramPolls(node: node, loop: services.loop)
         quotas = Quotas(configuration.limits)
         programHistory = ProgramHistory(node: node, loop: services.loop, log: services.log)
         keysChanged()
@@ -86,14 +90,16 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
 
     // MARK: Changes in the node
 
-    package var subscriptions: Set<EventKind> { [.project, .link] }
+    package var subscriptions: Set<EventKind> { [.project, .link, .program] }
 
     package func applied(_ event: Event) {
+        if case .programChanged(let id, _) = event { return programPolls.programChanged(id) }
         if case .linkChanged(let id) = event, onlyCountsChanged(of: id) { return }
         preparedLinks = [:]
         guard case .projectChanged(let id) = event else { return }
         webhookSecrets[id] = nil
         activeProjects.remove(id)
+        projectsHaveProgram[id] = nil
         moderators[id] = nil
         programGate.forgetTokens()
     }

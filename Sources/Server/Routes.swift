@@ -47,6 +47,7 @@ extension APIServer {
         addAdminRoutes(&routes)
         addPoolRoutes(&routes)
         addCheckupRoutes(&routes)
+        addProgramStatusRoutes(&routes)
         addLinkRoutes(&routes)
         addLifecycleRoutes(&routes)
         addReportRoutes(&routes)

@@ -22,8 +22,10 @@ public enum BotMethod: Hashable, Sendable {
     case answerCallbackQuery(id: Text, text: Text? = nil, showsAlert: Bool = false)
     /// Prepares the download of a file of at most 20 MB.
     case getFile(id: Text)
-    /// Confirms the updates below `offset`, and waits for more of the needed kinds.
-    case getUpdates(offset: Int64?, limit: Int, timeoutSeconds: Int)
+    /// Confirms the updates below `offset`, and waits for more of these kinds.
+    case getUpdates(
+        offset: Int64?, limit: Int, timeoutSeconds: Int,
+        kinds: [Text] = WebhookSettings.neededUpdates)
     /// Where and how updates are delivered.
     case setWebhook(WebhookSettings)
     /// What the webhook is and how it fares.
@@ -112,13 +114,13 @@ public enum BotMethod: Hashable, Sendable {
             if let text { json.field("text", text) }
             if showsAlert { json.field("show_alert", true) }
         case .getFile(let id): json.field("file_id", id)
-        case .getUpdates(let offset, let limit, let timeoutSeconds):
+        case .getUpdates(let offset, let limit, let timeoutSeconds, let kinds):
             if let offset { json.field("offset", offset) }
             json.field("limit", limit)
             json.field("timeout", timeoutSeconds)
             json.key("allowed_updates")
             json.beginArray()
-            for kind in WebhookSettings.neededUpdates { json.text(kind) }
+            for kind in kinds { json.text(kind) }
             json.endArray()
         case .setWebhook(let settings): settings.write(into: &json)
         case .deleteWebhook(let dropsPending):

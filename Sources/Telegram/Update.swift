@@ -39,7 +39,7 @@ public struct Update: Hashable, Sendable {
 
     /// How deep an update may nest, what is passed over included. Customers can forward messages of
     /// nested lists, and one update that is refused is sent for a day and holds up the others.
-    private static let depthLimit = 256
+    static let depthLimit = 256
     private static let messageKind: Text = "message"
 
     /// The update in a webhook's body, or in one element of `getUpdates`.

@@ -41,10 +41,8 @@ public struct UpdateBatch: Sendable {
     /// The number of updates.
     public var count: Int { ranges.count }
 
-    /// Decodes one update.
-    public func update(at index: Int) throws(TelegramError) -> Update {
-        try Update.decode(Array(body[ranges[index]]))
-    }
+    /// The JSON of one update.
+    public func json(at index: Int) -> [UInt8] { Array(body[ranges[index]]) }
 
     /// The ID of an update that cannot be decoded. Telegram writes it as the first field.
     public func id(at index: Int) -> Int64? {

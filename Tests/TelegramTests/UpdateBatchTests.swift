@@ -8,7 +8,7 @@ import Testing
             #"{"ok":true,"result":[{"update_id":7,"a":"}]\"\\"},"#
             + #"{"update_id":8,"b":\#(deep)},{"update_id":9}]}"#
         let batch = try #require(UpdateBatch(Array(body.utf8)))
-        #expect((0..<batch.count).map { try? batch.update(at: $0).id } == [7, nil, 9])
+        #expect((0..<batch.count).map { try? Update.decode(batch.json(at: $0)).id } == [7, nil, 9])
         #expect(batch.id(at: 1) == 8)
     }
 

@@ -159,7 +159,7 @@ struct ConfigurationExport {
                             $0.member("language", none: ""),
                         ])
                     })),
-            link.member("addresses"),
+            link.member("addresses"), link.member("programStart", none: ""),
         ])
     }
 

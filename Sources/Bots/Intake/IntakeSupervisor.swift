@@ -31,7 +31,9 @@ package final class IntakeSupervisor: Job {
         }
         if !project.isPolled || project.settings.sealedToken.isEmpty {
             pollers[id] = nil
-        } else if pollers[id]?.sealedToken != project.settings.sealedToken {
+        } else if pollers[id]?.sealedToken != project.settings.sealedToken
+            || pollers[id]?.kinds != node.state.updateKinds(of: id)
+        {
             pollers[id] = UpdatePoller(project, node: node, epoch: epoch)
         }
         guard syncs[id]?.index != project.intake.pendingSync else { return }

@@ -30,6 +30,8 @@ final class UpdatePoller {
 
     /// The token that the poller uses.
     let sealedToken: [UInt8]
+    /// The kinds of updates that it requests.
+    let kinds: [Text]
     private unowned let node: any BotContext
     private let id: ProjectID
     private let epoch: UInt64
@@ -45,6 +47,7 @@ final class UpdatePoller {
     init(_ project: Project, node: any BotContext, epoch: UInt64) {
         (self.node, id, self.epoch) = (node, project.id, epoch)
         sealedToken = project.settings.sealedToken
+        kinds = node.state.updateKinds(of: project.id)
         client = node.delivery.client.sibling(
             maxConnections: 1, answerBytes: Limits.responseBytes, answer: Limits.response)
         poll(after: .zero)
@@ -74,7 +77,7 @@ final class UpdatePoller {
         let isProbe = recorded.map { $0.cause != .otherPoller } ?? false
         let method = BotMethod.getUpdates(
             offset: offset, limit: isProbe ? 1 : UpdateBatch.limit,
-            timeoutSeconds: isProbe ? 0 : Limits.timeoutSeconds)
+            timeoutSeconds: isProbe ? 0 : Limits.timeoutSeconds, kinds: kinds)
         offset = nil
         client.call(method, token: token) { [weak self] result in
             guard let self, isActive else { return }
@@ -100,8 +103,9 @@ final class UpdatePoller {
             self?.commit(batch, from: index + 1, started: started)
         }
         do {
-            let update = try batch.update(at: index)
-            node.updateReceiver.receive(update, of: id) { [weak self] isSettled in
+            let body = batch.json(at: index)
+            let update = try Update.decode(body)
+            node.updateReceiver.receive(update, body: body, of: id) { [weak self] isSettled in
                 if isSettled { proceed(update.id) } else { self?.poll(after: Limits.commitPause) }
             }
         } catch {

@@ -39,8 +39,9 @@ package struct WebhookRegistrar {
             switch result {
             case .failure(let failure): completion(.failure(failure))
             case .success(let supply):
+                let kinds = node.state.updateKinds(of: project.id)
                 call(
-                    .setWebhook(WebhookSettings(url: url, secret: secret)),
+                    .setWebhook(WebhookSettings(url: url, secret: secret, allowedUpdates: kinds)),
                     certificate: supply.certificate, for: project, waits: waits ? Self.maxWaits : 0
                 ) { result in
                     completion(result.map { confirmation($0, of: project, supply.warning) })

@@ -92,6 +92,8 @@ package struct NodeHandle {
     package var isVoter: Bool { node.isVoter }
     /// Whether the node is shutting down.
     package var isStopping: Bool { node.isStopping }
+    /// Whether a shutdown has begun. The node still serves.
+    package var isDraining: Bool { node.isDraining }
     /// Whether another node has taken this one's place. `state` is empty then.
     package var isRetired: Bool { node.isRetired }
     /// Whether writes to state.db are too far behind to accept more.

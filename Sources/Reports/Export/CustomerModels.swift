@@ -36,6 +36,8 @@ extension API {
         /// Where the rest begins, perhaps within the last session's items.
         @Null var next: String?
         var sessions: [OneSession]
+        /// The JSON of the updates that wait for the bot program; on the last page, if any wait.
+        var programUpdates: [String]?
     }
 }
 
@@ -93,7 +95,9 @@ extension API {
 extension API.CustomerData {
     /// What a scan found; nil: nothing.
     package init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
-        guard !scan.sessions.isEmpty, let project = state.project(scan.project) else { return nil }
+        let queued = state.program(of: scan.project).backlog.updates(of: scan.user)
+        guard !scan.sessions.isEmpty || !queued.isEmpty, let project = state.project(scan.project)
+        else { return nil }
         self.index = index
         self.project = API.Named(id: "\(project.id)", name: project.settings.name.string)
         user = "\(scan.user)"
@@ -101,6 +105,7 @@ extension API.CustomerData {
         whole = scan.next == nil
         next = scan.next.map { "\($0.session)-\($0.ordinal)" }
         sessions = scan.sessions
+        if whole, !queued.isEmpty { programUpdates = queued.map { Text($0.json).string } }
     }
 }
 

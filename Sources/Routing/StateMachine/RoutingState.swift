@@ -162,7 +162,9 @@ public struct RoutingState: Sendable {
         case .removePool(let id, let by): removePool(id, by: by)
         case .createLink(let by, let settings): createLink(by: by, settings)
         case .updateLink(let id, let by, let settings): updateLink(id, by: by, settings)
-        case .update(let update): receive(update)
+        // A bot program would never get this update. The ingress repeats it as a `ProgramCommand`.
+        case .update(let update):
+            hasProgram(update.project) ? .refused(.wrongState) : receive(update)
         case .clicks(let clicks): receive(clicks)
         case .renewLeases(let node, let incarnation, let leases):
             renew(leases, node: node, incarnation: incarnation)
@@ -234,7 +236,8 @@ extension RoutingState: Equatable {
             && a.records == b.records && a.frontDoor == b.frontDoor && a.trail == b.trail
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
-            && a.expiries == b.expiries && a.botSessions == b.botSessions && a.programs == b.programs
+            && a.expiries == b.expiries && a.botSessions == b.botSessions
+            && a.programs == b.programs
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

@@ -50,10 +50,15 @@ extension APIServer {
     private func exportCustomer(_ call: APICall) throws(Problem) {
         let project = try managedProject(call).id
         let user = try call.customer
-        guard state.latestSession(project: project, user: user) != nil else { throw .notFound }
+        guard hasData(of: user, in: project) else { throw .notFound }
         let scan = CustomerScan(user, of: project, from: try exportPlace(call), zone: try call.zone)
         try call.hold(quotas.reports)
         readOn(call, scan)
+    }
+
+    private func hasData(of user: TelegramID, in project: ProjectID) -> Bool {
+        state.latestSession(project: project, user: user) != nil
+            || state.hasProgramUpdates(of: Chat(project: project, user: user))
     }
 
     /// The place in an export behind an earlier answer; nil: its beginning.
@@ -70,7 +75,7 @@ extension APIServer {
         let project = try managedProject(call).id
         let user = try call.customer
         // Refused by the cluster, the customer's number would be in the log again, and for long.
-        guard state.latestSession(project: project, user: user) != nil else {
+        guard hasData(of: user, in: project) else {
             if state.isBarred(user, of: project) {
                 throw .invalid(
                     "Only this customer's block is stored.", .state,

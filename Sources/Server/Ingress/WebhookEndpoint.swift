@@ -34,16 +34,18 @@ extension APIServer {
         } catch {
             return finish(source, error.response)
         }
-        receive(update, of: project, from: source)
+        receive(update, body: exchange.request.body, of: project, from: source)
     }
 
     package func receive(
-        _ update: Update, of project: ProjectID, completion: @escaping (Bool) -> Void
+        _ update: Update, body: [UInt8], of project: ProjectID, completion: @escaping (Bool) -> Void
     ) {
-        receive(update, of: project, from: .polling(completion))
+        receive(update, body: body, of: project, from: .polling(completion))
     }
 
-    private func receive(_ update: Update, of project: ProjectID, from source: UpdateSource) {
+    private func receive(
+        _ update: Update, body: [UInt8], of project: ProjectID, from source: UpdateSource
+    ) {
         if let problem = node.outOfRoom {
             metrics.count(.updatesRefused)
             return finish(source, APIServer.unavailable(problem.sentence))
@@ -57,7 +59,7 @@ extension APIServer {
                 [id]
             } completion: { [self] isRead in
                 guard isRead else { return finish(source, APIServer.unavailable("busy")) }
-                receive(update, of: project, from: source)
+                receive(update, body: body, of: project, from: source)
             }
         }
         var inbound = InboundUpdate(
@@ -65,8 +67,10 @@ extension APIServer {
         if mayModerate(project), let text = inbound.content.text {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
-        let (id, sequel, isTruncated) = (update.id, Sequel(of: update), update.isTruncated)
-        submit(inbound) { [self] answer in
+        let hasProgram = hasProgram(project)
+        let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
+        let (id, isTruncated) = (update.id, update.isTruncated)
+        submit(inbound, forProgram: hasProgram ? body : nil) { [self] answer in
             switch answer {
             case .applied(_, .done):
                 metrics.count(.updatesAccepted)
@@ -79,6 +83,9 @@ extension APIServer {
             case .applied(_, .refused) where isBeingArchived(project):
                 // Telegram keeps the update, and delivers it if the project is restored in time.
                 finish(source, APIServer.unavailable("the project is being archived"))
+            case .applied(_, .refused(.wrongState)):
+                // The next attempt includes the program's copy.
+                finish(source, APIServer.unavailable("the project has just got a bot program"))
             case .applied(_, .refused(let refusal)):
                 sayNotTaken(id, of: project, "\(refusal)")
                 finish(source, APIServer.accepted)
@@ -104,7 +111,12 @@ extension APIServer {
     }
 
     /// Submits an update without the content that would be discarded, which no erasure could find.
-    private func submit(_ update: InboundUpdate, completion: @escaping (Answer) -> Void) {
+    private func submit(
+        _ update: InboundUpdate, forProgram body: [UInt8]?, completion: @escaping (Answer) -> Void
+    ) {
+        if let body, isActive(update.project) {
+            return node.submit(programCommand(for: update, body: body), completion: completion)
+        }
         if update.mayOpenSession, isActive(update.project) {
             return node.submit(.update(update), completion: completion)
         }
@@ -282,6 +294,13 @@ private enum Sequel {
         case .callbackQuery(let query): self = .answerCallback(query: query.id)
         case .editedMessage, .reaction, .myChatMember: return nil
         }
+    }
+
+    /// A bot program answers the presses of its own buttons, and may support any kind of update.
+    init?(besideProgram update: Update) {
+        guard case .callbackQuery(let query) = update.content, BotButton.isReserved(query.data)
+        else { return nil }
+        self = .answerCallback(query: query.id)
     }
 }
 

@@ -154,11 +154,12 @@ extension APIServer {
                 return exchange.respond(.botNotFound)
             }
             guard let own = UpdateMethod(rawValue: method.name) else {
+                programPolls.noteCall(of: bot.project)
                 return run(method, arguments, request, of: bot, respond: exchange.respond)
             }
             guard !arguments.isMalformed else { return exchange.respond(.botMalformed) }
             let call = ProgramCall(project: bot.project, arguments: arguments, exchange: exchange)
-            call.refuse(501, "Not Implemented: \(own)")
+            serve(own, call)
         }
     }
 

@@ -87,7 +87,8 @@ extension RoutingState {
     /// Only an attempt can show that a webhook works again, so an update must be older than the
     /// last failure. A polling program gets more time for the updates that it has fetched.
     public func strandedChats(of id: ProjectID, at time: LogTime, limit: Int) -> [Chat] {
-        guard let project = project(id), programStatus(of: id, at: time)?.isUnreachable == true
+        guard let project = project(id), project.lifecycle == .active,
+            programStatus(of: id, at: time)?.isUnreachable == true
         else { return [] }
         let program = program(of: id)
         let patience = project.settings.botProgram.unreachableMilliseconds
@@ -101,7 +102,11 @@ extension RoutingState {
                 : queued.at <= program.lastErrorAt ?? time
             guard isDue, examined.insert(queued.update.lane).inserted else { continue }
             let chat = Chat(project: id, user: TelegramID(queued.update.lane))
-            if latest[chat].flatMap({ sessions[$0] })?.state == .bot { chats.append(chat) }
+            guard let session = latest[chat].flatMap({ sessions[$0] }), !session.isOutOfReach,
+                session.state == .bot || session.hadOnlyBotConversation,
+                !isBarred(chat.user, of: id)
+            else { continue }
+            chats.append(chat)
         }
         return chats
     }

@@ -9,6 +9,11 @@ public struct ProgramWebhook: Hashable, Sendable {
     /// The most deliveries in flight.
     public var maxConnections: UInt32
 
+    /// The values of `maxConnections`, as at Telegram.
+    public static let connectionRange = 1...100
+    /// Its value if the program gives none.
+    public static let defaultConnections = 40
+
     /// A webhook of these parts.
     public init(sealed: [UInt8], origin: Text, maxConnections: UInt32) {
         (self.sealed, self.origin, self.maxConnections) = (sealed, origin, maxConnections)
@@ -112,6 +117,10 @@ extension RoutingState {
         // Turning the setting off starts no sync, which could take the bot back from the program.
         guard programSlot(id) != nil, !before.botProgram.enabled else { return }
         changeProgram(of: id) { [now] in ($0.enabledAt, $0.failingSince) = (now.time, nil) }
+        for lane in program(of: id).backlog.lanes {
+            let chat = Chat(project: id, user: TelegramID(lane))
+            if isWithPerson(chat) { withholdBacklog(chat) }
+        }
         syncUpdateKinds(slot)
         wakeLanes(of: id)
     }
@@ -156,7 +165,7 @@ extension RoutingState {
             precondition(program.backlog.surplus == nil)
             for queued in program.backlog.page() {
                 precondition(queued.id <= program.lastID)
-                guard queued.update.isConversation || queued.awaitsAnswer else { continue }
+                guard hasProgram(id), queued.update.isConversation else { continue }
                 let chat = Chat(project: id, user: TelegramID(queued.update.lane))
                 precondition(!isWithPerson(chat), "the program and a person share a conversation")
             }

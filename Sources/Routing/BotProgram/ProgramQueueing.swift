@@ -67,7 +67,8 @@ extension RoutingState {
     /// Applies `ProgramCommand.expire`.
     mutating func expireUpdates(of project: ProjectID) -> Outcome {
         var count: Int64 = 0
-        while hasExpiredUpdates(project, at: now.time), let id = programs[project]?.backlog.first?.id
+        while hasExpiredUpdates(project, at: now.time),
+            let id = programs[project]?.backlog.first?.id
         {
             removeUpdate(id, of: project)
             count += 1

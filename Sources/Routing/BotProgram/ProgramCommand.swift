@@ -40,7 +40,8 @@ extension ProgramCommand: CommandFamily {
 
     var forJournal: Command {
         switch self {
-        case .update(let inbound, let asks, _): Command.bot(.receive(inbound, asks: asks)).forJournal
+        case .update(let inbound, let asks, _):
+            Command.bot(.receive(inbound, asks: asks)).forJournal
         case .polled, .setWebhook, .finishDeliveries, .expire: .advance
         }
     }

@@ -1,0 +1,52 @@
+import NodeRuntime
+import Routing
+import Telegram
+import Wire
+
+/// Converts a Telegram update into the command of a project with a bot program.
+extension APIServer {
+    /// Updates without a chat are ordered per person, apart from that person's private chat. A slow
+    /// message then cannot delay a `pre_checkout_query`, which has 10 seconds.
+    private static let chatlessLanes: Int64 = 1 << 60
+
+    /// Whether a project has a program. Cached, because every update asks.
+    func hasProgram(_ project: ProjectID) -> Bool {
+        if let known = projectsHaveProgram[project] { return known }
+        let hasProgram = state.hasProgram(project)
+        projectsHaveProgram[project] = hasProgram
+        return hasProgram
+    }
+
+    /// The command for an update whose JSON is `body`.
+    func programCommand(for inbound: InboundUpdate, body: [UInt8]) -> Command {
+        let isBlocked = inbound.verdict?.action == .block
+        let settings = state.project(inbound.project)?.settings
+        let asks = isBlocked ? nil : settings?.handoverCause(of: inbound)
+        let update = isBlocked ? nil : RawUpdate(body).flatMap { programUpdate($0, inbound) }
+        return .program(
+            .update(isBlocked ? state.storedPart(of: inbound) : inbound, asks: asks, update))
+    }
+
+    /// Nil for a press of one of Roundhouse's buttons.
+    private func programUpdate(_ raw: RawUpdate, _ inbound: InboundUpdate) -> ProgramUpdate? {
+        var update = ProgramUpdate(
+            kind: raw.kind, role: .other, lane: raw.chat ?? Self.chatlessLanes | (raw.user ?? 0),
+            user: raw.user.map { TelegramID($0) }, fields: raw.fields)
+        switch inbound.content {
+        case .message(let message):
+            (update.role, update.lane) = (.message, message.user.rawValue)
+            // A token that is meant for another bot stays in the text, as it does for agents.
+            if case .click(let link, _, _, _, _, _) = message.start, message.text == "/start" {
+                update.fields = raw.fields(startingWith: state.link(link)?.terms.programStart ?? "")
+            }
+        case .edit(let message): (update.role, update.lane) = (.change, message.user.rawValue)
+        case .callback(let user, let data):
+            guard !BotButton.isReserved(data) else { return nil }
+            if raw.chat == user.rawValue { update.role = .press }
+        case .blocked, .unsupported: break
+        }
+        if raw.isPayment { update.role = .payment }
+        if update.fields.count > ProgramBacklog.Limits.updateBytes { update.fields = [] }
+        return update
+    }
+}

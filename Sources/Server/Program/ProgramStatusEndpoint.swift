@@ -1,0 +1,64 @@
+import APIModels
+import Base
+import HTTP
+import HTTPService
+import NodeRuntime
+import Routing
+import Wire
+
+/// The connection and backlog of a project's bot program, for its managers.
+extension APIServer {
+    func addProgramStatusRoutes(_ routes: inout Router) {
+        api(.get, "/api/v1/projects/*/bot-program", &routes) { server, call throws(Problem) in
+            try server.showProgram(call)
+        }
+    }
+
+    private func showProgram(_ call: APICall) throws(Problem) {
+        let id = try managedProject(call).id
+        guard let status = state.programStatus(of: id, at: logTime) else { throw .notFound }
+        let address = state.program(of: id).webhook.flatMap { ProgramAddress($0, secrets) }
+        call.respond(
+            API.ProgramView(
+                index: "\(appliedIndex)", enabled: status.isEnabled, connected: status.isConnected,
+                unreachable: status.isUnreachable, mode: status.mode.rawValue,
+                lastSeenAt: status.lastSeenAt?.text,
+                webhookUrl: address.map { withoutToken($0.url, of: id) },
+                lastError: status.lastError?.string, lastErrorAt: status.lastErrorAt?.text,
+                backlog: .init(
+                    updates: status.updates, bytes: status.bytes, oldestAt: status.oldestAt?.text,
+                    dropped: status.dropped, lastDroppedAt: status.lastDroppedAt?.text)))
+    }
+
+    /// Programs often put the bot token in their URL, whole or only its second part.
+    private func withoutToken(_ url: String, of id: ProjectID) -> String {
+        let token = state.project(id).flatMap {
+            secrets.open($0.settings.sealedToken, for: .botToken)
+        }
+        guard let secret = token?.string.split(separator: ":").last else { return url }
+        return url.replacing(secret, with: "***")
+    }
+}
+
+extension API {
+    /// A bot program as managers see it.
+    struct ProgramView: Encodable {
+        struct Backlog: Encodable {
+            var updates: Int
+            var bytes: Int
+            @Null var oldestAt: String?
+            var dropped: Int64
+            @Null var lastDroppedAt: String?
+        }
+        var index: String
+        var enabled: Bool
+        var connected: Bool
+        var unreachable: Bool
+        var mode: String
+        @Null var lastSeenAt: String?
+        @Null var webhookUrl: String?
+        @Null var lastError: String?
+        @Null var lastErrorAt: String?
+        var backlog: Backlog
+    }
+}
