@@ -125,16 +125,27 @@ final class Visitor {
     func start(payload: Text?) {
         let command = payload.map { $0.isEmpty ? "/start" : "/start \($0)" } ?? "/start"
         _ = conversation.customerSends(.text, text: Text(command))
-        conversation.onBotMessage = { [weak self] _ in self?.read() }
+        conversation.onBotMessage = { [weak self] in self?.read($0) }
         write(Self.questions, after: 2...6)
         patience = world.loop.schedule(after: .seconds(1800)) { [weak self] in self?.leave() }
     }
 
     /// The bot wrote: answer after a while, a few times, then say goodbye.
-    private func read() {
+    private func read(_ message: ChatMessage) {
         patience?.reschedule(after: .seconds(1800))
         guard !isWriting, turns > 0 else { return }
+        let buttons = (message.replyMarkup?["inline_keyboard"]?.elements ?? [])
+            .flatMap { $0.elements ?? [] }.compactMap { $0["callback_data"]?.text }
+        if turns < 4, let data = buttons.randomElement(using: &world.random) {
+            return press(data, under: message.id)
+        }
         write(turns < 4 ? Self.answers : Self.farewells, after: 3...12)
+    }
+
+    private func press(_ data: Text, under message: Int64) {
+        _ = world.loop.schedule(after: .seconds(3)) { [weak self] in
+            _ = self?.conversation.customerPresses(message, data: data)
+        }
     }
 
     private func write(_ phrases: [Text], after seconds: ClosedRange<Double>) {

@@ -97,6 +97,11 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
             s for s in api.get("/api/v1/sessions", list="all")["items"]
             if s["state"] == "assigned" and s["lastMessage"]
             and s["lastMessage"]["from"] == "agent"], 60)
+        wait_until("the bot program answers", lambda: any(
+            item["from"] == "bot"
+            for query in ({"state": "bot"}, {"list": "all"})
+            for s in api.get("/api/v1/sessions", limit=5, **query)["items"]
+            for item in api.history(s["id"])), 60, every=0.5)
         # From another terminal, a node restarts with the demo's build.
         program = os.path.realpath(binary("roundhouse"))
         environment = {name: text for name, text in os.environ.items() if name != "ROUNDHOUSE_BIN"}
