@@ -1,0 +1,186 @@
+"""Programs written with real client libraries run through nginx and three nodes.
+
+Each library runs by polling and by webhook, and so does Roundhouse's own connection to Telegram.
+"""
+
+import base64
+import contextlib
+import json
+import os
+import pathlib
+
+import pytest
+from desk import Desk, new_user
+from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.programs import running_program
+from driver.standin import StandIn
+from driver.waiting import free_ports, pause, wait_until
+from load_balancers import Nginx
+
+SCRIPTS = pathlib.Path(__file__).resolve().parents[1] / "support" / "programs"
+# The library, how the program gets its updates, and how Roundhouse gets them.
+SETUPS = [
+    ("aiogram", "polling", "webhook"), ("aiogram", "webhook", "polling"),
+    ("ptb", "polling", "polling"), ("ptb", "webhook", "webhook")]
+
+
+class Shop:
+    """A project with its program, and the customers' side of Telegram."""
+
+    def __init__(self, balancer, standin, stack, library, mode, intake):
+        self.standin, self.mode = standin, mode
+        self.desk = Desk(
+            balancer.cluster, standin, ["Ana"], permissions=("view", "reply"), tls=balancer.tls,
+            project={"messagesPerMinute": 0,
+                     "botProgram": {"enabled": True, "handoverCommands": ["/agent"]}})
+        self.path = f"/api/v1/projects/{self.desk.id}"
+        standin.configure(self.desk.bot, rate_limited=False)
+        if intake == "polling":
+            self.desk.admin.post(f"{self.path}/polling")
+        else:
+            self.desk.admin.post(f"{self.path}/webhook", {"url": balancer.url + self.desk.path})
+        self.log = balancer.folder / f"{library}-{mode}.log"
+        # Both libraries take their CA certificates from certifi.
+        authority = str(balancer.folder / "ca.pem")
+        (balancer.folder / "certifi.py").write_text(f"def where(): return {authority!r}\n")
+        self.process = stack.enter_context(running_program(
+            SCRIPTS / f"{library}_shop.py", balancer.url + PROGRAM_PATH, self.desk.token, self.log,
+            WEBHOOK_PORT=str(free_ports(1)[0] if mode == "webhook" else 0),
+            PYTHONPATH=str(balancer.folder), SSL_CERT_FILE=authority))
+
+    def wait(self, what, condition, seconds=30):
+        try:
+            return wait_until(what, condition, seconds)
+        except TimeoutError as error:
+            raise AssertionError(f"{error}\n{self.log.read_text()[-3000:]}") from None
+
+    def status(self):
+        return self.desk.admin.get(f"{self.path}/bot-program")
+
+    def act(self, user, action, **fields):
+        return self.standin.customer_acts(self.desk.bot, user, action, **fields)
+
+    def reply(self, chat, **wanted):
+        """Waits for the bot's message that has these fields."""
+        return self.wait(f"a reply with {wanted}", lambda: next((
+            message for message in self.standin.chat(self.desk.bot, chat)
+            if message["from"] == "bot" and wanted.items() <= message.items()), None))
+
+    def answer(self, query):
+        return self.wait(
+            "an answer", lambda: self.standin.answers(self.desk.bot)[query["query_id"]])
+
+    def received(self, chat):
+        """The chat's texts in the order in which the program first saw them."""
+        lines = self.log.read_text().split("\n")[:-1]
+        messages = [
+            json.loads(line.removeprefix("update ")).get("message")
+            for line in lines if line.startswith("update {")]
+        return list({
+            message["message_id"]: message.get("text")
+            for message in messages if message and message["chat"]["id"] == chat}.values())
+
+
+@pytest.fixture(scope="module")
+def balancer(module_cluster):
+    [port] = free_ports(1)
+    cluster = module_cluster(
+        start=False, telegram=f"http://127.0.0.1:{port}", changes={"hooks": {"allowPrivate": True}})
+    balancer = Nginx(cluster)
+    balancer.standin = StandIn(port, cluster.directory / "standin.log")
+    balancer.standin.command += ["--webhook-ca", str(balancer.folder / "ca.pem")]
+    with balancer.standin:
+        cluster.start()
+        with balancer.running():
+            yield balancer
+
+
+@pytest.fixture(scope="module")
+def shops(balancer):
+    with contextlib.ExitStack() as stack:
+        shops = {setup: Shop(balancer, balancer.standin, stack, *setup) for setup in SETUPS}
+        for shop in shops.values():
+            shop.wait("the program connects", lambda s=shop: s.status()["mode"] == s.mode, 120)
+        yield shops
+
+
+@pytest.fixture(params=SETUPS, ids=lambda setup: "-".join(setup[:2]))
+def shop(request, shops):
+    return shops[request.param]
+
+
+def test_a_command_a_button_and_a_payment(shop):
+    user = new_user()
+    shop.act(user, "send", start="")
+    menu = shop.reply(user, text="Welcome")
+    assert menu["entities"] == [{"offset": 0, "length": 7, "type": "bold"}]
+    press = shop.act(user, "press", message_id=menu["message_id"], data="buy")
+    assert shop.answer(press) == {"text": "Good choice"}
+    invoice = shop.reply(user, kind="invoice")
+    assert "reply_markup" not in shop.reply(user, text="Welcome")
+    assert shop.answer(shop.act(user, "pay", message_id=invoice["message_id"])) == {"ok": True}
+    shop.reply(user, text="Paid order-1")
+
+    ana = shop.desk.browser("Ana")
+    [session] = [
+        each for each in ana.get("/api/v1/sessions", state="bot", fresh=1)["items"]
+        if each["customer"]["id"] == str(user)]
+    shop.wait("the history has the bot's messages", lambda: {"Welcome", "Paid order-1"} <= {
+        item.get("text") for item in ana.history(session["id"]) if item["from"] == "bot"})
+
+
+def test_a_file_each_way(shop):
+    user, content = new_user(), os.urandom(100_000)
+    shop.act(user, "send", kind="document", bytes=base64.b64encode(content).decode())
+    sent = shop.reply(user, kind="document", file_name="reversed.bin")
+    url, token = shop.standin.url, shop.desk.token
+    path = BotApi(url, token).call("getFile", file_id=sent["file_id"])["file_path"]
+    assert request(url, "GET", f"/file/bot{token}/{path}").body == content[::-1]
+
+
+def test_a_group_message_and_an_inline_query(shop):
+    user = new_user()
+    shop.act(user, "send", group=-user, text="Hello, all")
+    shop.reply(-user, text="Echo: Hello, all")
+    [result] = shop.answer(shop.act(user, "inline_query", query="oolong"))["results"]
+    assert result["title"] == "oolong"
+
+
+def test_the_program_misses_what_is_written_to_a_person(shop):
+    user = new_user()
+    shop.act(user, "send", text="Before")
+    shop.reply(user, text="Echo: Before")
+    shop.act(user, "send", text="/agent")
+    shop.act(user, "send", text="For Ana")
+    shop.wait("a person has the message", lambda: (
+        (session := shop.desk.session_of(user)) and session["lastMessage"]["text"] == "For Ana"))
+    ana, session = shop.desk.browser("Ana"), shop.desk.session_of(user)
+    for verb in ("claim", "return-to-bot"):
+        session = ana.post(
+            f"/api/v1/sessions/{session['id']}/{verb}", {"version": session["version"]})
+    shop.act(user, "send", text="After")
+    shop.reply(user, text="Echo: After")
+    assert shop.received(user) == ["Before", "After"]
+
+
+def test_no_update_is_lost_or_reordered_when_the_leader_is_killed(balancer, shops):
+    chats = [(shop, new_user()) for shop in shops.values() for _ in range(2)]
+    texts = [f"Message {number}" for number in range(24)]
+    leader = balancer.cluster.wait_leader()
+    for number, text in enumerate(texts):
+        for shop, user in chats:
+            shop.act(user, "send", text=text)
+        if number == len(texts) // 3:
+            leader.kill()
+        pause(0.1)
+    for shop, user in chats:
+        shop.wait("the last message arrives", lambda s=shop, u=user: texts[-1] in s.received(u), 90)
+        assert shop.received(user) == texts
+        shop.reply(user, text=f"Echo: {texts[-1]}")
+
+    logs = [balancer.log, *(node.log for node in balancer.cluster.nodes)]
+    for shop in shops.values():
+        shop.wait("the backlog is empty", lambda s=shop: s.status()["backlog"]["updates"] == 0)
+        assert shop.process.poll() is None
+        assert not any(shop.desk.token.partition(":")[2] in log.read_text() for log in logs)

@@ -1,0 +1,91 @@
+"""A shop bot written with aiogram, which knows nothing of Roundhouse. It prints each update."""
+
+import asyncio
+import os
+
+from aiogram import Bot, Dispatcher, F, types
+from aiogram.client.default import DefaultBotProperties
+from aiogram.client.session.aiohttp import AiohttpSession
+from aiogram.client.telegram import TelegramAPIServer
+from aiogram.filters import Command
+from aiogram.webhook.aiohttp_server import SimpleRequestHandler, setup_application
+from aiohttp import web
+
+PORT = int(os.environ.get("WEBHOOK_PORT", "0"))
+SECRET = "secret-of-the-shop"
+
+server = TelegramAPIServer.from_base(os.environ["BOT_API_URL"])
+bot = Bot(os.environ["BOT_TOKEN"], AiohttpSession(api=server),
+          DefaultBotProperties(parse_mode="HTML"))
+dispatcher = Dispatcher()
+
+
+@dispatcher.update.outer_middleware()
+async def show(handler, update, data):
+    print("update", update.model_dump_json(exclude_unset=True, by_alias=True))
+    return await handler(update, data)
+
+
+@dispatcher.message(Command("start"))
+async def start(message):
+    button = types.InlineKeyboardButton(text="Buy tea", callback_data="buy")
+    await message.answer(
+        "<b>Welcome</b>", reply_markup=types.InlineKeyboardMarkup(inline_keyboard=[[button]]))
+
+
+@dispatcher.callback_query(F.data == "buy")
+async def buy(press):
+    await press.answer("Good choice")
+    await press.message.edit_reply_markup()
+    await press.message.answer_invoice(
+        "Tea", "Green tea", "order-1", "XTR", [types.LabeledPrice(label="Tea", amount=5)])
+
+
+@dispatcher.pre_checkout_query()
+async def checkout(query):
+    await query.answer(ok=True)
+
+
+@dispatcher.message(F.successful_payment)
+async def paid(message):
+    await message.answer(f"Paid {message.successful_payment.invoice_payload}")
+
+
+@dispatcher.message(F.document)
+async def reverse(message):
+    content = (await bot.download(message.document)).read()
+    await message.answer_document(types.BufferedInputFile(content[::-1], "reversed.bin"))
+
+
+@dispatcher.inline_query()
+async def search(query):
+    content = types.InputTextMessageContent(message_text=query.query)
+    await query.answer([
+        types.InlineQueryResultArticle(id="1", title=query.query, input_message_content=content)])
+
+
+@dispatcher.message(F.text)
+async def echo(message):
+    # A returned method goes into the response to a webhook request.
+    return message.answer(f"Echo: {message.text}")
+
+
+@dispatcher.startup()
+async def connect():
+    await bot.set_my_commands([types.BotCommand(command="start", description="Show the menu")])
+    if PORT:
+        await bot.set_webhook(
+            f"http://127.0.0.1:{PORT}/shop", secret_token=SECRET,
+            allowed_updates=dispatcher.resolve_used_update_types())
+    else:
+        await bot.delete_webhook()
+
+
+if PORT:
+    application = web.Application()
+    SimpleRequestHandler(dispatcher, bot, handle_in_background=False, secret_token=SECRET).register(
+        application, path="/shop")
+    setup_application(application, dispatcher, bot=bot)
+    web.run_app(application, host="127.0.0.1", port=PORT)
+else:
+    asyncio.run(dispatcher.start_polling(bot))
