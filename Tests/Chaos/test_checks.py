@@ -1,9 +1,12 @@
 """The checker is checked: histories without a fault pass, and each falsified one is found by the
 check that is there for it."""
 
+from dataclasses import replace
+
 import pytest
 from little_cluster import a_day
 from storm.checks import CHECKS, Evidence, judge
+from storm.history import Operation
 
 
 def session_of(export, user):
@@ -203,7 +206,54 @@ def strange_answer(evidence):
     evidence.surprises.append("node 2 answered a webhook with 404")
 
 
+def with_program(evidence, *polls, events=None):
+    """Adds a chat whose messages 1 and 2 go to the bot, 3 to a person, and 4 and 5 to the bot
+    again. A poll is the index known at its start, followed by the messages that it got."""
+    def message(number, **more):
+        return {"kind": "message", "from": "customer", "message": number, **more}
+
+    events = events or [
+        message(1, opening="bot"), message(2), {"kind": "handover"}, message(3),
+        {"kind": "claimed"}, {"kind": "returnedToBot"}, message(4), message(5)]
+    evidence.program_project = "program"
+    each_export(evidence, lambda export: export.append({
+        "id": str(900 + len(export)), "project": "program", "user": "9", "state": "completed",
+        "messages": [], "decisions": [],
+        "events": [{"index": n, "from": "system", **each} for n, each in enumerate(events, 1)]}))
+    evidence.operations += [
+        Operation(0, "poll", {}, 0, floor, 0, "ok", {"messages": [[9, n] for n in numbers]})
+        for floor, *numbers in polls]
+
+
+def program_reads_the_persons_message(evidence):
+    with_program(evidence, (0, 1, 2, 3, 4, 5))
+
+
+def program_reads_its_backlog_after_the_handover(evidence):
+    with_program(evidence, (0, 1), (3, 2), (8, 4, 5))
+
+
+def agent_claims_without_a_handover(evidence):
+    with_program(evidence, events=[{"kind": "returnedToBot"}, {"kind": "claimed"}])
+
+
+def bot_session_beside_a_persons(evidence):
+    with_program(evidence, events=[{"kind": "handover"}])
+    with_program(evidence, events=[{"kind": "returnedToBot"}])
+
+
+def program_misses_a_message(evidence):
+    with_program(evidence, (0, 1, 2), (8, 5))
+
+
+def program_gets_messages_out_of_order(evidence):
+    with_program(evidence, (0, 1, 2), (8, 5, 4))
+
+
 FALSIFIED = {
+    "one_speaker": [program_reads_the_persons_message, program_reads_its_backlog_after_the_handover,
+                    agent_claims_without_a_handover, bot_session_beside_a_persons],
+    "program_updates": [program_misses_a_message, program_gets_messages_out_of_order],
     "updates_once": [lose_update, double_update, update_of_another, invented_update],
     "one_open_session": [two_open_sessions],
     "one_owner": [two_owners, other_owner, wrote_without_having_it],
@@ -236,6 +286,14 @@ def test_falsified_history_is_found(check, falsify):
     fields = {name: getattr(evidence, name) for name in Evidence.__dataclass_fields__}
     problems = judge(Evidence(**fields))
     assert problems[check], f"{check} found nothing; others: {problems}"
+
+
+@pytest.mark.parametrize("polls", [
+    [(0, 1), (2, 2), (8, 4, 5)], [(8, 4), (8, 4, 5), (8, 4, 5)]], ids=["racing", "withheld"])
+def test_a_program_may_race_with_a_handover_and_get_repeats(polls):
+    evidence = a_day().evidence()
+    with_program(evidence, *polls)
+    assert {name: found for name, found in judge(replace(evidence)).items() if found} == {}
 
 
 def test_every_check_has_a_falsified_history():

@@ -7,7 +7,7 @@ import json
 import math
 import pathlib
 
-from . import claims, turn, wgl
+from . import claims, speakers, turn, wgl
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -38,11 +38,17 @@ class Evidence:
     """Answers that no client should get."""
     lost_clicks: int = 0
     """Clicks that went for good with the disks that were lost, at most."""
+    program_project: str | None = None
+    """The project with a bot program. `speakers` replays its sessions instead of `timeline`."""
 
     def __post_init__(self):
         self.sessions = self.exports[0]
         self.timelines, self.broken = {}, []
+        self.speakers = speakers.replay(
+            [each for each in self.sessions if each["project"] == self.program_project])
         for session in self.sessions:
+            if session["project"] == self.program_project:
+                continue
             try:
                 self.timelines[session["id"]] = replay(session)
             except Impossible as error:
@@ -303,10 +309,20 @@ def reads_agree(evidence):
                        f" {owner} at version {version}; then it was {now[-1:]}")
 
 
+def one_speaker(evidence):
+    """The bot program and a person never both have a conversation."""
+    yield from speakers.overlaps(evidence.speakers, evidence.of("poll"))
+
+
+def program_updates(evidence):
+    """The bot program gets every message that no handover withholds, in its chat's order."""
+    yield from speakers.losses(evidence.speakers, evidence.of("poll"))
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
-    clicks_once, reads_agree]
+    clicks_once, reads_agree, one_speaker, program_updates]
 
 
 def judge(evidence):

@@ -14,6 +14,7 @@ from .client import NoAnswer, NotSent
 USERS_OF_PROJECT = 1_000_000_000
 DOUBLED = 0.15
 NEW_USER = 0.12
+ASKS_FOR_PERSON = 0.08
 # Of the clicks, how many come from a machine that only looks, how many lead to /start, and how
 # many of those are used by a second customer as well.
 HEADS, STARTS, SHARED = 0.15, 0.7, 0.15
@@ -28,6 +29,7 @@ class Bot:
     place: int
     share: float
     links: list  # of {"id", "code"}
+    handover_command: str | None = None
     next_update: int = 1
     users: list = dataclasses.field(default_factory=list)
     next_user: int = 0
@@ -81,6 +83,8 @@ class Customers:
             # Taken out while a message of theirs is under way: Telegram keeps a chat's order.
             place = self.random.randrange(len(bot.users))
             bot.users[place], bot.users[-1] = bot.users[-1], bot.users[place]
+            if bot.handover_command and self.random.random() < ASKS_FOR_PERSON:
+                return bot.users.pop(), bot.handover_command, None
             return bot.users.pop(), "Another question", None
         return bot.new_user(), "A question", None
 

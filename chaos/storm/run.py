@@ -21,7 +21,7 @@ from driver.processes import Cluster, binary
 from driver.seeding import administrator, wait_receiving
 from driver.waiting import free_ports, pause, wait_until
 
-from . import checks, namespaces
+from . import checks, namespaces, program
 from .disks import Disks, can_mount
 from .faults import CATCHING_UP_SECONDS, KINDS, plan
 from .history import History, read_history
@@ -184,7 +184,8 @@ class Run:
             self.say("the storm is over")
             if not self.workload.finish(FINISH_SECONDS):
                 self.problems.append(
-                    f"{self.workload.customers.unacknowledged} updates were not acknowledged"
+                    f"{self.workload.customers.unacknowledged} updates were not acknowledged,"
+                    " or the bot program's backlog was not empty,"
                     f" within {FINISH_SECONDS:.0f} s after the last fault")
 
     def _wait_for_the_end(self):
@@ -209,8 +210,9 @@ class Run:
             read_history(self.directory / "history.jsonl"), exports, links,
             [workload.seeded[0].project], workload.lists,
             [(int(each["applied"]), each["digest"]) for each in level],
-            list(workload.bot_api.sent), self.supervisor.unexcused(),
-            sorted(set(workload.customers.surprises)), self.storm.members.lost_clicks)
+            [each for each in workload.bot_api.sent if each[1] != program.ANSWER],
+            self.supervisor.unexcused(), sorted(set(workload.customers.surprises)),
+            self.storm.members.lost_clicks, workload.program_project)
 
     def _exports(self, nodes, admin):
         """Every node's sessions; again when a deadline changed some meanwhile, in which case the

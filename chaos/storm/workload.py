@@ -5,6 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
+from . import program
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -20,7 +21,7 @@ TURN, CLAIM = 0, 1
 
 
 class Workload:
-    """Two projects, six agents, a manager, customers."""
+    """Two projects with six agents and a manager, one with a program and an agent, customers."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -52,12 +53,21 @@ class Workload:
         admin.put(f"/api/v1/projects/{second.project}/members", [
             {"agent": agent["id"], "permissions": list(PERMISSIONS), "inScope": True}
             for agent in first.agents])
+        third = seed(
+            admin, [("bea", "Bea", "password of bea")],
+            {"name": "Program", "botUsername": "program_bot", "token": program.TOKEN,
+             "botProgram": program.SETTINGS}, (), limits, PERMISSIONS)
         self.seeded = [first, second]
-        browsers = sign_in_all(admin.url, first)
+        self.program_project = third.project
+        browsers = sign_in_all(admin.url, first) + sign_in_all(admin.url, third)
         clients = [NodeClient(url) for url in urls]
         self.bots = [
             Bot(each.project, place, share, each.links)
-            for place, (each, share) in enumerate(zip(self.seeded, (0.75, 0.25)))]
+            for place, (each, share) in enumerate(zip(self.seeded, (0.6, 0.2)))]
+        self.bots.append(Bot(third.project, len(self.bots), 0.2, [], program.HANDOVER_COMMAND))
+        self.program = program.Program(self.history, clients, self.seed)
+        self.partner = program.Partner(
+            self.history, Browser(clients, browsers[-1].cookie), third.agents[0]["id"], self.seed)
         self.customers = Customers(
             self.history, clients, SECRET, self.bots, self.rate, self.click_rate, self.seed)
         everybody = [agent["id"] for agent in first.agents]
@@ -83,7 +93,7 @@ class Workload:
     def finish(self, seconds):
         """Makes nothing new, and waits until every webhook is acknowledged and every agent is
         away. False when that takes longer."""
-        for each in (self.customers, self.manager, *self.agents):
+        for each in (self.customers, self.manager, self.partner, *self.agents):
             each.stopping = True
         self._done.wait(seconds)
         self.check()
@@ -98,8 +108,10 @@ class Workload:
 
     async def _everybody(self):
         await self.bot_api.start()
+        customers = asyncio.create_task(self.customers.run())
         await asyncio.gather(
-            self.customers.run(), self.manager.run(), *(agent.run() for agent in self.agents))
+            customers, self.program.run(customers), self.partner.run(), self.manager.run(),
+            *(agent.run() for agent in self.agents))
         self._done.set()
         # The Bot API stays for what the outbox still holds; the process ends it.
         await asyncio.Event().wait()
