@@ -135,6 +135,7 @@ final class ChangeFeed {
                 append(.session(id), to: route?.repliers, at: index)
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
+                if state.isOfBot(id) { append(.departure(id), to: route?.all, at: index) }
             case .sessionDeleted(let id, let project, let owner):
                 append(.departure(id), to: stream(.sessions(project)), at: index)
                 for audience in Set([
@@ -226,7 +227,7 @@ final class ChangeFeed {
 
     private func stream(of audience: SightWatch.Audience, in project: ProjectID) -> ChangeStream? {
         switch audience {
-        case .everyone: stream(.waiting(project))
+        case .everyone, .bot: stream(.waiting(project))
         case .one(let agent): stream(.agent(agent))
         case .nobody: nil
         }
@@ -257,6 +258,7 @@ final class ChangeFeed {
         return sights.look(
             at: events, standing: { state.standing(of: $0) },
             mayHaveMoved: { id in
+                if state.standing(of: id)?.state == .bot { return true }
                 guard let session = state.session(id),
                     let since = session.completedAt ?? session.assignedAt
                 else { return state.isEvicted(id) }

@@ -2,7 +2,8 @@ import Raft
 import Routing
 import Wire
 
-/// What a console displays, from its `watch` message. A console that has sent none gets everything.
+/// What a console displays, from its `watch` message. A console that has sent none gets everything
+/// but the sessions of bots.
 struct ConsoleWatch {
     /// Bounds for one console.
     enum Limits {
@@ -18,6 +19,8 @@ struct ConsoleWatch {
     var showsAll: Bool
     /// Items of newly named sessions are replayed from this index, if it is set.
     var after: LogIndex?
+    /// Whether the sessions of bots are sent, besides those in `sessions`.
+    var showsBot = false
 
     /// Whether the console displays a session's messages or its preview.
     func displays(_ id: SessionID) -> Bool { showsAll || sessions.contains(id) }
@@ -27,7 +30,7 @@ extension ConsoleWatch {
     /// The error for a message that `init(message:)` rejects.
     static let usage = Text(
         "watch needs sessions (up to \(Limits.sessions) IDs as strings) and all (a boolean); "
-            + "after is an index as a string")
+            + "after is an index as a string, and bot is a boolean")
 
     /// Parses a `watch` message; nil if it is invalid.
     init?(message: JSONValue) {
@@ -37,9 +40,11 @@ extension ConsoleWatch {
         let ids = named.compactMap { $0.string.flatMap { Int64($0) } }
         let after = message["after"]?.string.flatMap { UInt64($0) }
         guard ids.count == named.count, after != nil || message["after"] == nil else { return nil }
+        let showsBot = message["bot"]?.bool
+        guard showsBot != nil || message["bot"] == nil else { return nil }
         self.init(
             sessions: Set(ids.map { SessionID($0) }), showsAll: showsAll,
-            after: after.map { LogIndex($0) })
+            after: after.map { LogIndex($0) }, showsBot: showsBot ?? false)
     }
 }
 
@@ -77,6 +82,11 @@ struct ConsoleFilter {
         if next.showsAll { swap(&due, &withheld) }
         for id in named where due[id] == nil { due[id] = withheld.removeValue(forKey: id) }
         return (due, named)
+    }
+
+    /// Whether the console has asked for a session that is the bot's.
+    func sendsBotSession(_ id: SessionID) -> Bool {
+        watch.map { $0.showsBot || $0.sessions.contains(id) } ?? false
     }
 
     /// Whether the console gets a session's history items.

@@ -32,15 +32,26 @@ final class PushEncoder {
 
     init(node: Node) { self.node = node }
 
-    /// The message for a viewer; nil if the viewer gets none.
-    func message(_ update: PushBatch.Update, for viewer: AgentID, index: LogIndex) -> [UInt8]? {
-        switch update {
+    /// The message for a console; nil if it gets none.
+    func message(_ update: PushBatch.Update, for console: LiveConsole, index: LogIndex) -> [UInt8]? {
+        let viewer = console.agent
+        return switch update {
+        case .session(let id, let change) where hides(id, from: console):
+            // One that an agent returned to the bot has left the console's lists.
+            change.hasLeft && node.state.session(id)?.isBotOnly == false
+                ? cached(.gone(id, index)) { LiveMessage.gone(id, index: index) } : nil
+        case .item(let key, _) where hides(key.session, from: console): nil
         case .agent(let id, let changedAt): agent(id, for: viewer, changedAt: changedAt)
         case .project(let id): project(id, for: viewer, index: index)
         case .session(let id, let change): session(id, change, for: viewer, index: index)
         case .item(let key, let source): item(key, source, for: viewer, index: index)
         case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
         }
+    }
+
+    /// Whether a session is the bot's, and the console has not asked for it.
+    private func hides(_ id: SessionID, from console: LiveConsole) -> Bool {
+        node.state.isOfBot(id) && !console.filter.sendsBotSession(id)
     }
 
     private func agent(_ id: AgentID, for viewer: AgentID, changedAt: LogIndex) -> [UInt8]? {

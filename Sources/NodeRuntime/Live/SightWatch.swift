@@ -10,6 +10,8 @@ struct SightWatch {
     enum Audience: Hashable {
         /// Whoever may answer: it waits. Also where nobody knows who it was.
         case everyone
+        /// Whoever may answer: the bot has it.
+        case bot
         /// Whose it is, or was last.
         case one(AgentID)
         /// Nobody ever had it.
@@ -18,7 +20,8 @@ struct SightWatch {
         /// That of a session by where it stands, and whose it is or was last.
         init(of state: Session.State, _ agent: AgentID?) {
             switch state {
-            case .unassigned, .bot: self = .everyone
+            case .unassigned: self = .everyone
+            case .bot: self = .bot
             case .assigned, .completed: self = agent.map(Audience.one) ?? .nobody
             }
         }

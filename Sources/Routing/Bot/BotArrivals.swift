@@ -12,7 +12,7 @@ struct BotReceipt {
 extension RoutingState {
     /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
     mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
-        let outcome = receive(update)
+        let outcome = receive(update, isPayment: update.paymentKind != nil)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
         guard outcome.isDone, let slot = roomSlots[update.project],
             rooms[slot].project.settings.botProgram.enabled
@@ -20,25 +20,38 @@ extension RoutingState {
         let passed = BotReceipt(outcome: outcome, isForBot: true)
         guard let chat = update.chat else { return passed }
         if case .blocked = update.content { return passed }
-        guard update.verdict?.action != .block, !rooms[slot].barred.contains(chat.user),
-            !isWithPerson(chat)
-        else { return withheld }
-        if case .message = update.content, isOverFloodLimit(chat, in: slot) { return withheld }
-        if let asks {
-            return BotReceipt(outcome: handOver(chat, HandoverRequest(asks)), isForBot: false)
+        let session = latest[chat].flatMap { sessions[$0] }
+        if var session, session.state == .unassigned || session.state == .assigned {
+            if case .message(let message) = update.content {
+                session.withhold(through: message.messageID)
+                store(session)
+            }
+            return withheld
         }
-        guard case .callback(_, let data) = update.content else { return passed }
-        if var session = latest[chat].flatMap({ sessions[$0] }), session.state == .bot {
-            noteActivity(in: &session, slot)
-            store(session)
+        guard update.verdict?.action != .block, !rooms[slot].barred.contains(chat.user) else {
+            return withheld
         }
-        return BotButton.isReserved(data) ? withheld : passed
-    }
-
-    /// Whether the flood limit discarded the customer's latest message.
-    private func isOverFloodLimit(_ chat: Chat, in slot: Int) -> Bool {
-        let limit = rooms[slot].project.settings.messagesPerMinute
-        return limit > 0 && latest[chat].flatMap { sessions[$0] }?.flood.count ?? 0 > limit
+        let isForBot: Bool
+        switch update.content {
+        case .message:
+            let limit = rooms[slot].project.settings.messagesPerMinute
+            let isFlooded = limit > 0 && session?.flood.count ?? 0 > limit
+            guard !isFlooded || update.paymentKind != nil else { return withheld }
+            isForBot = true
+        case .edit(let message):
+            isForBot =
+                message.kind == HistoryItem.Edited.reactionKind
+                || message.messageID > session?.withheldThrough ?? 0
+        case .callback(_, let data):
+            if var session, session.state == .bot {
+                noteActivity(in: &session, slot)
+                store(session)
+            }
+            isForBot = !BotButton.isReserved(data)
+        case .blocked, .unsupported: isForBot = true
+        }
+        if let asks { handOver(chat, HandoverRequest(asks)) }
+        return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
     }
 
     /// A message of a customer without an open session begins a conversation with the bot.
@@ -94,6 +107,7 @@ extension RoutingState {
             name: previous?.name ?? "", username: previous?.username ?? "",
             language: previous?.language ?? "", openedAt: now.time, place: now.time)
         session.isBotOnly = true
+        session.withheldThrough = previous?.withheldThrough ?? 0
         makeLatest(&session, after: previous)
         return session
     }
@@ -112,7 +126,7 @@ extension RoutingState {
         if let preview, session.isOfBot, !session.isAnswered {
             session.last = Session.Preview(
                 of: preview.text, kind: preview.kind, at: now.time, from: .bot, level: level)
-            (session.lastKey, session.unread) = (nil, 0)
+            session.unread = 0
         }
         if case .bot(let message) = what { tellHooks(fromBot: message, in: session) }
         record(what, in: &session)
@@ -133,4 +147,19 @@ extension Session {
     /// Whether the session was open, and only with the bot. One that `recordForBot` created was
     /// never open and is never reopened, because a replay of the journal does not have it.
     var hadOnlyBotConversation: Bool { isBotOnly && version > 1 }
+
+    /// Keeps edits of the customer's messages up to this one from the bot.
+    mutating func withhold(through messageID: Int64) {
+        withheldThrough = max(withheldThrough, messageID)
+    }
+}
+
+extension InboundUpdate {
+    /// The kind of its message, if that reports a payment or a refund.
+    var paymentKind: Text? {
+        guard case .message(let message) = content,
+            message.kind == "successful_payment" || message.kind == "refunded_payment"
+        else { return nil }
+        return message.kind
+    }
 }

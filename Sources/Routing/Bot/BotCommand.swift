@@ -63,6 +63,10 @@ extension BotCommand: CommandFamily {
             if case .callback(let user, _) = update.content {
                 kept.content = .callback(user: user, data: "")
             }
+            if let kind = update.paymentKind, case .message(var message) = kept.content {
+                message.kind = kind
+                kept.content = .message(message)
+            }
             return .bot(.receive(kept, asks: asks))
         case .handOver(let chat, let request):
             let kept = HandoverRequest(

@@ -25,6 +25,13 @@ extension RoutingState {
         botSessions[project]?.open.count ?? 0
     }
 
+    /// `Session.isOfBot` of a session in memory, without decoding it.
+    public func isOfBot(_ id: SessionID) -> Bool {
+        guard !botSessions.isEmpty, let index = sessions.project(of: id).flatMap({ botSessions[$0] })
+        else { return false }
+        return index.open.contains(id) || index.completed.contains(id)
+    }
+
     /// Whether a chat's session waits for an agent or has one. Otherwise a project's bot, if it has
     /// one, may speak there.
     public func isWithPerson(_ chat: Chat) -> Bool {

@@ -92,6 +92,7 @@ extension RoutingState {
             session.unread = max(1, session.unread)
             beginWait(&session)
         }
+        if session.last?.from != .agent { session.withhold(through: session.lastKey ?? 0) }
         withholdBacklog(session.chat)
         draft.applied.events.append(.handedOver(in: session.project, cause))
         tellHooks(.handover, in: session) { event, _ in

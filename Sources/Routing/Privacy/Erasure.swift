@@ -99,7 +99,7 @@ extension Session {
         (name, username, language, fixedLanguage) = ("", "", "", "")
         last?.text = ""
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
-        (topic, lastKey, editedAt) = (0, nil, nil)
+        (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
     }
 }
 

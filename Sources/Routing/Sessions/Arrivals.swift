@@ -13,7 +13,7 @@ extension Session {
 // What customers do: write, press Start, edit, press buttons, block the bot.
 extension RoutingState {
     /// A Telegram update. Seen twice, it is applied once.
-    mutating func receive(_ update: InboundUpdate) -> Outcome {
+    mutating func receive(_ update: InboundUpdate, isPayment: Bool = false) -> Outcome {
         guard let slot = roomSlots[update.project] else { return .refused(.notFound) }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         if noteSeen(update.updateID, in: slot) { return .duplicate }
@@ -23,7 +23,7 @@ extension RoutingState {
                 return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
             }
             var arrival = Arrival(
-                message: message, verdict: update.verdict, update: update.updateID)
+                message: message, verdict: update.verdict, update: update.updateID, isPayment: isPayment)
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
@@ -45,6 +45,8 @@ extension RoutingState {
         let verdict: Verdict?
         /// Telegram's number of the update.
         let update: Int64
+        /// Whether it reports a payment to a bot program, which the flood limit does not count.
+        let isPayment: Bool
         /// The link that it came by.
         var touch: Touch?
     }
@@ -75,7 +77,7 @@ extension RoutingState {
             }
             return open(arrival, chat, after: nil, in: slot)
         }
-        if isFlooding(&session, arrival.message.extras, in: slot) { return id }
+        if !arrival.isPayment, isFlooding(&session, arrival.message.extras, in: slot) { return id }
         if isBarred {
             take(arrival, opening: .none, nil, into: &session)
             store(session)
@@ -316,7 +318,7 @@ extension RoutingState {
         }
         if !rooms[slot].barred.contains(chat.user) {
             if !session.isOfBot { noteEdit(of: &session, in: slot) }
-            if isKept { showEdit(message, verdict, in: &session) }
+            if isKept, session.last?.from != .bot { showEdit(message, verdict, in: &session) }
             wakeForCustomer(&session)
         }
         store(session)

@@ -89,6 +89,7 @@ extension Session {
         static let wokeAt = Extras(rawValue: 128)
         static let earlierOwner = Extras(rawValue: 256)
         static let botOnly = Extras(rawValue: 512)
+        static let withheldThrough = Extras(rawValue: 1024)
     }
 
     private var extras: Extras {
@@ -103,6 +104,7 @@ extension Session {
         if wokeAt != nil { extras.insert(.wokeAt) }
         if earlierOwner != nil { extras.insert(.earlierOwner) }
         if isBotOnly { extras.insert(.botOnly) }
+        if withheldThrough != 0 { extras.insert(.withheldThrough) }
         return extras
     }
 
@@ -117,6 +119,7 @@ extension Session {
         if let snooze { writer.put(snooze) }
         if let wokeAt { writer.put(wokeAt) }
         if let earlierOwner { writer.put(earlierOwner) }
+        if withheldThrough != 0 { writer.put(withheldThrough) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -131,6 +134,7 @@ extension Session {
         if found.contains(.snooze) { snooze = try Snooze(from: &reader) }
         if found.contains(.wokeAt) { wokeAt = try LogTime(from: &reader) }
         if found.contains(.earlierOwner) { earlierOwner = try AgentID(from: &reader) }
+        if found.contains(.withheldThrough) { withheldThrough = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

@@ -154,6 +154,9 @@ public struct Session: Hashable, Sendable {
     var toldClosedAt: Int64?
     /// The agent of the conversation that this one continues, who is preferred at a handover.
     var earlierOwner: AgentID?
+    /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
+    /// The bot gets no edit of this or an earlier message.
+    var withheldThrough: Int64 = 0
     /// Whether it began with the bot and has never been handed to a person.
     public internal(set) var isBotOnly = false
 

@@ -95,7 +95,7 @@ extension Session {
         // When it was says since when an answered session rests.
         session.last?.text = ""
         session.last?.isForwarded = false
-        (session.topic, session.lastKey) = (0, nil)
+        (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session
