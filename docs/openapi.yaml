@@ -573,7 +573,7 @@ paths:
         - `signedOut`: The sign-in has ended. The node then closes the connection.
         - `draining`: The node is about to stop. Connect again, through the load balancer or to another node. The agent
           stays online meanwhile.
-        - `watching` (`all`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
+        - `watching` (`all`, optional `bot`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
         - `pong`: The response to a `ping`.
 
         The client can send these types:
@@ -583,13 +583,15 @@ paths:
           displayed; omit it or send `"0"` to opt out. A client that reports `shown` must send it every 5 seconds while
           the value grows. A visible tab that has not displayed an assignment for 60 seconds is stale and no longer
           makes its agent eligible for new sessions.
-        - `watch` (`sessions`, `all`, optional `after`): Limits the stream to what the client displays, until the next
+        - `watch` (`sessions`, `all`, optional `after` and `bot`): Limits the stream to what the client displays, until the next
           `watch`. Without it, a connection gets every change. An invalid `watch` closes the connection with code 1008.
           Nodes before 0.3.0 ignore it.
           - `sessions` lists up to 200 session IDs. Only these get `item` messages.
           - With `all: false`, changes of an unlisted session that is assigned to a colleague are withheld, unless
             they change its state or owner, or it is or was alerted or overdue. A later `watch` that lists the session
             or has `all: true` brings it up to date. A new connection does not, so reload the lists in that case.
+          - A session that is with a bot, or was completed without a person, is sent only with `bot: true` or if it is
+            listed. Otherwise, and without any `watch`, returning a session to the bot sends `gone`.
           - `after` is the highest `index` received. The node replays recent items after it for newly listed sessions,
             so the client can request their history at once, with that index as `Roundhouse-At-Least`, and miss no item.
         - `away` (`away`): Sets the caller's away status.
@@ -798,6 +800,12 @@ paths:
             - `alerted`: Open sessions with `isAlerted` or `isOverdue` set in projects that the caller manages, newest
               first.
           schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted], default: mine}
+        - name: state
+          in: query
+          description: >-
+            No `list` has the sessions that are with a bot or were completed without a person. `bot` returns the open
+            ones instead, newest first, or with `list=completed` the completed ones, which need `view` or `manage`.
+          schema: {type: string, enum: [bot]}
         - name: project
           in: query
           description: Only return sessions of this project.
@@ -855,6 +863,7 @@ paths:
                         completed: {type: integer, minimum: 0}
                         all: {type: integer, minimum: 0}
                         alerted: {type: integer, minimum: 0}
+                        bot: {type: integer, minimum: 1, description: Absent if the bot has no open session.}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1512,8 +1521,10 @@ paths:
           schema: {$ref: '#/components/schemas/ID'}
         - name: status
           in: query
-          description: Only return sessions in this state.
-          schema: {type: string, enum: [unassigned, assigned, completed]}
+          description: >-
+            Only return sessions in this state. Only `bot` finds sessions that are with a bot or were completed without
+            a person.
+          schema: {type: string, enum: [unassigned, assigned, completed, bot]}
         - name: agent
           in: query
           description: Only return sessions whose current or most recent agent has this ID.
@@ -1776,6 +1787,49 @@ paths:
       description: >-
         Only its agent or a manager can wake a session. Fails with 409 `wrong_state` if it is not snoozed. Requires
         feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfMatch'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
+      responses:
+        '200':
+          description: The updated session.
+          headers:
+            Roundhouse-Index: {$ref: '#/components/headers/Index'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        '204':
+          description: The request succeeded, and the session is no longer visible to the caller.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/return-to-bot:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: returnToBot
+      tags: [sessions]
+      summary: Return a session to the bot
+      description: >-
+        Gives a waiting or assigned session to the project's bot. Only its agent or a manager can. Queued replies are
+        still sent, and failed ones can no longer be resent. Fails with 409 `wrong_state` if `botProgram` is off or the
+        customer has blocked the bot. Claiming, replying, transferring or taking over takes a session from the bot, and
+        its last agent can claim it even at capacity.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -5225,6 +5279,7 @@ components:
           items: {$ref: '#/components/schemas/Permission'}
           description: The caller's permissions in the project.
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
+        hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
         replyTargetRevision:
           type: string
           description: >-
@@ -5266,7 +5321,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/ID'}
-        state: {type: string, enum: [unassigned, assigned, completed]}
+        state: {type: string, enum: [unassigned, assigned, completed, bot]}
         version:
           type: integer
           minimum: 0
@@ -5320,7 +5375,7 @@ components:
                 the action `confirm`, the type is `withheld` and `text` is empty. For an agent's message that was
                 deleted or withdrawn, the type is `deleted`.
             at: {$ref: '#/components/schemas/Time'}
-            from: {type: string, enum: [customer, agent]}
+            from: {type: string, enum: [customer, agent, bot]}
             summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
             forwarded: {type: boolean, description: True if the customer forwarded the message.}
         unread:
@@ -5359,6 +5414,7 @@ components:
             characters of the click's `lang` parameter, the link's `language`, or Telegram. Later changes to the
             customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
+        botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
         snoozedUntil: {type: string, format: date-time, description: Present while the session is snoozed.}
         wokeAt:
           type: string
@@ -5531,9 +5587,10 @@ components:
             - `unanswered`: The first-reply timer expired.
             - `gone`: The agent was offline for longer than `goneSeconds`.
             - `claim`, `reopenByHand`: An agent claimed or reopened the session.
+            - `handover`: The bot handed the conversation to a person.
             - `question`: A dry run that assigns nothing. Dry runs are not stored in the history.
           type: string
-          enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand]
+          enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand, handover]
         mode: {$ref: '#/components/schemas/Mode'}
         method:
           description: |
@@ -5604,12 +5661,16 @@ components:
             - `noted`: `agent` added a private note. `text` is present only for the author, and never for an API token.
             - `remarked`: `agent` added a team note.
             - `snoozed`, `woke`: `agent` snoozed the session, or the snooze ended. See `snooze`.
+            - `handover`: The conversation went from the bot to a person. `text` is the program's note and `added` its
+              tags. If `agent` took the session, the item of that action follows.
+            - `returnedToBot`: `agent` gave the session to the bot.
+            - `botEnded`: The session was completed while the bot had it, by `agent` or after `idleSeconds`.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
-            noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget]
+            noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -5710,8 +5771,8 @@ components:
             hasThumbnail: {type: boolean}
         opening:
           type: string
-          enum: [opened, reopened]
-          description: Present if this message opened or reopened the session.
+          enum: [opened, reopened, bot]
+          description: Present if this message opened or reopened the session; `bot` if it did so for the bot.
         source: {type: string, description: The name of the magic link that this message came from.}
         delivery:
           type: string
@@ -5770,6 +5831,11 @@ components:
           properties:
             until: {type: string, format: date-time, description: Present in `snoozed`.}
             wokenBy: {type: string, enum: [time, customer, agent, lostAnswer], description: Present in `woke`.}
+        handover:
+          type: object
+          required: [cause]
+          properties:
+            cause: {type: string, enum: [command, button, program, unreachable, agent, disabled]}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
@@ -6227,6 +6293,31 @@ components:
             How long a session and its messages are kept after its completion. Older sessions are deleted permanently,
             starting at once. The default of 0, or a negative value, keeps sessions indefinitely. Needs feature level 3.
         hours: {$ref: '#/components/schemas/Hours'}
+        botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
+    BotProgramSettings:
+      description: How the project shares its bot with your program. Omitted fields keep their values. Needs feature level 4.
+      type: object
+      properties:
+        enabled: {type: boolean, description: Whether new conversations go to the program.}
+        handoverCommands:
+          type: array
+          maxItems: 20
+          items: {type: string, pattern: '^/[A-Za-z0-9_]{1,32}$'}
+          description: The commands with which a customer asks for a person. Case is ignored.
+        unreachableSeconds:
+          type: integer
+          minimum: 1
+          maximum: 86400
+          description: How long the program may be unreachable before its customers are handed over.
+        duringHandover:
+          type: string
+          enum: [pass, refuse]
+          description: What happens to the program's messages to a chat that a person has.
+        idleSeconds:
+          type: integer
+          minimum: 1
+          maximum: 604800
+          description: The time from the customer's last message or button press to the end of a bot conversation.
     Hours:
       description: A project's business hours.
       type: object
@@ -6627,6 +6718,7 @@ components:
         clickRetentionDays: {type: [integer, 'null'], description: Null if clicks are kept indefinitely.}
         sessionRetentionSeconds: {type: [integer, 'null'], description: Null if sessions are kept indefinitely.}
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
+        botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
         hoursKnownUntil:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
@@ -7412,7 +7504,7 @@ components:
             required: [id, state, openedAt, completedAt, name, username, language, tags, links, items]
             properties:
               id: {$ref: '#/components/schemas/ID'}
-              state: {type: string, enum: [unassigned, assigned, completed]}
+              state: {type: string, enum: [unassigned, assigned, completed, bot]}
               openedAt: {$ref: '#/components/schemas/Time'}
               completedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
               name: {type: string}
@@ -7797,7 +7889,7 @@ components:
     AssignmentCause:
       description: See `cause` of a `Decision`.
       type: string
-      enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand]
+      enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand, handover]
     Assignments:
       type: object
       required: [index, items, next]
@@ -7962,7 +8054,7 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         project: {$ref: '#/components/schemas/ID'}
         user: {type: string, description: The customer's Telegram user ID.}
-        state: {type: string, enum: [unassigned, assigned, completed]}
+        state: {type: string, enum: [unassigned, assigned, completed, bot]}
         version: {type: integer, minimum: 0}
         owner: {type: [string, 'null']}
         whole:

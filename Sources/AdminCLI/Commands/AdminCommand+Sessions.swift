@@ -19,7 +19,7 @@ extension AdminCommand {
                     .init("QUOTE", "quote"),
                 ])
         case (let verb, 2)
-        where ["claim", "take-over", "give-back", "complete", "reopen", "wake"]
+        where ["claim", "take-over", "give-back", "return-to-bot", "complete", "reopen", "wake"]
             .contains(verb):
             try change(words[1], verb, [])
         case ("snooze", 3): try change(words[1], "snooze", [.init("until", .text(Text(words[2])))])
@@ -66,8 +66,10 @@ extension AdminCommand {
     }
 
     private func listSessions() throws {
-        let lists = ["all", "waiting", "completed", "mine", "snoozed", "alerted"]
-        let path = "/api/v1/sessions?list=\(try word("list", lists))" + (try projectParameter())
+        let lists = ["all", "waiting", "completed", "mine", "snoozed", "alerted", "bot"]
+        let list = try word("list", lists)
+        let query = list == "bot" ? "state=bot" : "list=\(list)"
+        let path = "/api/v1/sessions?\(query)" + (try projectParameter())
         output.list(
             try client.items(path, limit: limit),
             [

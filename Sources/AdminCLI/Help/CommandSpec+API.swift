@@ -154,7 +154,7 @@ extension CommandSpec {
         .init(
             "session list", "List sessions",
             [
-                Option("--list LIST", "all, waiting, completed, mine, snoozed or alerted"),
+                Option("--list LIST", "all, waiting, completed, mine, snoozed, alerted or bot"),
                 inProject, limit,
             ],
             example: "session list --list waiting"),
@@ -176,6 +176,9 @@ extension CommandSpec {
             "session take-over SESSION", "Assign another agent's session to yourself",
             example: "session take-over 42"),
         .init("session give-back SESSION", "Unassign a session", example: "session give-back 42"),
+        .init(
+            "session return-to-bot SESSION", "Give a session back to the bot",
+            example: "session return-to-bot 42"),
         .init(
             "session snooze SESSION TIME", "Snooze a session until a time",
             example: "session snooze 42 2027-03-01T09:00:00+01:00"),

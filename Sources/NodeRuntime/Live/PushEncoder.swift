@@ -33,7 +33,8 @@ final class PushEncoder {
     init(node: Node) { self.node = node }
 
     /// The message for a console; nil if it gets none.
-    func message(_ update: PushBatch.Update, for console: LiveConsole, index: LogIndex) -> [UInt8]? {
+    func message(_ update: PushBatch.Update, for console: LiveConsole, index: LogIndex) -> [UInt8]?
+    {
         let viewer = console.agent
         return switch update {
         case .session(let id, let change) where hides(id, from: console):
@@ -45,7 +46,7 @@ final class PushEncoder {
         case .project(let id): project(id, for: viewer, index: index)
         case .session(let id, let change): session(id, change, for: viewer, index: index)
         case .item(let key, let source): item(key, source, for: viewer, index: index)
-        case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
+        case .watching(let all, let bot): LiveMessage.watching(showsAll: all, showsBot: bot)
         }
     }
 

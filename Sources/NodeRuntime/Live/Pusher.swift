@@ -147,8 +147,7 @@ final class Pusher {
         }
         var hasWritten = false
         while let update = console.batch.updates.popFirst() {
-            if let message = encoder.message(update, for: console, index: console.batch.index)
-            {
+            if let message = encoder.message(update, for: console, index: console.batch.index) {
                 send(message, to: console)
                 hasWritten = true
             } else if case .session(let id, _) = update, node.state.isEvicted(id),

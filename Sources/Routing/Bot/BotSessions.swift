@@ -27,7 +27,8 @@ extension RoutingState {
 
     /// `Session.isOfBot` of a session in memory, without decoding it.
     public func isOfBot(_ id: SessionID) -> Bool {
-        guard !botSessions.isEmpty, let index = sessions.project(of: id).flatMap({ botSessions[$0] })
+        guard !botSessions.isEmpty,
+            let index = sessions.project(of: id).flatMap({ botSessions[$0] })
         else { return false }
         return index.open.contains(id) || index.completed.contains(id)
     }

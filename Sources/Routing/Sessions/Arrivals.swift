@@ -23,7 +23,8 @@ extension RoutingState {
                 return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
             }
             var arrival = Arrival(
-                message: message, verdict: update.verdict, update: update.updateID, isPayment: isPayment)
+                message: message, verdict: update.verdict, update: update.updateID,
+                isPayment: isPayment)
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
@@ -106,6 +107,7 @@ extension RoutingState {
                 return open(arrival, chat, after: session, in: slot)
             }
             unlistCompleted(session, in: slot)
+            withholdBacklog(chat)
             session.place = now.time
             session.isAnswered = false
             session.forgetNeglect(byHand: false)
@@ -174,6 +176,8 @@ extension RoutingState {
     ) -> SessionID {
         var session = Session(openedBy: arrival.message, in: chat, at: now)
         begin(&session, arrival.message.extras, after: previous, in: slot)
+        // A backlog outlives the bot's conversation and the setting.
+        withholdBacklog(chat)
         let id = session.id
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
         tellHooks(opened: session, by: arrival.touch)

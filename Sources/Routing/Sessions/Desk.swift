@@ -206,7 +206,7 @@ extension RoutingState {
         unlistCompleted(session, in: slot)
         if session.isBotOnly {
             takeFromBot(&session, by: agent, in: slot)
-        } else if rooms[slot].project.settings.botProgram.enabled {
+        } else {
             withholdBacklog(chat)
         }
         tellHooks(reopening: session, by: agent)

@@ -296,6 +296,14 @@ def change_state(world: World, op: Operation) -> None:
     op.worst("among 1,000 members", session["id"], body={"version": session["version"]})
 
 
+@case("returnToBot")
+def return_to_bot(world: World, op: Operation) -> None:
+    session, path = world.own_session(), f"/projects/{world.project}"
+    world.call("PUT", path, {"botProgram": {"enabled": True}})
+    op.worst("among 1,000 members", session["id"], body={"version": session["version"]})
+    world.call("PUT", path, {"botProgram": {"enabled": False}})
+
+
 @case("blockCustomer")
 def block_customer(world: World, op: Operation) -> None:
     op.worst("a customer", world.project, world.own_session()["customer"]["id"],

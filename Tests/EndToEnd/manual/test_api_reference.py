@@ -20,8 +20,8 @@ NOT_SETTINGS = {
 DECLARATIONS = dict(re.findall(
     r'(?ms)^ +SettingField\(\s*"(\w+)",(.*?)\),$',
     (ROOT / "Sources/Routing/Projects/ProjectSettings.swift").read_text()))
-# These two have schemas of their own, which the node's error messages do not describe.
-SCALARS = [name for name in DECLARATIONS if name not in ("assignOffline", "hours")]
+# These have schemas of their own, which the node's error messages do not describe.
+SCALARS = [name for name in DECLARATIONS if name not in ("assignOffline", "hours", "botProgram")]
 
 
 @pytest.fixture(scope="module")
@@ -135,6 +135,12 @@ def test_a_new_project_has_the_listed_offline_policy_and_hours(admin, project):
     assert ("assignOffline" in view, view["hours"]) == (False, None)
     assert [SETTINGS[name]["Default"] for name in ("assignOffline", "hours")] == [
         '`"default"`', "`null`"]
+
+
+def test_a_new_project_has_the_listed_bot_program_defaults(admin, project):
+    listed = {row["Field"].strip("`"): json.loads(row["Default"].strip("`"))
+              for row in table_rows(SETTINGS_PAGE, "Field") if "Default" in row}
+    assert admin.get(project)["botProgram"] == listed
 
 
 def test_a_new_account_has_the_stated_limits(admin):

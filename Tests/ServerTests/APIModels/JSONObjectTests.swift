@@ -55,7 +55,8 @@ import Wire
             waitingSince: "b", lastMessage: Self.last, unread: 2, canClaim: false, isAlerted: true,
             pool: Self.named, spokenLanguage: "en", tags: ["x", "y"], snoozedUntil: "c",
             wokeAt: "d", previous: "e", unansweredSince: "f", replyDueAt: "g", isOverdue: true,
-            overdueIndex: "h", editedAt: "i", lastOwner: Self.named, decision: Self.decision,
+            overdueIndex: "h", editedAt: "i", lastOwner: Self.named, botOnly: true,
+            decision: Self.decision,
             blockers: [], releases: [API.Release(code: "j", text: "k")], triedAll: false)
         check(session, absent: ["waiting"])
     }
@@ -68,7 +69,7 @@ import Wire
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             override: false, remark: "v", mentions: [Self.named],
-            snooze: API.SnoozeDetails(until: "w"),
+            snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []), added: ["x"],
             removed: ["y"],
             replyTarget: API.TargetResult(since: "z", met: true), decision: Self.decision)
