@@ -63,7 +63,7 @@ extension World {
 
     @Test(arguments: 0..<UInt64(150))
     func `Eviction changes no outcome, row, event or list of a random world`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 700_000 + 2 * seed)
+        var random = RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
         random.archives = seed.isMultiple(of: 3)
         for _ in 0..<250 { random.step() }
         var (plain, evicting, dice) = (World(), World(), Dice(seed: seed))
@@ -80,7 +80,7 @@ extension World {
         evicting.state.checkInvariants()
         #expect(try evicting.rebuilt() == evicting.state)
         expectSameLists(plain.state, evicting.state)
-        let all = random.projects.flatMap { plain.state.sessions(in: $0, limit: 1_000) }
+        let all = plain.state.sessions.sortedKeys
         let rows = all.filter(evicting.state.isEvicted).map(evicting.evicted)
         evicting.insert(.restore(rows, readAt: evicting.index))
         evicting.state.restorations = Restorations()
@@ -89,13 +89,20 @@ extension World {
 
     private func expectSameLists(_ plain: RoutingState, _ evicting: RoutingState) {
         let projects = plain.projects.map(\.id)
-        let all = projects.flatMap { plain.sessions(in: $0, limit: 1_000) }
+        let all = plain.sessions.sortedKeys
         for agent in plain.agents.map(\.id) {
             let (a, b) = (
                 plain.sessions(seenBy: agent, in: projects),
                 evicting.sessions(seenBy: agent, in: projects)
             )
+            let ofBots = [plain, evicting].map {
+                $0.botSessions(seenBy: agent, in: projects, open: true, completed: true)
+            }
+            #expect(
+                ofBots[0].newest(before: nil, limit: 50) == ofBots[1].newest(before: nil, limit: 50)
+            )
             for id in all {
+                #expect(ofBots[0].contains(id) == ofBots[1].contains(id))
                 #expect(a.newest(before: id, limit: 3) == b.newest(before: id, limit: 3))
                 #expect(a.contains(id) == b.contains(id))
                 #expect(plain.canSee(agent, id) == evicting.canSee(agent, id))

@@ -7,7 +7,7 @@ import Wire
 @Suite struct JournalCustomersTests {
     @Test(arguments: 1...6 as ClosedRange<UInt64>)
     func `A replay under aliases makes the same decisions`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 41_000 + seed)
+        var random = RandomWorld(seed: 41_000 + seed, hasBots: seed > 3)
         for _ in 0..<60 { random.step() }
         let (rows, first) = (try Tape.rows(of: random.world), random.world.index)
         for _ in 0..<100 { random.step() }

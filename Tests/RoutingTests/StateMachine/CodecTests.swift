@@ -68,7 +68,7 @@ import Wire
 
     @Test(arguments: [UInt64](1...12))
     func `Rows come back from their bytes, and from no part of them`(seed: UInt64) throws {
-        var random = RandomWorld(seed: 700 + seed)
+        var random = RandomWorld(seed: 700 + seed, hasBots: seed > 8)
         for _ in 0..<60 { random.step() }
         for (key, value) in random.world.rows {
             let table = RowTable(rawValue: key.table)!
@@ -145,6 +145,7 @@ extension Session {
         (session.lastKey, session.answer, session.laterWaitStart) = (nil, nil, nil)
         (session.targetTimer, session.editedAt, session.toldClosedAt) = (nil, nil, nil)
         (session.snooze, session.wokeAt) = (nil, nil)
+        (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
         return session
     }
 }

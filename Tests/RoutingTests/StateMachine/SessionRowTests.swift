@@ -45,6 +45,7 @@ import Wire
         session.answer = StandingAnswer(at: time(11_000), messages: 21, unread: 22)
         session.snooze = Snooze(since: time(12_000), until: time(13_000))
         session.wokeAt = time(14_000)
+        (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (AgentID(23), 24, true)
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session

@@ -77,7 +77,7 @@ import Wire
     @Test(arguments: 0..<4 as Range<UInt64>)
     func `Random worlds stay consistent, and no timer is left in the future`(batch: UInt64) throws {
         for seed in batch * 25..<batch * 25 + 25 {
-            var random = RandomWorld(seed: 70_000 + seed)
+            var random = RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
             random.commit(.raiseLevel(to: .newest))
             random.world.time = random.world.time.adding(milliseconds: Self.ahead)
             for _ in 0..<120 { random.step() }

@@ -15,9 +15,12 @@ struct RandomWorld {
     var clickSequence: UInt64 = 0
     /// Whether projects, links and agents are also archived, restored and deleted.
     var archives = false
+    /// Whether most projects have a bot. It needs the newest level.
+    let hasBots: Bool
 
     /// Every other world is at the newest level, the others at the first.
-    init(seed: UInt64) {
+    init(seed: UInt64, hasBots: Bool = false) {
+        self.hasBots = hasBots && seed.isMultiple(of: 2)
         dice = Dice(seed: seed)
         if seed.isMultiple(of: 2) { commit(.raiseLevel(to: .newest)) }
         for number in 0..<dice.roll(1...6) {
@@ -78,7 +81,8 @@ struct RandomWorld {
     }
 
     private mutating func randomCommand() -> Command {
-        switch dice.roll(1...56) {
+        if hasBots, dice.once(in: 6) { return handingOver() }
+        return switch dice.roll(1...56) {
         case 1...14: inbound()
         case 56: configure()
         case 15 where dice.once(in: 3):
@@ -157,6 +161,7 @@ struct RandomWorld {
             if dice.once(in: 4) { settings.hours = Self.hours }
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }
         }
+        if hasBots { settings.botProgram = randomBotProgram() }
         settings.reopenMilliseconds = dice.pick([0, 100_000, 86_400_000])
         return settings
     }
@@ -311,10 +316,10 @@ struct RandomWorld {
         case 3: content = .callback(user: TelegramID(user), data: "yes")
         default: break
         }
-        return .update(
-            InboundUpdate(
-                project: project, updateID: Int64(dice.roll(1...1500)),
-                content: isNewest ? withMore(content) : content))
+        let update = InboundUpdate(
+            project: project, updateID: Int64(dice.roll(1...1500)),
+            content: isNewest ? withMore(content) : content)
+        return hasBots ? forBot(update) : .update(update)
     }
 
     /// Some are parts of albums, answer something, or are places.
@@ -505,6 +510,7 @@ struct RandomWorld {
         let project = dice.pick(projects)
         var sessions = world.state.sessions(in: project, limit: 12)
         if dice.once(in: 4) { sessions += world.state.completed(in: project, limit: 4) }
+        if hasBots { sessions += world.sessionsOfBot(in: project).prefix(4) }
         guard !sessions.isEmpty else { return .advance }
         let session = dice.pick(sessions)
         let version = world.version(session) - (dice.once(in: 10) ? 1 : 0)
