@@ -24,6 +24,7 @@ from limit_cases import (  # noqa: F401
     administration,
     intake,
     operations,
+    program_calls,
     reports,
     sessions,
     two_factor,

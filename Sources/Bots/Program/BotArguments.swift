@@ -10,6 +10,8 @@ package struct BotArguments: Sendable {
     private static let maxValues = 1_000
     /// The largest value of a multipart field that is no file, and the largest other body.
     package static let maxTextBytes = 1 << 20
+    /// The largest value that is parsed into a tree, which happens on the event loop.
+    private static let maxJSONBytes = 128 << 10
 
     private var values: [Text: Text] = [:]
     /// The names of the multipart fields that hold files.
@@ -42,10 +44,11 @@ package struct BotArguments: Sendable {
     /// Whether the value is `true`, `yes` or `1`, in any case.
     package func bool(_ name: Text) -> Bool { ["true", "yes", "1"].contains(word(name) ?? "") }
 
-    /// The value as JSON; nil if it is missing or is none.
+    /// The value as JSON; nil if it is missing, is none, or is too large.
     package func json(_ name: Text) -> JSONValue? {
+        guard let value = values[name], value.utf8.count <= Self.maxJSONBytes else { return nil }
         // The caller decides what an invalid value means.
-        values[name].flatMap { try? JSONValue.parse($0.utf8) }
+        return try? JSONValue.parse(value.utf8)
     }
 
     private func word(_ name: Text) -> String? {

@@ -12,6 +12,7 @@ import pytest
 from desk import Desk, new_update_id
 from driver import telegram
 from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
 from markers import assert_removed, in_backups, new_marker, on_disk, user_bytes
 from setup_folders import roundhouse
@@ -97,6 +98,17 @@ def agent_file(customer, marker):
     assert request(ana.url, "POST", path, headers, b"A file").status == 201
 
 
+def bot_message(customer, marker):
+    desk = customer.desk
+    desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
+    desk.standin.configure(desk.bot, rate_limited=False)
+    BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token).call(
+        "sendMessage", chat_id=customer.user, text=marker,
+        reply_markup={"inline_keyboard": [[{"text": marker, "callback_data": marker}]]})
+    desk.admin.put(customer.project, {"botProgram": {"enabled": False}})
+    desk.wait_known()
+
+
 def transfer_remark(customer, marker):
     customer.agent("transfer", to=customer.desk.ids["Wei"], remark=marker, confirm=True,
                    version=customer.session()["version"])
@@ -152,6 +164,7 @@ STORED = {
     "reply": lambda c, m: c.agent("reply", text=m),
     "agent's file": agent_file,
     "edited reply": edited_reply,
+    "bot program's message": bot_message,
     "private note": lambda c, m: c.agent("notes", text=m),
     "team note": lambda c, m: c.agent("remarks", text=m),
     "transfer remark": transfer_remark,

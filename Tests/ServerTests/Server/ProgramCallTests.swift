@@ -37,7 +37,8 @@ import Wire
 
     @Test func `a multipart body has fields after its files`() {
         let part = "--b\r\nContent-Disposition: form-data; name="
-        let body = part + "photo; filename=a\r\n\r\n--c\r\n" + part + "\"chat_id\"\r\n\r\n7\r\n--b--"
+        let body =
+            part + "photo; filename=a\r\n\r\n--c\r\n" + part + "\"chat_id\"\r\n\r\n7\r\n--b--"
         let read = BotArguments(
             contentType: "multipart/form-data; boundary=\"b\"", body: Array(body.utf8))
         #expect(read.int("chat_id") == 7 && read["photo"] == nil && read.fileNames == ["photo"])

@@ -1,0 +1,53 @@
+"""Cases for the calls that a bot program makes through a node."""
+
+import functools
+import json
+from collections.abc import Iterator
+
+from driver.api import request
+from driver.bot_api import PROGRAM_PATH
+from driver.seeding import TOKEN
+
+from .operation import Operation, case
+from .world import World, encode
+
+MIB = 1 << 20
+MULTIPART = "multipart/form-data; boundary=Edge"
+
+
+@case("program call")
+def program_call(world: World, op: Operation) -> None:
+    user = next(world.numbers)
+    token, bot = f"{600_000_000 + user}:{TOKEN.partition(':')[2]}", f"program{user}_bot"
+    world.standin.post("/standin/bots", {"token": token, "username": bot})
+    world.standin.configure(bot, rate_limited=False)
+    world.standin.customer_writes(bot, user, "Hello")
+    world.call("POST", "/projects", {
+        "name": bot, "botUsername": bot, "token": token, "botProgram": {"enabled": True}})
+
+    def call(method: str, body: bytes | Iterator[bytes],
+             content_type: str = "application/json") -> tuple[int, bytes]:
+        answer = request(world.node.url, "POST", f"{PROGRAM_PATH}/bot{token}/{method}",
+                         {"Content-Type": content_type}, body, timeout=120)
+        return answer.status, answer.body
+
+    def upload(size: int, is_chunked: bool = False) -> tuple[int, bytes]:
+        parts = [b'--Edge\r\nContent-Disposition: form-data; name="document"; filename="a"\r\n\r\n',
+                 *[b"\r" * MIB] * size, b"\r\n--Edge--\r\n"]
+        body = iter(parts) if is_chunked else b"".join(parts)
+        return call(f"sendDocument?chat_id={user}", body, MULTIPART)
+
+    op.measure("a file of 50 MiB", functools.partial(upload, 50))
+    op.measure("the same in chunks", functools.partial(upload, 50, is_chunked=True))
+    op.measure("32,000 arguments in the query", lambda: call(f"getMe?{'a&' * 32_000}", b""))
+    op.measure("500,000 arguments in a form", lambda: call(
+        "getMe", b"a&" * 500_000, "application/x-www-form-urlencoded"))
+    op.measure("30,000 buttons", lambda: call("sendMessage", encode(
+        {"chat_id": user, "text": "a", "reply_markup": {"keyboard": [["a"] * 30_000]}})),
+        [200, 400])
+    op.measure("over: 250,000 tags", lambda: call(
+        "requestAgent", encode({"chat_id": user, "tags": ["a"] * 250_000})), [400])
+    file_id = json.loads(upload(19)[1])["result"]["document"]["file_id"]
+    path = json.loads(call("getFile", encode({"file_id": file_id}))[1])["result"]["file_path"]
+    op.measure("a download of 19 MiB",
+               lambda: world.send("GET", f"{PROGRAM_PATH}/file/bot{token}/{path}"))
