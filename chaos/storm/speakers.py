@@ -39,11 +39,11 @@ def replay(sessions: list[dict[str, Any]]) -> Speakers:
     for chat, events in chats.items():
         holders: dict[str, str] = collections.defaultdict(lambda: NOBODY)
         unread: list[Message] = []
-        for session, event in sorted(events, key=lambda each: int(each[1]["index"])):
+        for session_id, event in sorted(events, key=lambda each: int(each[1]["index"])):
             kind, sender = event["kind"], event["from"]
             if event.get("opening"):
-                holders[session] = BOT if event["opening"] == "bot" else PERSON
-            holder = holders[session] = HOLDERS.get(kind, holders[session])
+                holders[session_id] = BOT if event["opening"] == "bot" else PERSON
+            holder = holders[session_id] = HOLDERS.get(kind, holders[session_id])
             is_agents = kind in AGENT_EVENTS or (kind, sender) == ("message", "agent")
             if {BOT, PERSON} <= set(holders.values()) or (is_agents and holder != PERSON):
                 speakers.overlaps.append(f"chat {chat}: {event} with sessions {dict(holders)}")
