@@ -1,12 +1,16 @@
 """Runs the commands of each page in docs/guides, starting from the end of the tutorial."""
 
+import contextlib
 import hashlib
 import hmac
+import itertools
 import json
 import time
 
 import pytest
 from driver.api import request
+from driver.bot_api import PROGRAM_PATH
+from driver.programs import EXAMPLE, running_program
 from driver.waiting import pause, wait_until
 from manual_pages import DOCS, code_blocks
 from manual_reader import BOT, BOT_TOKEN, MARTA, Page, new_reader
@@ -120,6 +124,62 @@ def test_integrations(reader):
     assert post_event(reader, event, secret, age=600) == 401
     assert post_event(reader, event, secret) == 204
     assert log.read_bytes() == event, "the receiver handled a duplicate"
+
+
+def test_bot_program(reader):
+    """The example program moves over and back while customers keep writing."""
+    bot, token, telegram = "acme_shop_bot", "223456789:AAExampleTokenOfTheShop", reader.telegram
+    telegram.post("/standin/bots", {"token": token, "username": bot})
+    telegram.configure(bot, rate_limited=False)
+    (reader.directory / "shop.token").write_text(token)
+    customers, written = itertools.count(DANIEL), []
+
+    def write():
+        for customer in itertools.islice(customers, 3):
+            telegram.customer_writes(bot, customer, "Hello")
+            written.append(customer)
+
+    def wait_answered():
+        wait_until("every customer has an answer",
+                   lambda: all(len(telegram.chat(bot, each)) > 1 for each in written))
+
+    with reader.page("guides/bot-program.md") as page, contextlib.ExitStack() as program:
+        def restart(base):
+            write()
+            program.close()
+            write()
+            program.enter_context(
+                running_program(EXAMPLE, base, token, reader.directory / "program.log"))
+
+        restart(telegram.url)
+        page.run_through("project create")
+        write()
+        wait_answered()
+        [shop] = [x for x in reader.admin.get("/api/v1/projects")["items"] if x["name"] == "Shop"]
+        status = f"/api/v1/projects/{shop['id']}/bot-program"
+        restart(reader.url + PROGRAM_PATH)
+        wait_until("the program is connected", lambda: reader.admin.get(status)["connected"])
+        page.run_through("project polling")
+        wait_answered()
+
+        # The customer of the guide's example writes again, now through Roundhouse.
+        telegram.customer_writes(bot, DANIEL, "I want a refund")
+        wait_until("the conversation is with the bot", lambda: str(DANIEL) in [
+            each["customer"]["id"]
+            for each in reader.admin.get("/api/v1/sessions", state="bot")["items"]])
+        page.run_through("requestAgent")
+        [session] = reader.ana.sessions("mine", project=shop["id"], fresh=1)
+        assert (session["customer"]["id"], session["spokenLanguage"]) == (str(DANIEL), "de")
+
+        # The project is archived with updates in its backlog.
+        program.close()
+        write()
+        wait_until("a backlog", lambda: reader.admin.get(status)["backlog"]["updates"] >= 3)
+        page.run_through("project archive")
+        restart(reader.url + PROGRAM_PATH)
+        wait_until("no backlog", lambda: reader.admin.get(status)["backlog"]["updates"] == 0)
+        restart(telegram.url)
+        wait_answered()
 
 
 def test_troubleshooting(reader):
