@@ -11,6 +11,8 @@ struct Recording: Sendable {
         case fixed(Chat, by: AgentID)
         /// A customer turned out to be out of reach.
         case unreachable(Chat, Unreachable)
+        /// A customer's message that went to the bot.
+        case forBot(Chat)
         /// Refused: it changed nothing.
         case refused
     }
@@ -59,8 +61,12 @@ struct Recording: Sendable {
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
         if let chat = entry.command.messageChat, outcome.isDone {
-            paces[chat, default: Pace()].messages += 1
-            paces[chat]!.note(entry.time)
+            if entry.command.asBot != nil, !state.isWithPerson(chat) {
+                notes[entry.index] = .forBot(chat)
+            } else {
+                paces[chat, default: Pace()].messages += 1
+                paces[chat]!.note(entry.time)
+            }
         }
         if let (chat, why) = lost { notes[entry.index] = .unreachable(chat, why) }
         // A condition that did not hold is not judged again.
@@ -127,13 +133,21 @@ extension Command {
     fileprivate var moves: Bool {
         switch unconditional {
         case .reply, .send, .complete, .giveBack, .transfer: true
-        case .family: asSnooze != nil
+        case .family: asSnooze != nil || isReturnToBot
         default: false  // Claims and the like are of their own time.
         }
     }
 
-    /// The chat of a customer's message.
+    var isReturnToBot: Bool { if case .returnToBot? = unconditional.asBot { true } else { false } }
+
+    /// The chat of a customer's message, or of a request for a person, which agents answer alike.
     var messageChat: Chat? {
+        switch asBot {
+        case .receive(let update, let asks):
+            return asks == nil ? Command.update(update).messageChat : update.chat
+        case .handOver(let chat, _): return chat
+        case .returnToBot, nil: break
+        }
         guard case .update(let update) = self, case .message(let message) = update.content else {
             return nil
         }

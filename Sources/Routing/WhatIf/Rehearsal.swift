@@ -77,6 +77,9 @@ struct Rehearsal: Sendable {
         case .unreachable(let chat, let why):
             apply(.advance, at: entry.place)
             lose(chat, why)
+        // If an agent is slower here, the message must not keep that agent's session open.
+        case .forBot(let chat):
+            apply(state.isWithPerson(chat) ? .advance : entry.command, at: entry.place)
         case .refused: apply(.advance, at: entry.place)
         case nil:
             let outcome = apply(
@@ -139,7 +142,8 @@ struct Rehearsal: Sendable {
             return deed.command.done(with: session, by: deed.by)
         case (.assigned, _) where deed.command.isReply:
             return deed.command.done(with: session, by: session.owner!)
-        case (.assigned, .complete):
+        case (.assigned, .complete),
+            (.assigned, .family) where deed.command.isReturnToBot:
             // The customer has written again: it goes on.
             let isOver = (paces[deed.chat]?.messages ?? 0) == deed.messages
             return isOver ? deed.command.done(with: session, by: session.owner!) : nil
@@ -156,7 +160,7 @@ struct Rehearsal: Sendable {
     private mutating func repeatFixed(_ entry: JournalEntry, _ chat: Chat, _ by: AgentID) {
         let session = state.latest[chat].flatMap { state.sessions[$0] }
         // A reply that claimed nothing must not claim what waits here.
-        guard let session, !entry.command.isReply || session.state == .assigned else {
+        guard let session, !entry.command.isReply || session.state != .unassigned else {
             noteNotRepeated(in: chat)
             return _ = apply(.advance, at: entry.place)
         }

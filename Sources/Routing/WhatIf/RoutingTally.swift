@@ -56,7 +56,10 @@ struct RoutingTally: Sendable {
                     session: session.id, index: now.index, agent: owner,
                     waitedMilliseconds: waited, isUndo: session.isByHand && isSoon == true))
             known[session.id] = Known(owner: owner)
-        case .completed, .bot:
+        case .bot:
+            endWait(before, at: now.time)
+            known[session.id] = Known()
+        case .completed:
             endWait(before, at: now.time)
             known[session.id] = Known(
                 completedAt: before.owner == nil ? before.completedAt : now.time)

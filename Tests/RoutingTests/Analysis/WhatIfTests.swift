@@ -124,6 +124,42 @@ import Wire
         #expect(report.changed == 1)
     }
 
+    @Test func `With a bot, waits begin at the handover and a return frees the agent`() throws {
+        var desk = try Story(agents: 2) { ($0.openLimit, $0.botProgram.enabled) = (1, true) }
+        desk.tellsBot(1, at: 0)
+        desk.tellsBot(1, asks: .command, at: 10)
+        desk.tellsBot(2, asks: .command, at: 20)
+        desk.answers(0, at: 25)
+        desk.answers(1, at: 30)
+        desk.returnsToBot(0, at: 40)
+        desk.returnsToBot(1, at: 50)
+        desk.tellsBot(2, at: 55)
+        desk.tellsBot(3, asks: .command, at: 100)
+        let (tape, members) = (try desk.tape(), desk.members)
+        let start = tape.entries[0].time
+        let end = start.adding(milliseconds: 120_000)
+        let still = tape.report(desk.project, from: start, until: end)
+        #expect(still.asItWas.assigned == 3 && still.asItWas.unassignedMilliseconds == 0)
+        #expect(still.asAsked == still.asItWas && still.notRepeated == 0)
+        // The second waits from 20 to 40 and is returned at 70, despite their message to the bot.
+        let report = tape.report(desk.project, from: start, until: end) {
+            $0.members = [members[0]]
+        }
+        #expect(report.asAsked.perAgent == [.init(agent: members[0].agent, assigned: 3)])
+        #expect(report.asAsked.unassignedMilliseconds == 20_000 && report.notRepeated == 0)
+    }
+
+    @Test func `A reply that took a conversation from the bot does so in the replay`() throws {
+        var desk = try Story(agents: 2) { $0.botProgram.enabled = true }
+        desk.tellsBot(1, at: 0)
+        desk.answers(0, at: 10)
+        let tape = try desk.tape()
+        let start = tape.entries[0].time
+        let report = tape.report(
+            desk.project, from: start, until: start.adding(milliseconds: 20_000))
+        #expect(report.asItWas.assigned == 1 && report.asAsked == report.asItWas)
+    }
+
     @Test func `A snooze frees the capacity of whoever has the session in the replay`() throws {
         var desk = try Story(agents: 2) { $0.openLimit = 1 }
         desk.comes(1, at: 0)
@@ -353,10 +389,28 @@ private struct Story {
         sessions.append(SessionID(id))
     }
 
+    mutating func tellsBot(_ user: Int64, asks: HandoverCause? = nil, at seconds: Int) {
+        let update = InboundUpdate(
+            project: project, updateID: Int64(100 + seconds), content: .message(world.message(user))
+        )
+        let outcome = commit(.program(.update(update, asks: asks, nil)), at: seconds)
+        if !outcome.isDone { Issue.record("\(outcome)") }
+        let session = world.state.latestSession(project: project, user: TelegramID(user))!
+        if !sessions.contains(session) { sessions.append(session) }
+    }
+
+    mutating func returnsToBot(_ place: Int, at seconds: Int) {
+        let session = sessions[place]
+        let command = BotCommand.returnToBot(
+            session, by: world.owner(session)!, version: world.version(session))
+        let outcome = commit(.bot(command), at: seconds)
+        if !outcome.isDone { Issue.record("\(outcome)") }
+    }
+
     mutating func answers(_ place: Int, at seconds: Int) {
         let session = sessions[place]
         let outcome = commit(
-            .reply(session, by: world.owner(session)!, text: "yes"), at: seconds)
+            .reply(session, by: world.owner(session) ?? members[0].agent, text: "yes"), at: seconds)
         if !outcome.isDone { Issue.record("\(outcome)") }
     }
 
