@@ -61,6 +61,19 @@ public struct ReplicatedState: Sendable, Equatable {
         return outcome
     }
 
+    /// Applies a committed command outside a node, for the simulator's checks. `time` is the log
+    /// time so far.
+    package mutating func replay(
+        _ entry: Entry, time: inout LogTime, into applied: inout Applied
+    ) throws(WireError) -> (command: Command, outcome: Outcome) {
+        var reader = ByteReader(entry.payload)
+        let payload = try EntryPayload(from: &reader)
+        let command = try Command.decode(&reader)
+        let isReset = command == .resetTime && command.isTaken(at: routing.level)
+        time = isReset ? payload.time : max(time, payload.time)
+        return (command, apply(command, payload, at: entry.index, time: time, into: &applied))
+    }
+
     /// Applies a request that no node repeats, unless its client does.
     private mutating func applyNew(
         _ command: Command, key: RequestKey?, at index: LogIndex, time: LogTime,

@@ -1,3 +1,4 @@
+import Routing
 import Simulation
 import Testing
 
@@ -136,6 +137,14 @@ import Testing
             replaced += try Run.run(seed: seed, faults: .lostDisks(seed: seed)).disksReplaced
         }
         #expect(replaced > 20)
+    }
+
+    @Test func `A bot program gets what it is owed, and nothing of a chat that a person has`()
+        throws
+    {
+        let runs = try (0..<8).map { try Run.run(seed: $0, faults: .botProgram(seed: $0)).program }
+        #expect(Set(runs.flatMap(\.causes)) == Set(HandoverCause.allCases))
+        #expect(runs.map(\.confirmed).reduce(0, +) > 100 && runs.map(\.withheld).reduce(0, +) > 20)
     }
 
     @Test func `Nodes that were away while logs were cut are brought back by snapshots`() throws {

@@ -122,6 +122,15 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while a bot program and the agents share the project's chats.
+    public static func botProgram(seed: UInt64) -> Faults {
+        var chance = Generator(seed: seed ^ 0xB07)
+        var faults = swarm(seed: seed)
+        faults.program = chance.pick([200, 400])
+        faults.seldom = chance.pick([50, 200])
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -32,6 +32,9 @@ struct FinalCheck {
         guard try first.disk.storedState() == first.process!.replica.state else {
             throw Violation("the state rebuilt from rows differs from the one in memory")
         }
+        if let watch = cluster.oracle.program, watch.state != first.process!.replica.state {
+            throw Violation("the nodes' state differs from the one that the log gives")
+        }
         try checkSessions(first.disk, first.process!.replica.state.routing)
         let history = try history(first.disk)
         try checkMessages(history)

@@ -56,6 +56,8 @@ struct Oracle {
     private(set) var elections = 0
     /// Who was given what in turn.
     private(set) var turns = TurnWatch()
+    /// Nil unless the project may get a bot program.
+    var program: ProgramWatch?
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -230,6 +232,7 @@ struct Oracle {
             }
             newest = time
             commands += 1
+            try program?.commits(entry)
         }
     }
 

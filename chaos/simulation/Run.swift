@@ -30,6 +30,8 @@ public struct Run {
         public var acknowledged = 0
         /// Sessions given to somebody in turn.
         public var decisions = 0
+        /// What happened between a bot program and the agents.
+        public var program = ProgramCounts()
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
@@ -106,6 +108,7 @@ public struct Run {
         report.raisedInStorm = raisedInStorm
         report.acknowledged = workload.acknowledged
         report.decisions = cluster.oracle.turns.decisions
+        report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed
         report.entries = cluster.oracle.highestApplied.rawValue

@@ -20,7 +20,7 @@ public struct Scenario: Sendable, Codable, Hashable {
 
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
-        /// Any mix of faults; every tenth seed is of the kind `slow`.
+        /// Any mix of faults; of ten seeds, one is of the kind `slow` and one of `program`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -34,6 +34,13 @@ public struct Scenario: Sendable, Codable, Hashable {
         case slow
         /// Disks that are lost, come back, or are restored from a copy.
         case disks
+        /// Any mix of faults in a project with a bot program.
+        case program
+
+        fileprivate func mixed(for seed: UInt64) -> Kind {
+            guard self == .swarm else { return self }
+            return seed % 10 == 7 ? .slow : seed % 10 == 4 ? .program : self
+        }
     }
 
     /// As many storms, drawn from the seed, as last at least so many milliseconds together.
@@ -45,13 +52,14 @@ public struct Scenario: Sendable, Codable, Hashable {
         repeat {
             let round = UInt64(scenario.rounds.count) << 40
             var faults =
-                switch kind == .swarm && seed % 10 == 7 ? .slow : kind {
+                switch kind.mixed(for: seed) {
                 case .swarm: Faults.swarm(seed: seed &+ round)
                 case .offices: Faults.brokenOffices(seed: seed &+ round)
                 case .members: Faults.restlessMembers(seed: seed &+ round)
                 case .upgrade: Faults.upgrade(seed: seed &+ round)
                 case .news: Faults.missedNews(seed: seed &+ round)
                 case .disks: Faults.lostDisks(seed: seed &+ round)
+                case .program: Faults.botProgram(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

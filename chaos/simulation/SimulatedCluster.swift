@@ -149,6 +149,7 @@ public final class SimulatedCluster {
         ids = (1...UInt64(first.nodes)).map { NodeID($0) }
         founders = Configuration(voters: ids)
         highestID = ids[ids.count - 1]
+        if scenario.rounds.contains(where: { $0.program > 0 }) { oracle.program = ProgramWatch() }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

@@ -41,7 +41,7 @@ final class Workload {
     /// Agents created by login, and answers by their text.
     private(set) var logins: [Text: Fate] = [:]
     private(set) var texts: [Text: Fate] = [:]
-    private var nextUpdate: Int64 = 1_000
+    private(set) var nextUpdate: Int64 = 1_000
     private var nextClick: UInt64 = 1
     private var winners: [String: AgentID] = [:]
     /// When a step of the setting up that nobody answered is taken again.
@@ -66,6 +66,10 @@ final class Workload {
     /// One more command of somebody.
     func act() throws {
         guard let project, link != nil else { return try setUp() }
+        let program = cluster.faults.program
+        if program > 0, cluster.chance.happens(permille: program) {
+            return try actForProgram(project)
+        }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
@@ -205,21 +209,19 @@ final class Workload {
     func write(_ project: ProjectID, as user: TelegramID) throws {
         let message = InboundMessage(
             user: user, name: "visitor", language: "", messageID: nextUpdate, text: "hello")
-        nextUpdate += 1
-        try submit(
-            .update(
-                InboundUpdate(
-                    project: project, updateID: nextUpdate - 1, content: .message(message))))
+        try receive(newUpdate(project, .message(message)))
     }
 
     /// A customer edits a message, which makes an answered session unanswered.
     func edit(in chat: Chat) throws {
         let message = InboundMessage(user: chat.user, name: "", messageID: 1, text: "corrected")
+        try receive(newUpdate(chat.project, .edit(message)))
+    }
+
+    /// Gives an update the next ID.
+    func newUpdate(_ project: ProjectID, _ content: InboundUpdate.Content) -> InboundUpdate {
         nextUpdate += 1
-        try submit(
-            .update(
-                InboundUpdate(
-                    project: chat.project, updateID: nextUpdate - 1, content: .edit(message))))
+        return InboundUpdate(project: project, updateID: nextUpdate - 1, content: content)
     }
 
     private func repeatMessage() throws {
@@ -229,7 +231,7 @@ final class Workload {
     }
 
     private func deliver(_ update: InboundUpdate) throws {
-        try submit(.update(update)) { [self] answer in
+        try receive(update) { [self] answer in
             switch answer {
             case .applied(_, .done), .applied(_, .duplicate):
                 if sent[update.updateID]?.isAcknowledged == false { acknowledged += 1 }
@@ -244,13 +246,8 @@ final class Workload {
     }
 
     private func block(_ project: ProjectID) throws {
-        let id = nextUpdate
-        nextUpdate += 1
         let isBlocked = cluster.chance.happens(permille: 300)
-        try submit(
-            .update(
-                InboundUpdate(
-                    project: project, updateID: id, content: .blocked(user, isBlocked))))
+        try receive(newUpdate(project, .blocked(user, isBlocked)))
     }
 
     private func click() throws {

@@ -19,12 +19,14 @@ extension Command {
     /// A command for a bot program's updates.
     public static func program(_ command: ProgramCommand) -> Command { Command(command) }
 
+    /// The command, if it is of that family.
+    package var asProgram: ProgramCommand? {
+        if case .family(let command) = self { command.base as? ProgramCommand } else { nil }
+    }
+
     /// The update in a `ProgramCommand.update`.
     var programInbound: InboundUpdate? {
-        guard case .family(let family) = self,
-            case .update(let inbound, _, _)? = family.base as? ProgramCommand
-        else { return nil }
-        return inbound
+        if case .update(let inbound, _, _)? = asProgram { inbound } else { nil }
     }
 }
 

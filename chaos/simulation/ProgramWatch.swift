@@ -1,0 +1,157 @@
+import Raft
+import Replica
+import Routing
+import Wire
+
+/// What a run did with its bot program, so that tests can tell that it was exercised.
+public struct ProgramCounts: Sendable {
+    /// Updates that the program confirmed.
+    public var confirmed = 0
+    /// Messages and edits that left the backlog because a person got their chat.
+    public var withheld = 0
+    /// The causes of the handovers.
+    public var causes: Set<HandoverCause> = []
+}
+
+/// Checks after every committed command that a bot program is offered exactly what it is owed.
+///
+/// It applies the log to a state of its own, because nodes apply several entries at once. Who has a
+/// chat is read from the session rows, and the expected backlog is modelled here a second time.
+struct ProgramWatch {
+    private struct Owed {
+        /// The ID under which it was first offered; nil until then.
+        var id: Int64?
+        var update: ProgramUpdate
+
+        var isCustomersText: Bool { update.role == .message || update.role == .change }
+    }
+
+    private(set) var state = ReplicatedState()
+    private(set) var counts = ProgramCounts()
+    private var time = LogTime(milliseconds: 0)
+    /// The simulator uses one project for its customers.
+    private var project: ProjectID?
+    private var open: [SessionID: (user: Int64, isWithBot: Bool)] = [:]
+    private var owed: [Owed] = []
+    private var lastID: Int64 = 0
+    private var allowed = AllowedUpdates()
+    /// The messages that were written to a person.
+    private var personal: Set<Int64> = []
+
+    /// Takes the next committed command.
+    mutating func commits(_ entry: Entry) throws(Violation) {
+        var applied = Applied()
+        let (command, outcome): (Command, Outcome)
+        do {
+            (command, outcome) = try state.replay(entry, time: &time, into: &applied)
+            try follow(applied.rows)
+        } catch {
+            throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
+        }
+        for case .handedOver(_, let cause) in applied.events { counts.causes.insert(cause) }
+        let people = try usersWithPeople(at: entry.index)
+        let before = owed.count
+        owed.removeAll { $0.isCustomersText && people.contains($0.update.lane) }
+        counts.withheld += before - owed.count
+        guard case .done(let result) = outcome else { return try compare(at: entry.index) }
+        // A repeated request gets its earlier outcome and changes nothing.
+        if let chat = command.erasedChat, result == entry.index.rawValue {
+            owed.removeAll { $0.update.user == chat.user }
+        }
+        switch command.asProgram {
+        case .update(let inbound, let asks, let update):
+            receive(inbound, asks == nil ? update : nil, people)
+        case .polled(_, let report):
+            allowed = report.allowedUpdates ?? allowed
+            confirm { $0 <= report.confirmed }
+        case .finishDeliveries(_, let delivered, _): confirm(where: delivered.contains)
+        case .setWebhook(_, _, let kinds, let dropsPending):
+            guard applied.rows.contains(where: { $0.table == .program }) else { break }
+            allowed = kinds ?? allowed
+            if dropsPending { owed = [] }
+        case .expire: owed = Array(owed.dropFirst(Int(result)))
+        case nil: break
+        }
+        try compare(at: entry.index)
+    }
+
+    private mutating func follow(_ rows: [RowChange]) throws(WireError) {
+        for row in rows where row.table == .session {
+            let id = SessionID(row.major)
+            open[id] = nil
+            guard let value = row.value else { continue }
+            let session = try Session(id, row: value)
+            if session.state != .completed {
+                open[id] = (session.user.rawValue, session.state == .bot)
+            }
+        }
+    }
+
+    private func usersWithPeople(at index: LogIndex) throws(Violation) -> Set<Int64> {
+        let people = Set(open.values.filter { !$0.isWithBot }.map(\.user))
+        let shared = open.values.filter { $0.isWithBot && people.contains($0.user) }.map(\.user)
+        guard let user = shared.min() else { return people }
+        throw Violation("at \(index) both the bot and a person have customer \(user)")
+    }
+
+    private mutating func receive(
+        _ inbound: InboundUpdate, _ update: ProgramUpdate?, _ people: Set<Int64>
+    ) {
+        project = inbound.project
+        if case .message(let message) = inbound.content, people.contains(message.user.rawValue) {
+            personal.insert(message.messageID)
+        }
+        guard let update,
+            state.routing.project(inbound.project)?.settings.botProgram.enabled == true,
+            allowed.contains(update.kind)
+        else { return }
+        let new = Owed(update: update)
+        if new.isCustomersText {
+            guard !people.contains(update.lane),
+                !state.routing.isBarred(TelegramID(update.lane), of: inbound.project)
+            else { return }
+        }
+        if case .edit(let message) = inbound.content {
+            // The state keeps no list of messages, so it may withhold the edits of others too.
+            guard !personal.contains(message.messageID), offered.last?.update == update else {
+                return
+            }
+        }
+        owed.append(new)
+    }
+
+    private mutating func confirm(where isConfirmed: (Int64) -> Bool) {
+        let before = owed.count
+        owed.removeAll { $0.id.map(isConfirmed) ?? false }
+        counts.confirmed += before - owed.count
+    }
+
+    /// What `getUpdates` would return.
+    private var offered: [QueuedUpdate] {
+        project.map { state.routing.program(of: $0).backlog.page() } ?? []
+    }
+
+    /// Polling and the webhook both offer the owed updates in order, under IDs that never change.
+    private mutating func compare(at index: LogIndex) throws(Violation) {
+        guard let project else { return }
+        let offered = offered
+        guard offered.map(\.update) == owed.map(\.update) else {
+            throw Violation(
+                "at \(index) the program is offered \(offered.map { Text($0.update.fields) }), "
+                    + "but owed \(owed.map { Text($0.update.fields) })")
+        }
+        let backlog = state.routing.program(of: project).backlog
+        var previous: [Int64: Int64] = [:]
+        for (place, queued) in offered.enumerated() {
+            guard owed[place].id.map({ $0 == queued.id }) ?? (queued.id > lastID) else {
+                throw Violation("at \(index) the update ID \(queued.id) is out of order")
+            }
+            (owed[place].id, lastID) = (queued.id, max(lastID, queued.id))
+            let lane = queued.update.lane
+            guard backlog.next(in: lane, after: previous[lane] ?? 0) == queued else {
+                throw Violation("at \(index) the webhook would skip update \(queued.id)")
+            }
+            previous[lane] = queued.id
+        }
+    }
+}

@@ -1,0 +1,198 @@
+import Replica
+import Routing
+import Wire
+
+/// A bot program, its customers, and the agents who take its conversations. Every step starts from
+/// any node's possibly stale view.
+extension Workload {
+    private static let group: Int64 = -100
+    private static let handoverCommand: Text = "/agent"
+
+    /// One step.
+    func actForProgram(_ project: ProjectID) throws {
+        guard let view, view.state.level >= .fourth else { return }
+        let state = view.state
+        guard state.hasProgram(project) else {
+            if cluster.chance.happens(permille: 200) { try setProgram(project, true, state) }
+            return
+        }
+        let chat = Chat(project: project, user: customer(of: project, state))
+        switch cluster.chance.number(0...99) {
+        case 0..<40: try customerActs(in: chat)
+        case 40..<52: try takeUpdates(project, state)
+        case 52..<54: try changeWebhook(project)
+        case 54..<62: try programCalls(in: chat, state)
+        case 62..<67: try takeFromBot(chat, state)
+        case 67..<95: try giveChatBack(project, state)
+        case 95..<99:
+            if let time = cluster.members[view.node]?.process?.status.logTime {
+                try doLeadersWork(project, state, at: time)
+            }
+        default: try setProgram(project, cluster.chance.happens(permille: 500), state)
+        }
+    }
+
+    /// Submits an update in the form that a node's ingress would choose, and again if the project's
+    /// setting has changed meanwhile.
+    func receive(
+        _ update: InboundUpdate, retries: Int = 3,
+        _ completion: @escaping (Answer) -> Void = { _ in }
+    ) throws {
+        guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
+        if let settings = view?.state.project(update.project)?.settings, settings.botProgram.enabled
+        {
+            let asks = settings.handoverCause(of: update)
+            return try submit(.program(.update(update, asks: asks, copy(of: update))), completion)
+        }
+        try submit(.update(update)) { [self] answer in
+            guard case .applied(_, .refused(.wrongState)) = answer else {
+                return completion(answer)
+            }
+            if retries > 0 { try? receive(update, retries: retries - 1, completion) }
+        }
+    }
+
+    /// The program's copy of an update, whose content is just the update's ID.
+    private func copy(of update: InboundUpdate) -> ProgramUpdate? {
+        func copy(_ kind: Text, _ role: ProgramUpdate.Role, _ user: TelegramID?) -> ProgramUpdate {
+            ProgramUpdate(
+                kind: kind, role: role, lane: user?.rawValue ?? Self.group, user: user,
+                fields: Array("\(update.updateID)".utf8))
+        }
+        return switch update.content {
+        case .message(let message):
+            copy("message", message.kind == "text" ? .message : .payment, message.user)
+        case .edit(let message): copy("edited_message", .change, message.user)
+        case .callback(let user, let data):
+            data == BotButton.agent ? nil : copy("callback_query", .press, user)
+        case .blocked(let user, _): copy("my_chat_member", .other, user)
+        case .unsupported(let kind): copy(kind, kind == "shipping_query" ? .payment : .other, nil)
+        }
+    }
+
+    private func setProgram(_ project: ProjectID, _ isOn: Bool, _ state: RoutingState) throws {
+        guard var settings = state.project(project)?.settings else { return }
+        settings.botProgram.enabled = isOn
+        settings.botProgram.handoverCommands = [Self.handoverCommand]
+        settings.botProgram.unreachableSeconds = cluster.chance.pick([1, 120])
+        settings.botProgram.idleSeconds = cluster.chance.pick([1, 3, 3_600])
+        try submit(.updateProject(project, by: agents[0], settings))
+    }
+
+    /// Often one with updates in the backlog, where a handover has something to withhold.
+    private func customer(of project: ProjectID, _ state: RoutingState) -> TelegramID {
+        let waiting = state.program(of: project).backlog.page().compactMap(\.update.user)
+        if !waiting.isEmpty, cluster.chance.happens(permille: 500) {
+            return cluster.chance.pick(waiting)
+        }
+        return cluster.chance.happens(permille: 100) ? Self.forgettable : user
+    }
+
+    private func customerActs(in chat: Chat) throws {
+        func message(_ text: Text, kind: Text = "text") -> InboundMessage {
+            InboundMessage(user: chat.user, name: "", messageID: nextUpdate, kind: kind, text: text)
+        }
+        let content: InboundUpdate.Content
+        switch cluster.chance.number(0...11) {
+        case 0: content = .message(message(Self.handoverCommand))
+        case 1: content = .callback(user: chat.user, data: BotButton.agent)
+        case 2, 3: content = .callback(user: chat.user, data: "order")
+        case 4: content = .message(message("", kind: "successful_payment"))
+        case 5, 6:
+            let id = cluster.chance.number(nextUpdate - 200...nextUpdate)
+            guard case .message(let earlier)? = sent[id]?.update.content else { return }
+            content = .edit(earlier)
+        case 7, 8:
+            content = .unsupported(
+                kind: cluster.chance.pick(["message", "inline_query", "shipping_query"]))
+        default: content = .message(message("hello"))
+        }
+        try receive(newUpdate(chat.project, content))
+    }
+
+    /// The program confirms some of its updates, or its webhook fails.
+    private func takeUpdates(_ project: ProjectID, _ state: RoutingState) throws {
+        let program = state.program(of: project)
+        let page = program.backlog.page(limit: Int(cluster.chance.number(1...60)))
+        guard program.webhook != nil else {
+            var report = PollReport()
+            report.confirmed = program.takenThrough
+            report.taken = page.last?.id ?? 0
+            (report.ticket, report.replacing) = (program.poller + 1, program.poller)
+            return try submit(.program(.polled(project, report)))
+        }
+        // The sender has one update of each chat in flight.
+        let heads = program.backlog.lanes.compactMap { program.backlog.next(in: $0, after: 0)?.id }
+        let fails = cluster.chance.happens(permille: 500)
+        try submit(
+            .program(
+                .finishDeliveries(
+                    project, delivered: fails ? [] : heads, failure: fails ? "500" : nil)))
+    }
+
+    private func changeWebhook(_ project: ProjectID) throws {
+        let webhook = ProgramWebhook(sealed: [7], origin: "https://bot.example", maxConnections: 40)
+        let kinds: [[Text]] = [[], [], ["message", "callback_query", "shipping_query"]]
+        try submit(
+            .program(
+                .setWebhook(
+                    project, cluster.chance.pick([webhook, nil]),
+                    allowed: AllowedUpdates(cluster.chance.pick(kinds)),
+                    dropsPending: cluster.chance.happens(permille: 100))))
+    }
+
+    /// The program asks for a person, or a node reports on its other calls.
+    private func programCalls(in chat: Chat, _ state: RoutingState) throws {
+        switch cluster.chance.number(0...7) {
+        case 0...2:
+            let request = HandoverRequest(
+                .program, pool: state.pools(of: chat.project).last?.id,
+                language: cluster.chance.pick(["", "de"]), note: "wants a refund")
+            try submit(.bot(.handOver(chat, request)))
+        case 3:
+            let usage = BotUsage(project: chat.project, node: 1, calls: 3, isWaiting: false)
+            try submit(.botCall(.report(usage)))
+        default:
+            let action = cluster.chance.pick(BotMessage.Action.allCases)
+            let message = BotMessage(action, messageID: 1, kind: "text", text: "menu")
+            try submit(.botCall(.record(chat, message)))
+        }
+    }
+
+    private func takeFromBot(_ chat: Chat, _ state: RoutingState) throws {
+        guard let id = state.latestSession(project: chat.project, user: chat.user),
+            let version = state.session(id)?.version
+        else { return }
+        let command = cluster.chance.pick([
+            Command.claim(id, by: somebody, version: version),
+            .takeOver(id, by: somebody, version: version),
+            .reply(id, by: somebody, text: "let me help"),
+            .reopen(id, by: somebody, version: version),
+            .transfer(
+                id, by: agents[0], to: somebody, version: version, remark: "", confirmed: true),
+        ])
+        try submit(command)
+    }
+
+    /// Frequent, or people would soon have every chat.
+    private func giveChatBack(_ project: ProjectID, _ state: RoutingState) throws {
+        let open = state.waiting(in: project, limit: 20) + state.openSessions(of: somebody)
+        guard !open.isEmpty, let session = state.session(cluster.chance.pick(open)) else { return }
+        let (id, by, version) = (session.id, session.owner ?? agents[0], session.version)
+        try submit(
+            cluster.chance.pick([
+                .bot(.returnToBot(id, by: by, version: version)),
+                .complete(id, by: by, version: version),
+            ]))
+    }
+
+    /// Expires updates, and hands a chat over as if the program were unreachable. A storm is too
+    /// short for `strandedChats` to find many.
+    private func doLeadersWork(_ project: ProjectID, _ state: RoutingState, at time: LogTime) throws
+    {
+        if state.hasExpiredUpdates(project, at: time) { try submit(.program(.expire(project))) }
+        let stranded = state.strandedChats(of: project, at: time, limit: 1).first
+        let chat = stranded ?? Chat(project: project, user: customer(of: project, state))
+        try submit(.bot(.handOver(chat, HandoverRequest(.unreachable))))
+    }
+}
