@@ -398,6 +398,77 @@ tests:
         eval_time: 16m
         exp_samples: []
 
+  - name: RoundhouseBotProgramUnreachable fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_unreachable{instance="n1", project="7"}
+        values: 1x5
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseBotProgramUnreachable", alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseBotProgramUnreachable does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_unreachable{instance="n1", project="7"}
+        values: 0x3 1 0x4
+    promql_expr_test:
+      - expr: |
+          max_over_time(ALERTS{alertname="RoundhouseBotProgramUnreachable", alertstate="firing"}[1d])
+        eval_time: 8m
+        exp_samples: []
+
+  - name: RoundhouseBotProgramBacklog fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_backlog_oldest_seconds{instance="n1", project="7"}
+        values: 60+60x10
+      - series: roundhouse_project_program_unreachable{instance="n1", project="7"}
+        values: 0x10
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseBotProgramBacklog", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseBotProgramBacklog does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_backlog_oldest_seconds{instance="n1", project="7"}
+        values: 30 90 150 200 5x6
+      - series: roundhouse_project_program_unreachable{instance="n1", project="7"}
+        values: 0x10
+      - series: roundhouse_project_program_backlog_oldest_seconds{instance="n1", project="8"}
+        values: 600+60x10
+      - series: roundhouse_project_program_unreachable{instance="n1", project="8"}
+        values: 1x10
+    promql_expr_test:
+      - expr: |
+          max_over_time(ALERTS{alertname="RoundhouseBotProgramBacklog", alertstate="firing"}[1d])
+        eval_time: 10m
+        exp_samples: []
+
+  - name: RoundhouseBotProgramUpdatesDropped fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_updates_dropped_total{instance="n1", project="7"}
+        values: 0 0 3 3
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseBotProgramUpdatesDropped", alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseBotProgramUpdatesDropped does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_project_program_updates_dropped_total{instance="n1", project="7"}
+        values: 3x10
+    promql_expr_test:
+      - expr: |
+          max_over_time(ALERTS{alertname="RoundhouseBotProgramUpdatesDropped", alertstate="firing"}[1d])
+        eval_time: 10m
+        exp_samples: []
+
   - name: RoundhouseClicksNotReplicated fires
     interval: 1m
     input_series:

@@ -172,6 +172,40 @@ groups:
           summary: An outgoing webhook of project {{ $labels.project }} (@{{ $labels.bot }}) fails.
           runbook_url: docs/operating/runbook.md#roundhouseoutgoingwebhookfailing
 
+      - alert: RoundhouseBotProgramUnreachable
+        expr: |
+          max by (cluster, project, bot) (roundhouse_project_program_unreachable) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            The bot program of project {{ $labels.project }} (@{{ $labels.bot }}) is unreachable.
+          runbook_url: docs/operating/runbook.md#roundhousebotprogramunreachable
+
+      - alert: RoundhouseBotProgramBacklog
+        expr: |
+          max by (cluster, project, bot) (
+            roundhouse_project_program_backlog_oldest_seconds > 2 * 60
+            and roundhouse_project_program_unreachable == 0
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The bot program of project {{ $labels.project }} (@{{ $labels.bot }}) is falling behind.
+          runbook_url: docs/operating/runbook.md#roundhousebotprogrambacklog
+
+      - alert: RoundhouseBotProgramUpdatesDropped
+        expr: |
+          max by (cluster, project, bot) (
+            increase(roundhouse_project_program_updates_dropped_total[1h])
+          ) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The bot program of project {{ $labels.project }} (@{{ $labels.bot }}) lost updates.
+          runbook_url: docs/operating/runbook.md#roundhousebotprogramupdatesdropped
+
       - alert: RoundhouseClicksNotReplicated
         expr: min_over_time(roundhouse_spool_clicks[5m]) > 1000
         for: 10m

@@ -20,6 +20,8 @@ package struct Metrics {
     package var deliveries = DeliveryMetrics()
     /// Times to assign.
     package private(set) var waits: [ProjectID: Histogram] = [:]
+    /// Handovers from the bot to a person.
+    package private(set) var handovers: [ProjectID: [HandoverCause: Int]] = [:]
     /// The last term in which this node knew the leader.
     private var leaderTerm: Term?
     /// How long an election left the node without a known leader.
@@ -173,6 +175,10 @@ package struct Metrics {
     package mutating func countAssignment(in project: ProjectID, waitedMilliseconds: Int64) {
         waits[project, default: Histogram(bounds: Histogram.waitBounds)]
             .observe(Double(max(0, waitedMilliseconds)) / 1000)
+    }
+
+    package mutating func countHandover(in project: ProjectID, _ cause: HandoverCause) {
+        handovers[project, default: [:]][cause, default: 0] += 1
     }
 
     /// This node knows the leader of a term.

@@ -4,10 +4,17 @@ package struct MetricsWriter {
     package struct Labels: ExpressibleByDictionaryLiteral, Sendable {
         static let empty: Labels = [:]
 
-        fileprivate let text: String
+        fileprivate var text: String
 
         package init(dictionaryLiteral pairs: (String, String)...) {
             text = pairs.map { "\($0)=\"\(Labels.escaped($1))\"" }.joined(separator: ",")
+        }
+
+        /// These labels and one more.
+        package func adding(_ name: String, _ value: String) -> Labels {
+            var result: Labels = [name: value]
+            if !text.isEmpty { result.text = "\(text),\(result.text)" }
+            return result
         }
 
         private static func escaped(_ value: String) -> String {

@@ -1,7 +1,7 @@
 import Jobs
 import Routing
 
-/// Measures how long sessions waited for an agent. Loop's thread only.
+/// Measures how long sessions waited for an agent, and counts handovers. Loop's thread only.
 final class AssignmentCounter: Job {
     private unowned let node: any JobContext
 
@@ -10,9 +10,12 @@ final class AssignmentCounter: Job {
     var subscriptions: Set<EventKind> { [.assignment] }
 
     func applied(_ event: Event) {
-        // Every node applies the assignment, but the cluster must count it once.
-        guard case .sessionAssigned(let project, let waited) = event, node.officeEpoch != nil
-        else { return }
-        node.metrics.countAssignment(in: project, waitedMilliseconds: waited)
+        // Every node applies the event, but the cluster must count it once.
+        guard node.officeEpoch != nil else { return }
+        if case .sessionAssigned(let project, let waited) = event {
+            node.metrics.countAssignment(in: project, waitedMilliseconds: waited)
+        } else if case .handedOver(let project, let cause) = event {
+            node.metrics.countHandover(in: project, cause)
+        }
     }
 }

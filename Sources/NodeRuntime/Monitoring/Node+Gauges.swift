@@ -186,6 +186,7 @@ extension Node {
             help: "Agents who are online, cluster-wide.")
         let projects = ProjectMetrics(loads, at: time)
         projects.writeState(to: &out)
+        projects.writePrograms(handovers: metrics.handovers, to: &out)
         projects.writeLeader(bots: bots.watch.statuses, waits: metrics.waits, to: &out)
     }
 

@@ -14,7 +14,7 @@ struct ProjectMetrics {
         var members: ArraySlice<ProjectLoad>
     }
 
-    private let groups: [Group]
+    private var groups: [Group]
     private let time: LogTime
 
     init(_ loads: [ProjectLoad], at time: LogTime) {
@@ -109,11 +109,18 @@ struct ProjectMetrics {
             && group.members.allSatisfy { $0.isOpen || $0.waitingSessions == 0 }
     }
 
-    private func sum(_ value: (ProjectLoad) -> Int) -> [(MetricsWriter.Labels, Int)] {
+    /// The same labels, for only some of the projects.
+    func restricted(to isIncluded: (ProjectLoad) -> Bool) -> ProjectMetrics {
+        var result = self
+        result.groups = groups.filter { $0.members.contains(where: isIncluded) }
+        return result
+    }
+
+    func sum(_ value: (ProjectLoad) -> Int) -> [(MetricsWriter.Labels, Int)] {
         groups.map { group in (group.labels, group.members.reduce(0) { $0 + value($1) }) }
     }
 
-    private func age(_ since: (ProjectLoad) -> LogTime?) -> [(MetricsWriter.Labels, Double)] {
+    func age(_ since: (ProjectLoad) -> LogTime?) -> [(MetricsWriter.Labels, Double)] {
         groups.map { group in
             let oldest = group.members.compactMap(since).min() ?? time
             return (group.labels, Double(max(0, time.milliseconds - oldest.milliseconds)) / 1000)

@@ -28,6 +28,10 @@ public struct ProjectLoad: Sendable {
     public let failingHooks: Int
     /// Whether `getUpdates` fails.
     public let isPollingFailing: Bool
+    /// Open sessions that the bot has.
+    public let botSessions: Int
+    /// Nil unless the project has a bot program.
+    public let program: ProgramStatus?
 }
 
 extension RoutingState {
@@ -62,7 +66,9 @@ extension RoutingState {
                 snoozedSessions: snoozed[id] ?? 0,
                 agentsOnline: online, isOpen: room.openTimes?.isOpen(at: time) ?? true,
                 outboxMessages: outbox?.count ?? 0, outboxSince: outbox?.oldest.at,
-                failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil)
+                failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil,
+                botSessions: botSessionCount(in: id),
+                program: hasProgram(id) ? programStatus(of: id, at: time) : nil)
         }
     }
 
