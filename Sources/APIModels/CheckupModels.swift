@@ -11,6 +11,8 @@ extension API {
         var checks: [CheckView]
         /// What could not be delivered.
         var deliveries: CheckView
+        /// Only in a project with a bot program.
+        var botProgram: CheckView?
         /// Whether the nodes' clocks and log time agree.
         var clocks: CheckView
     }
@@ -88,6 +90,7 @@ extension Checkup.Check {
         case .completed: ("completed", "Completed sessions")
         case .signIns: ("signIns", "Sign-ins")
         case .deliveries: ("deliveries", "Deliveries")
+        case .botProgram: ("botProgram", "Bot program")
         }
     }
 }

@@ -33,6 +33,7 @@ struct CodedFinding {
         case .roster(let finding): roster(finding)
         case .agent(let finding): agent(finding)
         case .session(let finding): session(finding)
+        case .program(let finding): program(finding)
         case .more(let others, _): Self("more", .init(count: others))
         }
     }
@@ -126,6 +127,21 @@ struct CodedFinding {
         case .active(let members): Self("active", .init(count: members))
         case .neverSignedIn: Self("neverSignedIn")
         case .inactive(_, let since): Self("inactive", .init(at: since.text))
+        }
+    }
+
+    private static func program(_ finding: Checkup.ProgramFinding) -> Self {
+        switch finding {
+        case .connected(let pending): Self("programConnected", .init(count: pending))
+        case .neverConnected: Self("programNeverConnected")
+        case .disconnected(let since, let reason):
+            Self("programDisconnected", .init(at: since.text, reason: reason?.string))
+        case .unreachable(let since, let reason):
+            Self("programUnreachable", .init(at: since.text, reason: reason?.string))
+        case .backlog(let updates, let since):
+            Self("programBacklog", .init(count: updates, at: since.text))
+        case .dropped(let updates, let at):
+            Self("programDropped", .init(count: Int(clamping: updates), at: at.text))
         }
     }
 

@@ -9,6 +9,7 @@ extension CheckupWords {
         case .roster(let finding): fix(finding)
         case .agent(let finding): fix(finding)
         case .session(let finding): fix(finding)
+        case .program(let finding): fix(finding)
         case .more: nil
         }
     }
@@ -37,6 +38,21 @@ extension CheckupWords {
         case .missingUpdates where Checkup.Finding.telegram(finding).verdict != .ok:
             "Register the webhook again to restore allowed_updates."
         case .bot, .webhook, .webhookError, .polling, .missingUpdates: nil
+        }
+    }
+
+    private func fix(_ finding: Checkup.ProgramFinding) -> String? {
+        switch finding {
+        case .neverConnected:
+            "Set the program's Bot API base URL to Roundhouse's URL followed by /api/telegram, "
+                + "and restart the program."
+        case .disconnected, .unreachable:
+            "Check that the program is running, and the connection between it and Roundhouse."
+        case .backlog: "Check the program's log for an update that fails or takes long."
+        case .dropped:
+            "Dropped updates cannot be recovered. Keep the program running and fast enough to "
+                + "empty its backlog."
+        case .connected: nil
         }
     }
 

@@ -25,7 +25,7 @@ package struct CheckupWords {
         return API.CheckupView(
             index: index, project: "\(project)", at: time.text,
             verdict: max(checkup.verdict, verdict).word, checks: checkup.ten.map(view),
-            deliveries: view(checkup.deliveries),
+            deliveries: view(checkup.deliveries), botProgram: checkup.botProgram.map(view),
             clocks: API.CheckView(
                 id: "clocks", title: "Clocks", verdict: verdict.word,
                 evidence: evidence.isEmpty ? [fine] : evidence, fix: findings.first?.fix))
@@ -55,6 +55,7 @@ package struct CheckupWords {
         case .roster(let finding): tell(finding, in: &evidence)
         case .agent(let finding): tell(finding, in: &evidence)
         case .session(let finding): tell(finding, in: &evidence)
+        case .program(let finding): evidence.text = program(finding)
         case .more(let others, _): evidence.text = "\(others) more not shown."
         }
         return evidence
@@ -94,6 +95,27 @@ package struct CheckupWords {
         case .missingUpdates(let kinds, _):
             "The webhook's allowed_updates lacks \(kinds.map(\.string).joined(separator: ", ")), "
                 + "so Telegram discards those updates."
+        }
+    }
+
+    private func program(_ finding: Checkup.ProgramFinding) -> String {
+        func lastSeen(_ since: LogTime, _ reason: Text?) -> String {
+            "It was last seen \(ago(since))." + (reason.map { " Last error: \($0)." } ?? "")
+        }
+        return switch finding {
+        case .connected(let pending):
+            "The bot program is connected; \(count(pending, "update")) pending."
+        case .neverConnected: "The bot program has never connected."
+        case .disconnected(let since, let reason):
+            "The bot program is not taking updates. \(lastSeen(since, reason))"
+        case .unreachable(let since, let reason):
+            "The bot program is unreachable, so its customers are handed to agents. "
+                + lastSeen(since, reason)
+        case .backlog(let updates, let since):
+            "The backlog has \(count(updates, "update")); the oldest arrived \(ago(since))."
+        case .dropped(let updates, let at):
+            "The backlog has dropped \(count(Int(clamping: updates), "update")) in total, most "
+                + "recently \(ago(at))."
         }
     }
 

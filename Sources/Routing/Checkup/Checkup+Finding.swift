@@ -13,6 +13,8 @@ extension Checkup {
         case agent(AgentFinding)
         /// About a session and its messages.
         case session(SessionFinding)
+        /// About the bot program.
+        case program(ProgramFinding)
         /// So many findings more, none worse than this.
         case more(Int, Verdict)
 
@@ -24,6 +26,7 @@ extension Checkup {
             case .roster(let finding): finding.verdict
             case .agent(let finding): finding.verdict
             case .session(let finding): finding.verdict
+            case .program(let finding): finding.verdict
             case .more(_, let verdict): verdict
             }
         }

@@ -28,6 +28,8 @@ public struct Checkup: Hashable, Sendable {
         case signIns
         /// Whether messages to customers failed or are delayed; not one of the ten.
         case deliveries
+        /// Whether the project's bot program takes its updates; only if it has one.
+        case botProgram
     }
     /// How bad it is.
     public enum Verdict: UInt8, Hashable, Sendable, CaseIterable, Comparable {
@@ -68,8 +70,12 @@ public struct Checkup: Hashable, Sendable {
     public let ten: [Result]
     /// What could not be delivered.
     public let deliveries: Result
+    /// Nil unless the project has a bot program.
+    public let botProgram: Result?
     /// The worst of all.
-    public var verdict: Verdict { (ten + [deliveries]).map(\.verdict).max()! }
+    public var verdict: Verdict {
+        max((ten + [deliveries]).map(\.verdict).max()!, botProgram?.verdict ?? .ok)
+    }
 
     /// Findings of one check that are told one by one.
     public static let limit = 20
@@ -152,10 +158,11 @@ extension RoutingState {
         of project: ProjectID, _ evidence: CheckupEvidence, at time: LogTime
     ) -> Checkup? {
         guard let slot = roomSlots[project] else { return nil }
-        let ten = Checkup.Check.allCases.filter { $0 != .deliveries }
+        let ten = Checkup.Check.allCases.filter { $0 != .deliveries && $0 != .botProgram }
         return Checkup(
             ten: ten.map { check($0, slot, evidence, at: time) },
-            deliveries: check(.deliveries, slot, evidence, at: time))
+            deliveries: check(.deliveries, slot, evidence, at: time),
+            botProgram: hasProgram(project) ? check(.botProgram, slot, evidence, at: time) : nil)
     }
 
     private func check(
@@ -174,6 +181,7 @@ extension RoutingState {
             case .completed: completed(in: slot).map { .session($0) }
             case .signIns: signIns(in: slot, at: time).map { .agent($0) }
             case .deliveries: deliveries(in: slot, evidence, at: time)
+            case .botProgram: programFindings(in: slot, at: time).map { .program($0) }
             }
         return Checkup.Result(check, findings)
     }

@@ -18,7 +18,7 @@ const VERDICTS = {
 /** The project tab in which the findings of a check are fixed, and the exceptions by finding. */
 const CHECK_TABS = {
     botToken: 'telegram', webhook: 'telegram', roster: 'team', scope: 'team', seats: 'routing',
-    signIns: 'team',
+    signIns: 'team', botProgram: 'bot',
 };
 const FINDING_TABS = {
     emptyPool: 'pools', poolOutOfScope: 'pools', linkToOtherBot: 'telegram',
@@ -39,7 +39,8 @@ export function openCheckup(id) {
             // Clocks concern the whole cluster, so they are listed only when one is wrong.
             const clocks = data.clocks && data.clocks.verdict !== 'ok' ? [data.clocks] : [];
             const rank = ({ verdict }) => Object.keys(VERDICTS).indexOf(verdict);
-            const checks = [...clocks, ...data.checks, data.deliveries]
+            const checks = [...clocks, ...data.checks, data.botProgram, data.deliveries]
+                .filter(Boolean)
                 .sort((a, b) => rank(a) - rank(b));
             list.replaceChildren(...checks.map((check) => row(check, id, register)));
             said.textContent = t('checkup.summary', {
