@@ -6558,6 +6558,7 @@ components:
           maxItems: 10
           items: {$ref: '#/components/schemas/Check'}
         deliveries: {$ref: '#/components/schemas/Check', description: The check for undelivered messages.}
+        botProgram: {$ref: '#/components/schemas/Check', description: Present only if the project has a bot program.}
         clocks: {$ref: '#/components/schemas/Check', description: The check for clock skew in the cluster.}
     Verdict:
       description: >-
@@ -6590,9 +6591,11 @@ components:
               previously assigned session is back in the queue.
             - `signIns`: A member has never signed in or has not been online for 7 days.
             - `deliveries`: An open session has `failed` or `uncertain` messages.
+            - `botProgram`: The program has never connected, is not taking updates or is unreachable. The check also
+              reports an update that has been in the backlog for a minute, and one dropped in the last 24 hours.
             - `clocks`: A node's clock (`warning`) or log time (`problem`) is off by more than 5 seconds. See
               docs/operating/clocks.md.
-          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, clocks]
+          enum: [botToken, webhook, links, roster, scope, seats, stalePages, notifications, completed, signIns, deliveries, botProgram, clocks]
         title: {type: string}
         verdict: {$ref: '#/components/schemas/Verdict'}
         evidence:
@@ -6618,7 +6621,8 @@ components:
                   seatsUnlimited, seats, noSeat, noTabs, tabsCurrent, staleTab, notificationsAllowed,
                   notificationsBlocked, notificationsNotChecked, active, neverSignedIn, inactive, completedQuiet,
                   blockedCustomerWrote, waitingAgain, delivered, deliveryFailed, deliveryUncertain,
-                  deliveryDelayed, botAPIDown]
+                  deliveryDelayed, botAPIDown, programConnected, programNeverConnected, programDisconnected,
+                  programUnreachable, programBacklog, programDropped]
               values:
                 description: The values in `text`. Which ones are present depends on `code`.
                 type: object
@@ -7323,6 +7327,11 @@ components:
           type: integer
           minimum: 0
           description: The number of tokens whose session received a reply and is now completed.
+        bot:
+          $ref: '#/components/schemas/BotOutcomes'
+          description: >-
+            The `starts` whose session began with the bot. Present only if the report has one. The steps above count
+            only agents' work, while attribution includes sessions with the bot.
     LinkAttribution:
       type: object
       description: First-touch and last-touch attribution.
@@ -7566,6 +7575,15 @@ components:
         met: {type: integer, minimum: 0}
         missed: {type: integer, minimum: 0}
         share: {type: [number, 'null'], minimum: 0, maximum: 1, description: Null if both counts are 0.}
+    BotOutcomes:
+      description: >-
+        Conversations that began with the bot, by whether they were handed over. CSV files with these counts have the
+        columns `botAlone` and `botReachedPerson`.
+      type: object
+      required: [alone, reachedPerson]
+      properties:
+        alone: {type: integer, minimum: 0, description: Includes conversations that the bot still has.}
+        reachedPerson: {type: integer, minimum: 0, description: "Includes conversations that wait for an agent, or were returned to the bot."}
     Figures:
       description: >-
         Statistics for a project or for one agent. An *opening* is a customer message that opens or reopens a session. A
@@ -7643,6 +7661,11 @@ components:
             The number of times a session returned to routing because its agent unassigned it, missed the first-reply
             timer, stayed offline or left the project.
         replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
+        bot:
+          $ref: '#/components/schemas/BotOutcomes'
+          description: >-
+            Each conversation is dated at its first message. Present only for a whole project that has or had a bot
+            program. The other figures ignore time with the bot: for them, the handover is the opening.
     NumberSeries:
       type: object
       required: [index, project, agent, from, to, interval, whole, exactPercentiles, periods]
@@ -7675,6 +7698,7 @@ components:
               received: {type: integer, minimum: 0}
               bounces: {type: integer, minimum: 0}
               replyTarget: {$ref: '#/components/schemas/ReplyTargetShare'}
+              bot: {$ref: '#/components/schemas/BotOutcomes'}
               gaps: {$ref: '#/components/schemas/ReportGaps'}
               successRate: {type: [number, 'null'], minimum: 0, maximum: 1}
               assignment: {$ref: '#/components/schemas/Lengths'}
@@ -8082,6 +8106,7 @@ components:
               text: {type: string}
               delivery: {type: string}
               opening: {type: string}
+              cause: {type: string, description: The cause of a `handover`.}
         decisions:
           type: array
           items:

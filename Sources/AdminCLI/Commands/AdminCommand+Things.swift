@@ -213,6 +213,7 @@ extension AdminCommand {
         let path = "/api/v1/projects/\(try projectID(project))/links/report"
         let report = try client.get(path + query(span))
         if output.isJSON { return output.show(report) }
+        let hasBot = report["funnel"]?["bot"] != nil
         output.list(
             report["items"]?.elements ?? [],
             [
@@ -223,6 +224,11 @@ extension AdminCommand {
                 .init("COMPLETED", "funnel.completed"),
                 .init("FIRST", "attribution.sessions.first"),
                 .init("LAST", "attribution.sessions.last"),
-            ])
+            ]
+                + (hasBot
+                    ? [
+                        .init("BOT ALONE", "funnel.bot.alone"),
+                        .init("TO PERSON", "funnel.bot.reachedPerson"),
+                    ] : []))
     }
 }

@@ -160,6 +160,8 @@ extension API {
             var text: String?
             package var delivery: String?
             var opening: String?
+            /// Why the bot handed the session over.
+            var cause: String?
 
             init(_ view: Item, _ item: HistoryItem) {
                 index = item.index
@@ -171,6 +173,7 @@ extension API {
                 if case .outbound(let outbound) = item.what { text = outbound.text.string }
                 if case .bot(let sent) = item.what { text = sent.text.string }
                 if case .unreachable(let why) = item.what { text = why.word }
+                if case .handover(let handover) = item.what { cause = handover.cause.word }
                 delivery = view.delivery
                 opening = view.opening
             }

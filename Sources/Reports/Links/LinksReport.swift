@@ -54,6 +54,7 @@ extension API {
             periods = LinkReport.Period.all(of: report)
             var sum = LinkOutcome()
             var items: [Item] = []
+            let hasBot = links.contains { report.outcomes[$0.id]?.funnel.bot.isEmpty == false }
             for link in links {
                 let clicks = report.byLink[link.id] ?? ClickCount()
                 let outcome = report.outcomes[link.id] ?? LinkOutcome()
@@ -65,7 +66,8 @@ extension API {
                         link: "\(link.id)", name: link.settings.name.string,
                         code: link.settings.code.string, status: link.lifecycle.word,
                         clicks: .init(clicks),
-                        funnel: .init(funnel, of: clicks.human), attribution: .init(attribution)))
+                        funnel: .init(funnel, of: clicks.human, hasBot: hasBot),
+                        attribution: .init(attribution)))
             }
             // Sorting keeps the order of equal ones in no promise: the place decides.
             self.items = items.enumerated().sorted { a, b in
@@ -86,6 +88,7 @@ extension API.LinkReport.Clicks {
 extension API.LinkReport.Funnel {
     static let columns = ["clicks", "starts", "assigned", "firstReplies", "completed"]
     var cells: [String] { [clicks, starts, assigned, firstReplies, completed].map { "\($0)" } }
+    var rows: [[String]] { [Self.columns + (bot?.columns ?? []), cells + (bot?.cells ?? [])] }
 }
 
 extension API.LinkReport.Attribution {
@@ -119,30 +122,36 @@ extension API.LinkReport: ReportTables {
         case .breakdown, .groups: Item.rows(items)
         case .periods: Period.rows(periods)
         case .totals: [Clicks.columns, clicks.cells]
-        case .funnel: [Funnel.columns, funnel.cells]
+        case .funnel: funnel.rows
         case .attribution: [Attribution.columns, attribution.cells]
         }
     }
 }
 
+extension API.LinksReport.Item {
+    fileprivate var cells: [String] {
+        let counts = clicks.cells + funnel.cells.dropFirst() + attribution.cells
+        return [link, name, code] + counts + (funnel.bot?.cells ?? [])
+    }
+}
+
 extension API.LinksReport: ReportTables {
+    private var breakdownColumns: [String] {
+        let counts =
+            API.LinkReport.Clicks.columns + API.LinkReport.Funnel.columns.dropFirst()
+            + API.LinkReport.Attribution.columns
+        return ["link", "name", "code"] + counts + (funnel.bot?.columns ?? [])
+    }
+
     /// The breakdown has everything of each link; the other parts are those of all links.
     package func rows(_ part: ReportPart) -> [[String]] {
         switch part {
         case .breakdown:
-            [
-                ["link", "name", "code"] + API.LinkReport.Clicks.columns
-                    + API.LinkReport.Funnel.columns.dropFirst()
-                    + API.LinkReport.Attribution.columns
-            ]
-                + items.map { item in
-                    [item.link, item.name, item.code] + item.clicks.cells
-                        + item.funnel.cells.dropFirst() + item.attribution.cells
-                }
+            [breakdownColumns] + items.map(\.cells)
         case .groups: API.LinkReport.Item.rows(groups)
         case .periods: API.LinkReport.Period.rows(periods)
         case .totals: [API.LinkReport.Clicks.columns, clicks.cells]
-        case .funnel: [API.LinkReport.Funnel.columns, funnel.cells]
+        case .funnel: funnel.rows
         case .attribution: [API.LinkReport.Attribution.columns, attribution.cells]
         }
     }

@@ -58,7 +58,10 @@ extension API {
             var assigned: Int
             var firstReplies: Int
             var completed: Int
-            init(_ counts: LinkFunnel, of clicks: Int) {
+            /// Only if a start in the report went to the bot.
+            var bot: BotOutcomes?
+            init(_ counts: LinkFunnel, of clicks: Int, hasBot: Bool = false) {
+                bot = hasBot || !counts.bot.isEmpty ? counts.bot : nil
                 self.clicks = clicks
                 starts = counts.starts
                 assigned = counts.assigned

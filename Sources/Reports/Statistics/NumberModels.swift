@@ -51,6 +51,8 @@ extension API {
             var bounces: Int
             /// Only in a project that has or had a target.
             var replyTarget: ReplyTarget?
+            /// Only for a whole project that has or had a bot.
+            var bot: BotOutcomes?
 
             init(
                 _ figures: Routing.Numbers.Figures, sessions: Int, openNow: Int, past: Int64,
@@ -166,6 +168,7 @@ extension API.Numbers {
         all = Figures(
             numbers.all, sessions: numbers.all.opened, openNow: open, past: past,
             hasTargets: hasTargets)
+        if numbers.hasBot || project.settings.botProgram.enabled { all.bot = numbers.all.bot }
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
             successRate: numbers.before.value.map(API.Numbers.rounded), gaps: gapsBefore)
@@ -189,6 +192,10 @@ extension API.Numbers {
             let more = ["\(each.onlineSeconds)", each.lastSignIn ?? "", "\(each.isInactive)"]
             let target = each.figures.replyTarget?.cells ?? []
             rows.append(["agent"] + cells(each.agent, each.figures) + more + target)
+        }
+        if let bot = all.bot {
+            let added = [bot.columns, bot.cells] + agents.map { _ in bot.cells.map { _ in "" } }
+            rows = zip(rows, added).map { $0 + $1 }
         }
         rows = GapColumn.appended(to: rows, [gaps] + agents.map(\.gaps))
         return Array(rows.map { $0.joined(separator: ",") + "\r\n" }.joined().utf8)

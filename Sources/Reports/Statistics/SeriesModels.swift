@@ -26,6 +26,8 @@ extension API {
             var onlineSeconds: Int64
             /// Only in a project that has or had a target.
             var replyTarget: Numbers.ReplyTarget?
+            /// Only for a whole project that has or had a bot.
+            var bot: BotOutcomes?
             var gaps: [ReportGap]
         }
         var index: String
@@ -46,7 +48,8 @@ extension API.NumberSeries {
     /// `series` has at least one period, and `gaps` has those of each.
     package init(
         index: String, _ series: Numbers.Series, project: API.Named, agent: AgentID?,
-        interval: SeriesInterval, isWhole: Bool, gaps: [[ReportGap]], hasTarget: Bool, zone: Zone
+        interval: SeriesInterval, isWhole: Bool, gaps: [[ReportGap]], hasTarget: Bool,
+        hasBot: Bool = false, zone: Zone
     ) {
         self.index = index
         self.project = project
@@ -55,6 +58,7 @@ extension API.NumberSeries {
         whole = isWhole
         exactPercentiles = series.isExact
         let hasTargets = hasTarget || series.hasTargets
+        let showsBot = agent == nil && (hasBot || series.hasBot)
         let periods = zip(series.periods, gaps).map { period, gaps in
             let figures = period.figures
             return Period(
@@ -66,7 +70,8 @@ extension API.NumberSeries {
                 resolution: .init(figures.resolution), handedOn: figures.handedOn,
                 received: figures.received, bounces: figures.bounces,
                 onlineSeconds: period.onlineMilliseconds / 1000,
-                replyTarget: hasTargets ? .init(figures.targets) : nil, gaps: gaps)
+                replyTarget: hasTargets ? .init(figures.targets) : nil,
+                bot: showsBot ? figures.bot : nil, gaps: gaps)
         }
         from = periods[0].from
         to = periods[periods.count - 1].to
@@ -81,7 +86,7 @@ extension API.NumberSeries {
             "resolutionMedian", "resolutionP90", "handedOn", "received", "bounces", "onlineSeconds",
         ]
         let target = periods[0].replyTarget == nil ? [] : API.Numbers.ReplyTarget.columns
-        let rows = [header + target] + periods.map(\.cells)
+        let rows = [header + target + (periods[0].bot?.columns ?? [])] + periods.map(\.cells)
         return CSV.bytes(GapColumn.appended(to: rows, periods.map(\.gaps)))
     }
 }
@@ -94,6 +99,7 @@ extension API.NumberSeries.Period {
         cells += [cell(successRate), "\(offline)"]
         cells += [assignment, firstReply, resolution].flatMap { [cell($0.median), cell($0.p90)] }
         cells += [handedOn, received, bounces].map { "\($0)" }
-        return cells + ["\(onlineSeconds)"] + (replyTarget?.cells ?? [])
+        cells.append("\(onlineSeconds)")
+        return cells + (replyTarget?.cells ?? []) + (bot?.cells ?? [])
     }
 }

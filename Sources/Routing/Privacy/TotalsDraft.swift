@@ -15,7 +15,9 @@ public struct TotalsDraft: Sendable {
             byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(facts[quarter] ?? [])
         }
         let session = expiring.session
-        for token in expiring.tokens { add(session.funnel(hasReply: history.hasReply), token) }
+        let funnel = session.funnel(
+            hasReply: history.hasReply, beganWithBot: history.beganWithBot ?? false)
+        for token in expiring.tokens { add(funnel, token) }
         guard let first = session.firstTouch, let last = session.lastTouch else { return }
         add([.sessionsFirst] + (session.earlier == nil ? [.customersFirst] : []), first)
         add([.sessionsLast] + (expiring.hasCustomersLastTouch ? [.customersLast] : []), last)
@@ -39,9 +41,13 @@ public struct TotalsDraft: Sendable {
 
 extension Session {
     /// The steps of a link's funnel that the session has reached.
-    public func funnel(hasReply: Bool) -> [LinkMeasure] {
-        guard assignedAt != nil else { return [.starts] }
-        guard hasReply else { return [.starts, .assigned] }
-        return [.starts, .assigned, .firstReplies] + (state == .completed ? [.completed] : [])
+    public func funnel(hasReply: Bool, beganWithBot: Bool) -> [LinkMeasure] {
+        if isBotOnly { return [.starts, .botAlone] }
+        var steps: [LinkMeasure] = beganWithBot ? [.starts, .botReachedPerson] : [.starts]
+        guard assignedAt != nil else { return steps }
+        steps.append(.assigned)
+        guard hasReply else { return steps }
+        steps.append(.firstReplies)
+        return state == .completed || state == .bot ? steps + [.completed] : steps
     }
 }

@@ -2,11 +2,11 @@
 public struct Fact: Hashable, Sendable {
     /// What is counted. The raw values are stored in reports.db and in `KeptTotals`.
     public enum Kind: UInt8, Sendable {
-        /// A customer's message opened or reopened a session.
+        /// A customer's message opened or reopened a session, or the bot handed it over.
         case opened
         /// A session went to an agent, by any means.
         case assigned
-        /// A session was completed.
+        /// A session was completed, or returned to the bot.
         case completed
         /// An opening was first assigned to an agent who was not receiving.
         case offline
@@ -38,6 +38,10 @@ public struct Fact: Hashable, Sendable {
         case targetMet
         /// The target for a reply ran out. Dated at the start of the wait.
         case targetMissed
+        /// A conversation began with the bot and has had no handover. Dated at its start.
+        case botAlone
+        /// A conversation began with the bot and was handed over. Dated at its start.
+        case botReachedPerson
     }
 
     /// What is counted.

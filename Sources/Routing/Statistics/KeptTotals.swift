@@ -5,6 +5,7 @@ public enum LinkMeasure: UInt8, CaseIterable, Sendable {
     case starts, assigned, firstReplies, completed
     case sessionsFirst, sessionsLast, customersFirst, customersLast
     case humanClicks, otherClicks
+    case botAlone, botReachedPerson
 }
 
 /// What a project's deleted sessions and clicks added to its reports in one quarter of an hour.

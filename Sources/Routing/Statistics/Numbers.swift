@@ -85,6 +85,8 @@ public struct Numbers: Sendable {
         public var ownedMilliseconds: Int64 = 0
         /// Replies within the target, of the waits that got one or ran out of time.
         public var targets = Rate()
+        /// The conversations that began with the bot; none for an agent.
+        public var bot = BotOutcomes()
 
         /// Nothing yet.
         public init() {}
@@ -112,6 +114,8 @@ public struct Numbers: Sendable {
         public var periods: [Period] = []
         /// Whether a reply target of the project was ever met or missed.
         public var hasTargets = false
+        /// Whether a conversation of the project ever began with the bot.
+        public var hasBot = false
         /// Whether percentiles are exact. Counts always are.
         public let isExact: Bool
         /// An empty series.
@@ -130,6 +134,8 @@ public struct Numbers: Sendable {
     public var earlierAgents: Set<AgentID> = []
     /// Whether a reply target of the project was ever met or missed.
     public var hasTargets = false
+    /// Whether a conversation of the project ever began with the bot.
+    public var hasBot = false
     /// Whether percentiles are exact. Counts always are.
     public let isExact: Bool
 

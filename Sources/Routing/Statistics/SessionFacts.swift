@@ -1,7 +1,7 @@
 /// Derives the facts of one session from its history, oldest item first. The facts depend neither
 /// on the current time nor on the range of a report.
 public struct SessionFacts: Sendable {
-    /// A customer's message that opened or reopened the session.
+    /// A customer's message that opened or reopened the session, or a handover from the bot.
     private struct Opening {
         var at: LogTime
         /// It arrived outside business hours and was held.
@@ -25,6 +25,14 @@ public struct SessionFacts: Sendable {
     private var undos = UndoTracker()
     /// The state just before the latest completion, to which an undo returns.
     private var beforeCompletion: (facts: Int, opening: Opening?, ownership: Ownership?)?
+    /// The start of the latest conversation with the bot, until it is handed over.
+    private var botSince: LogTime?
+    /// The latest Return to bot and the session's agent then, while it can be taken back.
+    private var returned: (at: LogTime, owner: AgentID?)?
+    /// Whether the session was ever opened for agents.
+    private var wasOpened = false
+    /// Whether the first item is one with which the bot's sessions begin; nil before that item.
+    private(set) var beganWithBot: Bool?
     /// Whether an agent wrote to the customer.
     public private(set) var hasReply = false
 
@@ -35,6 +43,7 @@ public struct SessionFacts: Sendable {
     public var all: [Fact] {
         var all = facts + targets.keys.sorted().compactMap { targets[$0] }
         if let ownership { all.append(Fact(.began, at: ownership.since, agent: ownership.agent)) }
+        if let botSince { all.append(Fact(.botAlone, at: botSince)) }
         guard let opening else { return all }
         if let resolution = opening.resolution { all.append(resolution) }
         if !opening.isAssigned, !opening.isHeld { all.append(Fact(.waiting, at: opening.at)) }
@@ -44,16 +53,25 @@ public struct SessionFacts: Sendable {
     /// Takes the next item.
     public mutating func take(_ item: HistoryItem) {
         let at = item.at
+        if beganWithBot == nil { beganWithBot = item.beginsWithBot }
         if let undo = undos.take(item), case .reopened(let agent) = item.what {
             return takeCompletionBack(undo, by: agent, at)
         }
         switch item.what {
         case .inbound(let inbound):
-            guard inbound.opening != .none, inbound.opening != .bot else { return }
-            end(at)
-            opening = Opening(at: at, isHeld: item.decision?.way == .held)
-            facts.append(Fact(.opened, at: at))
-            assign(item.decision, at)
+            returned = nil
+            switch inbound.opening {
+            case .none: return
+            case .bot:
+                if let botSince { facts.append(Fact(.botAlone, at: botSince)) }
+                botSince = at
+            case .opened, .reopened: open(item)
+            }
+        case .handover(let handover): handOver(item, by: handover.by)
+        case .returnedToBot:
+            returned = (at, ownership?.agent)
+            complete(at, resolvedAt: at)
+        case .botEnded: end(at)
         case .assigned: assign(item.decision, at)
         case .claimed(let agent, _): assign(to: agent, isReceiving: true, at)
         case .transferred(let from, let to, _, _): transfer(from, to, item)
@@ -72,7 +90,7 @@ public struct SessionFacts: Sendable {
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)
         case .completed: complete(at, resolvedAt: at)
         case .autoCompleted: complete(at, resolvedAt: opening?.lastAnswer ?? at)
-        case .snoozed, .woke, .handover, .returnedToBot, .botEnded: return
+        case .snoozed, .woke: return
         case .barred(_, true): end(at)
         case .blocked(true): if ownership == nil { end(at) }
         case .unreachable(let why): if why.isFinal, ownership == nil { end(at) }
@@ -86,6 +104,26 @@ public struct SessionFacts: Sendable {
         _ kind: Fact.Kind, from: LogTime, to: LogTime, _ agent: AgentID?
     ) -> Fact {
         Fact(kind, at: from, agent: agent, milliseconds: to.milliseconds - from.milliseconds)
+    }
+
+    private mutating func open(_ item: HistoryItem) {
+        end(item.at)
+        wasOpened = true
+        opening = Opening(at: item.at, isHeld: item.decision?.way == .held)
+        facts.append(Fact(.opened, at: item.at))
+        assign(item.decision, item.at)
+    }
+
+    /// A handover is an opening, unless an agent takes a Return to bot back. A conversation reaches
+    /// a person once, however often it is returned.
+    private mutating func handOver(_ item: HistoryItem, by agent: AgentID?) {
+        if let returned = returned.take(), let agent, agent == returned.owner, opening != nil,
+            item.decision == nil, UndoTracker.isUndo(completedAt: returned.at, reopenedAt: item.at)
+        {
+            return takeCompletionBack(.withoutAssignment, by: agent, item.at)
+        }
+        if !wasOpened { facts.append(Fact(.botReachedPerson, at: botSince.take() ?? item.at)) }
+        open(item)
     }
 
     private mutating func transfer(_ from: AgentID?, _ to: AgentID, _ item: HistoryItem) {
@@ -171,6 +209,15 @@ public struct SessionFacts: Sendable {
         guard let ownership = ownership.take(), ownership.since < at else { return }
         facts.append(Fact(.began, at: ownership.since, agent: ownership.agent))
         facts.append(Fact(.ended, at: at, agent: ownership.agent))
+    }
+}
+
+extension HistoryItem {
+    /// Whether a session with this first item began with the bot. A handover comes first if the
+    /// customer pressed the button of an earlier session.
+    public var beginsWithBot: Bool {
+        if case .inbound(let inbound) = what { return inbound.opening == .bot }
+        return if case .handover = what { true } else { false }
     }
 }
 

@@ -57,6 +57,7 @@ extension APIServer {
         let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         let hasTarget = project.settings.replyTargetMilliseconds != nil
+        let hasBot = project.settings.botProgram.enabled
         readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
             let periods = interval.periods(of: query.span, in: zone)
             let gaps = try coverage.gaps(of: periods, in: store)
@@ -66,7 +67,8 @@ extension APIServer {
             let series: @Sendable () -> API.NumberSeries = {
                 API.NumberSeries(
                     index: index, found.0, project: name, agent: agent, interval: interval,
-                    isWhole: isWhole, gaps: found.1, hasTarget: hasTarget, zone: zone)
+                    isWhole: isWhole, gaps: found.1, hasTarget: hasTarget, hasBot: hasBot,
+                    zone: zone)
             }
             guard let csv else { return respondLarge(call) { JSON.encode(series()) } }
             respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + series().csv }

@@ -30,10 +30,21 @@ struct NumbersWalk: Sendable {
     /// A walk through a history. It looks ahead for the completions that are taken back.
     init(_ history: [HistoryItem]) {
         var completion: HistoryItem?
+        var returning: (item: HistoryItem, from: AgentID)?
+        var owner: AgentID?
         for item in history {
+            if item.decision != nil || item.assignee != nil { owner = item.assignee }
             switch item.what {
             case .completed, .autoCompleted: completion = item
             case .inbound(let inbound) where inbound.opening != .none: completion = nil
+            case .inbound, .botEnded, .barred(_, true), .blocked(true): returning = nil
+            case .unreachable(let why) where why.isFinal: returning = nil
+            case .returnedToBot: returning = owner.map { (item, $0) }
+            case .handover(let handover):
+                guard let (last, agent) = returning.take(), handover.by == agent,
+                    item.decision == nil, item.at.milliseconds - last.at.milliseconds <= 600_000
+                else { continue }
+                undone.formUnion([last.index, item.index])
             case .reopened:
                 guard let last = completion.take(),
                     item.at.milliseconds - last.at.milliseconds <= 600_000
@@ -56,8 +67,11 @@ struct NumbersWalk: Sendable {
             guard owning?.agent != agent else { return }
             release(at, &numbers)
             owning = Owning(agent: agent, since: at)
+        case .handover: if !undone.contains(item.index) { open(at, item.decision, &numbers) }
+        case .returnedToBot: if !undone.contains(item.index) { resolve(at, &numbers) }
+        case .botEnded: end(at, &numbers)
         case .inbound(let inbound):
-            guard inbound.opening != .none else { return }
+            guard inbound.opening != .none, inbound.opening != .bot else { return }
             open(at, item.decision, &numbers)
         case .assigned: give(item.decision, at, &numbers)
         case .claimed(let agent, _): give(to: agent, isReceiving: true, at, &numbers)
@@ -78,7 +92,7 @@ struct NumbersWalk: Sendable {
         case .bot: return
         case .replyTarget(let result): targets[result.since] = result
         case .completed: resolve(at, &numbers)
-        case .snoozed, .woke, .handover, .returnedToBot, .botEnded: break
+        case .snoozed, .woke: break
         case .autoCompleted: resolve(opening?.lastAnswer ?? at, endingAt: at, &numbers)
         case .barred(_, true): end(at, &numbers)
         case .blocked(true): if owning == nil { end(at, &numbers) }

@@ -55,7 +55,7 @@ struct LinkCounters: Sendable {
         var value: Text
     }
 
-    private static let columns = 10
+    private static let columns = LinkMeasure.allCases.count
     private static let names = (0..<columns).map { "sum\($0)" }
     static let schema = [
         "CREATE TABLE link_counters(scope INTEGER, kind INTEGER, level INTEGER, start INTEGER,"

@@ -1,3 +1,5 @@
+import Routing
+
 /// How far those got who came by a link: each step counts the tokens that got there at least.
 ///
 /// A token is counted once, in the session that it came back to first, as `Link.starts` counts it,
@@ -12,6 +14,8 @@ package struct LinkFunnel: Hashable, Sendable {
     package var firstReplies = 0
     /// Those in sessions that are completed.
     package var completed = 0
+    /// The starts in sessions that began with the bot.
+    package var bot = BotOutcomes()
 
     /// Adds another link's.
     package static func += (sum: inout LinkFunnel, other: LinkFunnel) {
@@ -19,5 +23,6 @@ package struct LinkFunnel: Hashable, Sendable {
         sum.assigned += other.assigned
         sum.firstReplies += other.firstReplies
         sum.completed += other.completed
+        sum.bot += other.bot
     }
 }

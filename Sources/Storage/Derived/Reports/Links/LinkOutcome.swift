@@ -12,7 +12,8 @@ package struct LinkOutcome: Hashable, Sendable {
         func sum(_ measure: LinkMeasure) -> Int { Int(sums[measure.place]) }
         funnel = LinkFunnel(
             starts: sum(.starts), assigned: sum(.assigned), firstReplies: sum(.firstReplies),
-            completed: sum(.completed))
+            completed: sum(.completed),
+            bot: BotOutcomes(alone: sum(.botAlone), reachedPerson: sum(.botReachedPerson)))
         attribution = LinkAttribution(
             sessionsFirst: sum(.sessionsFirst), sessionsLast: sum(.sessionsLast),
             customersFirst: sum(.customersFirst), customersLast: sum(.customersLast))

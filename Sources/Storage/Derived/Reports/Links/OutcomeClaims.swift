@@ -65,8 +65,8 @@ struct OutcomeClaims: Sendable {
         }
         var new: Set<Claim> = []
         if let session, !session.touches.isEmpty {
-            let hadReply = old.contains { $0.measures & Measure.firstReplies.bit != 0 }
-            new = Set(try tokens(of: session, history, hadReply: hadReply) + touches(of: session))
+            let known = old.reduce(0) { $0 | $1.measures }
+            new = Set(try tokens(of: session, history, known: known) + touches(of: session))
         }
         let (removed, added) = (old.subtracting(new), new.subtracting(old))
         for subject in Set(removed.union(added).map(\.subject)) {
@@ -115,19 +115,25 @@ struct OutcomeClaims: Sendable {
         return sums
     }
 
-    /// The session's claims on the funnel. A reply is never taken back, so the history is read only
-    /// until one is known.
+    /// The session's claims on the funnel. `known` has the measures of its earlier claims, which
+    /// save reading the history: a reply is never taken back, and the beginning never changes.
     private func tokens(
-        of session: Session, _ history: SessionHistory, hadReply: Bool
+        of session: Session, _ history: SessionHistory, known: Int64
     ) throws(StorageError) -> [Claim] {
         var seen: Set<ClickKey> = []
         let touches = session.startingTouches.filter { seen.insert($0.key).inserted }
-        var hasReply = hadReply
-        if !touches.isEmpty, session.assignedAt != nil {
+        guard !touches.isEmpty else { return [] }
+        let beganWithBot =
+            known & Measure.starts.bit == 0
+            ? try history.beginning().first?.beginsWithBot ?? false
+            : known & (Measure.botAlone.bit | Measure.botReachedPerson.bit) != 0
+        var hasReply = known & Measure.firstReplies.bit != 0
+        if session.assignedAt != nil {
             if !hasReply { hasReply = try history.beginning().contains(where: Self.isReply) }
             if !hasReply { try history.forEach { hasReply = hasReply || Self.isReply($0) } }
         }
-        let measures = session.funnel(hasReply: hasReply).reduce(0) { $0 | $1.bit }
+        let measures = session.funnel(hasReply: hasReply, beganWithBot: beganWithBot)
+            .reduce(0) { $0 | $1.bit }
         return touches.map { touch in
             let key = [Int64(bitPattern: touch.key.epoch), Int64(bitPattern: touch.key.sequence)]
             return Claim(.token, key, rank: session.id.rawValue, touch, measures)

@@ -35,7 +35,8 @@ package struct StatisticsQuery: Sendable {
             var whole = try Cursor(self, tables, .project, from: span.lowerBound)
             numbers.all = try whole.figures(in: span, precision).values.first ?? .init()
             (numbers.agents, numbers.earlierAgents) = try agents(tables, precision)
-            numbers.hasTargets = try hasTargets(tables)
+            let ever = try allTimeCounts(tables)
+            (numbers.hasTargets, numbers.hasBot) = (ever.hasTargets, !ever.bot.isEmpty)
             var before = try Cursor(self, tables, .project, from: previous.lowerBound)
             numbers.before =
                 try before.figures(in: previous, .countsOnly).values.first?.rate ?? .init()
@@ -55,7 +56,8 @@ package struct StatisticsQuery: Sendable {
             let precision = try precision(tables)
             var listed = Set(members).union(try agents(tables, .countsOnly).figures.keys)
             var series = Numbers.Series(isExact: precision == .exact)
-            series.hasTargets = try hasTargets(tables)
+            let ever = try allTimeCounts(tables)
+            (series.hasTargets, series.hasBot) = (ever.hasTargets, !ever.bot.isEmpty)
             if let agent { listed.formIntersection([agent]) }
             let scope: StatisticsTables.Scope = agent.map { .agent($0) } ?? .project
             var cursor = try Cursor(self, tables, scope, from: span.lowerBound)
@@ -78,9 +80,9 @@ package struct StatisticsQuery: Sendable {
         try tables.hasFew(of: project, in: span, limit: exactRows) ? .exact : .binned
     }
 
-    private func hasTargets(_ tables: StatisticsTables) throws(StorageError) -> Bool {
+    private func allTimeCounts(_ tables: StatisticsTables) throws(StorageError) -> FactCounts {
         try tables.tallies(of: project, .project, in: TimeBuckets.allTime, .countsOnly)
-            .values.contains { $0.counts[.targetMet] + $0.counts[.targetMissed] > 0 }
+            .values.first?.counts ?? FactCounts()
     }
 
     /// The figures of the agents who had a session in the range, and the agents who had one before.

@@ -10,6 +10,11 @@ struct FactCounts: Equatable, Sendable {
 
     subscript(kind: Fact.Kind) -> Int { Int(counts[Int(kind.rawValue)]) }
 
+    /// Whether a reply target was met or missed.
+    var hasTargets: Bool { self[.targetMet] + self[.targetMissed] > 0 }
+
+    var bot: BotOutcomes { .init(alone: self[.botAlone], reachedPerson: self[.botReachedPerson]) }
+
     /// The intervals that began minus those that ended.
     var open: Int64 { Int64(self[.began] - self[.ended]) }
 
@@ -148,6 +153,7 @@ final class Tally {
         figures.bounces = counts[.bounced]
         figures.targets = .init(
             inTime: counts[.targetMet], judged: counts[.targetMet] + counts[.targetMissed])
+        figures.bot = counts.bot
         return figures
     }
 }
@@ -162,7 +168,8 @@ extension Fact {
         case .firstReply, .agentFirstReply: Durations.binLimit + Durations.bin(of: milliseconds)
         case .resolution: 2 * Durations.binLimit + Durations.bin(of: milliseconds)
         case .opened, .assigned, .completed, .offline, .inTime, .late, .waiting, .handedOn,
-            .received, .bounced, .began, .ended, .targetMet, .targetMissed:
+            .received, .bounced, .began, .ended, .targetMet, .targetMissed, .botAlone,
+            .botReachedPerson:
             nil
         }
     }
