@@ -9,7 +9,12 @@ final class FrontDoor {
     private let isSecure: Bool
 
     /// Bounds of one connection: an upload of 50 MB and what frames it.
-    private static let limits = HTTPLimits(maxBodyBytes: 52 << 20)
+    private static let limits = {
+        var limits = HTTPLimits(maxBodyBytes: 52 << 20)
+        // Some libraries put a message's whole text into the query.
+        (limits.maxRequestLineBytes, limits.maxHeadBytes) = (64 << 10, 80 << 10)
+        return limits
+    }()
 
     init(world: World, address: SocketAddress, tls: TLSServerContext?) throws(TransportError) {
         self.world = world

@@ -252,7 +252,8 @@ def test_request_agent_routes_the_chat_and_a_late_answer_is_refused(cluster, sta
     program = Program(cluster, standin, duringHandover="refuse")
     admin, api, user = program.desk.admin, program.api(), program.customer()
     admin.put(f"{program.project}/desk", {"tags": ["refund"]})
-    pool = admin.post(f"{program.project}/pools", {"name": "Billing"})
+    pool = admin.post(f"{program.project}/pools", {
+        "name": "Billing", "only": {"agents": [program.desk.ids["Ana"]]}})
     program.desk.wait_known()
     early = api.call("sendMessage", chat_id=user, text="Wait", reply_markup=INLINE)["message_id"]
     for name, value in [("chat_id", -5), ("pool", "None"), ("tags", ["other"]), ("tags", "refund"),
