@@ -60,7 +60,7 @@ export function messageContent(row) {
         files.length > 1 ? h('div.album', files) : files,
         kind && h('p.kind', kindName(kind), item.text ? ': ' : ''),
         enclosureOf(item),
-        item.source && item.opening !== 'opened'
+        item.source && !['opened', 'bot'].includes(item.opening)
             && h('p.kind', t('message.source', { link: item.source })),
         said.map((each) => words(each.item, each.isHidden, each.revision)),
         !said.length && revision && words(item, isHidden, revision),

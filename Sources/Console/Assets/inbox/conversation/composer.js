@@ -181,6 +181,8 @@ export function openComposer({ onSent }) {
                 ? t('composer.hint.longCaption')
                 : t('composer.hint.caption'));
         } else if (parts > 1) setText(hint, t('composer.hint.split', { length, parts }));
+        // The long button that takes over needs the space.
+        else if (session(id)?.state === 'bot') setText(hint, '');
         else if (doesEnterSend()) setText(hint, t('composer.hint.newLine'));
         else setText(hint, t('composer.hint.send'));
     }

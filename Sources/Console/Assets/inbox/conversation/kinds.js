@@ -20,7 +20,7 @@ const RENDERERS = {
     autoCompleted: line('check'),
     barred: line('block'),
     blocked: line('warn'),
-    bot: line('bot'),
+    bot: line('bot', (item) => item.source && 'botByLink'),
     botEnded: line('check', (item) => item.agent && 'completedBy'),
     callback: line('info'),
     claimed: line('claim'),

@@ -17,15 +17,18 @@ const isFromCustomer = (item) => (item.kind === 'edited' && !item.location)
 
 /**
  * The ordinal of the customer's first message or edit after the read mark and the last reply. It is
- * null if there is none, and undefined if older history is needed to tell.
+ * null if there is none, and undefined if older history is needed to tell. A handover counts like
+ * the customer's message, and the bot's messages count as replies only while it had the session.
  */
-function firstUnread(one, mark) {
+function firstUnread(one, mark, isWithBot) {
     let first = null;
+    let hadBot = isWithBot;
     for (const item of itemsOf(one).reverse()) {
         if (Number(item.ordinal) < Number(one.next ?? 0)) break;
-        const isReply = item.kind === 'message' && item.from === 'agent';
+        const isReply = (item.kind === 'message' && item.from === 'agent') || (item.bot && hadBot);
         if (isReply || Date.parse(item.at) <= Date.parse(mark)) return first;
-        if (isFromCustomer(item)) first = item.ordinal;
+        if (isFromCustomer(item) || (item.handover && !item.agent)) first = item.ordinal;
+        if (item.handover || item.kind === 'returnedToBot') hadBot = Boolean(item.handover);
     }
     return one.next && one.items.size < UNREAD_ITEMS ? undefined : first;
 }
@@ -89,7 +92,8 @@ export class Position {
         let isMissing = this.#wanted?.id === this.#id
             && Number(this.#wanted.ordinal) < Number(one.next ?? 0);
         if (this.isOpening) {
-            const first = each?.state === 'completed' ? null : firstUnread(one, this.#mark);
+            const first = each?.state === 'completed' ? null
+                : firstUnread(one, this.#mark, each?.state === 'bot');
             this.unread = first ?? null;
             isMissing ||= first === undefined && !this.#wanted;
         }
