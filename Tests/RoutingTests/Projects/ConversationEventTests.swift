@@ -42,6 +42,14 @@ import Wire
             world.write(project, user: user, text)
         }
 
+        @discardableResult mutating func writeToBot(_ text: Text = "hello") -> SessionID {
+            world.updateID += 1
+            let update = InboundUpdate(
+                project: project, updateID: world.updateID,
+                content: .message(world.message(7, text)))
+            return SessionID(world.done(.bot(.receive(update, asks: nil))))
+        }
+
         mutating func complete(_ id: SessionID) {
             world.done(.complete(id, by: ana, version: world.version(id)))
         }
@@ -213,9 +221,9 @@ import Wire
     @Test func `a conversation that the bot handles alone has no routing events`() throws {
         var team = Team(hasBot: true)
         team.world.show(team.ana)
-        team.write("menu")
+        team.writeToBot("menu")
         team.world.pass(milliseconds: 3_600_000)
-        team.write("again")
+        team.writeToBot("again")
         #expect(
             team.kinds == [.opened, .messageReceived, .botCompleted, .reopened, .messageReceived])
         #expect(team.events.allSatisfy { $0.isWithBot })
@@ -224,7 +232,7 @@ import Wire
 
     @Test func `a handover reports its cause and tags but not its note`() throws {
         var team = Team(hasBot: true)
-        let id = team.write()
+        let id = team.writeToBot()
         let chat = Chat(project: team.project, user: TelegramID(7))
         team.world.done(
             .bot(.handOver(chat, HandoverRequest(.program, tags: ["vip"], note: "secret"))))
