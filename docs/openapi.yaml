@@ -573,7 +573,7 @@ paths:
         - `signedOut`: The sign-in has ended. The node then closes the connection.
         - `draining`: The node is about to stop. Connect again, through the load balancer or to another node. The agent
           stays online meanwhile.
-        - `watching` (`all`, optional `bot`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
+        - `watching` (`all`): The latest `watch` is in force, and the earlier changes that it asks for have been sent.
         - `pong`: The response to a `ping`.
 
         The client can send these types:

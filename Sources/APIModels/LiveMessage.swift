@@ -11,7 +11,6 @@ package enum LiveMessage {
         var node: String?
         var session: String?
         var all: Bool?
-        var bot: Bool?
         var agent: LiveAgent?
         var project: API.Me.OwnProject?
     }
@@ -37,8 +36,8 @@ package enum LiveMessage {
     package static func hello(index: LogIndex, node: NodeID) -> [UInt8] {
         JSON.encode(Message(type: "hello", index: "\(index)", node: "\(node)"))
     }
-    package static func watching(showsAll: Bool, showsBot: Bool) -> [UInt8] {
-        JSON.encode(Message(type: "watching", all: showsAll, bot: showsBot ? true : nil))
+    package static func watching(showsAll: Bool) -> [UInt8] {
+        JSON.encode(Message(type: "watching", all: showsAll))
     }
     /// Completes a `session` or `item` message with the index.
     package static func indexed(_ start: [UInt8], _ index: LogIndex) -> [UInt8] {

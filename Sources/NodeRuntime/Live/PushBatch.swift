@@ -17,7 +17,7 @@ struct PushBatch {
         case session(SessionID, SessionChange)
         case item(ChangeStream.ItemKey, ItemSource)
         /// Confirms a `watch` message.
-        case watching(showsAll: Bool, showsBot: Bool)
+        case watching(showsAll: Bool)
     }
 
     /// What happened to a session in a batch.
@@ -102,7 +102,7 @@ struct PushBatch {
         }
         index = cursor
         updates = changes.updates { _, _ in true }[...]
-        updates.append(.watching(showsAll: watch.showsAll, showsBot: watch.showsBot))
+        updates.append(.watching(showsAll: watch.showsAll))
     }
 
     /// The latest change of each thing.

@@ -46,7 +46,7 @@ final class PushEncoder {
         case .project(let id): project(id, for: viewer, index: index)
         case .session(let id, let change): session(id, change, for: viewer, index: index)
         case .item(let key, let source): item(key, source, for: viewer, index: index)
-        case .watching(let all, let bot): LiveMessage.watching(showsAll: all, showsBot: bot)
+        case .watching(let showsAll): LiveMessage.watching(showsAll: showsAll)
         }
     }
 

@@ -43,7 +43,7 @@ import Testing
                 switch $0 {
                 case .session(let id, _): "session \(id)"
                 case .item(let key, _): "item \(key.session).\(key.ordinal)"
-                case .watching(let all, _): "all \(all)"
+                case .watching(let all): "all \(all)"
                 case .agent, .project: "other"
                 }
             }
