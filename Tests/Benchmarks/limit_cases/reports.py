@@ -137,6 +137,11 @@ def checkup(world: World, op: Operation) -> None:
     op.worst("1,000 members, 1,000 links", world.project)
 
 
+@case("getBotProgram")
+def get_bot_program(world: World, op: Operation) -> None:
+    op.worst("a project", world.project)
+
+
 @case("whatIf")
 def what_if(world: World, op: Operation) -> None:
     project = world.project

@@ -49,7 +49,8 @@ class Scenario:
         self.desk = desk = make_desk(cluster, standin)
         self.customer = customer = Customer(desk)
         self.faults = f"/standin/bots/{desk.bot}/faults"
-        self.markers = {name: new_marker() for name in (*STORED, "tag", "unsent reply")}
+        self.markers = {
+            name: new_marker() for name in (*STORED, "tag", "unsent reply", "program's update")}
         desk.admin.put(f"{customer.project}/desk", {"tags": [self.markers["tag"]]})
         # Events stay queued for as long as their receiver fails.
         receiver.answers = [500] * 1000
@@ -72,6 +73,9 @@ class Scenario:
                                    "retry_after": 1, "count": 1000})
         customer.agent("reply", text=self.markers["unsent reply"])
         desk.admin.post(f"{customer.path}/block", {"blocked": True})
+        # An update stays in the backlog for as long as no program fetches it.
+        desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
+        customer.sends(text=self.markers["program's update"], chat={"id": -5, "type": "group"})
         self.planted = self.rows()
         desk.close()
 

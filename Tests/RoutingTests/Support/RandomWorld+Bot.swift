@@ -26,12 +26,13 @@ extension RandomWorld {
             case .callback: dice.once(in: 2) ? .button : nil
             case .edit, .blocked, .unsupported: nil
             }
-        return .bot(.receive(update, asks: asks))
+        return .program(.update(update, asks: asks, programCopy(of: update)))
     }
 
     /// A chat is handed to a person or returned to the bot, or a bot is switched on or off.
     mutating func handingOver() -> Command {
         let project = dice.pick(projects)
+        if dice.once(in: 5) { return programActs(in: project) }
         if dice.once(in: 10) {
             var settings = world.state.project(project)!.settings
             settings.botProgram = randomBotProgram()

@@ -113,7 +113,8 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, botCalls, handovers, snoozesAndMentions, sends, zonesAndBots,
+            retention, security, botCalls, handovers, programUpdates, snoozesAndMentions, sends,
+            zonesAndBots,
         ]
         return parts.flatMap { $0 }
     }

@@ -1,0 +1,386 @@
+"""A bot program gets its updates from any node, by polling or by webhook, over plain HTTP."""
+
+import concurrent.futures
+import contextlib
+import http.server
+import json
+import threading
+import time
+
+import pytest
+from desk import Desk, new_update_id, new_user
+from driver import telegram
+from driver.api import request
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.waiting import free_ports, pause, wait_until
+from markers import assert_removed, new_marker, on_disk
+
+SETTINGS = {"hooks": {"allowPrivate": True},
+            "limits": {"erasureMinutes": 0, "clickSweepSeconds": 1}}
+PAYMENT = {"currency": "XTR", "total_amount": 5, "invoice_payload": "order"}
+
+
+class Shop(Desk):
+    """A project with a bot program."""
+
+    def __init__(self, cluster, standin, intake="webhook", **settings):
+        program = {"enabled": True, "handoverCommands": ["/agent"], **settings}
+        super().__init__(cluster, standin, ["Ana"], {"botProgram": program, "intake": intake},
+                         permissions=("view", "reply"))
+        self.url = f"/api/v1/projects/{self.id}"
+        self.program = self.at(2)
+
+    def at(self, node):
+        return BotApi(self.cluster[node].url + PROGRAM_PATH, self.token)
+
+    def send(self, kind, content):
+        number = new_update_id()
+        assert self.post_update(telegram.update(number, kind, content)).status == 200
+        return {"update_id": number, kind: content}
+
+    def status(self):
+        return self.admin.get(f"{self.url}/bot-program", fresh=1)
+
+    def state_of(self, user):
+        return self.admin.get(f"{self.url}/customers/{user}/summary", fresh=1)["session"]["state"]
+
+
+class Webhook:
+    """A program's HTTP server. `respond` returns the status and body for an update."""
+
+    def __init__(self, respond=lambda update: (200, None), port=0):
+        self.calls, self.active, self.most_active = [], 0, 0
+        lock, webhook = threading.Lock(), self
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                update = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+                with lock:
+                    webhook.active += 1
+                    webhook.most_active = max(webhook.most_active, webhook.active)
+                status, document = respond(update)
+                with lock:
+                    webhook.active -= 1
+                    webhook.calls.append((update, status, self.path, self.headers))
+                body = json.dumps(document).encode() if document else b""
+                self.send_response(status)
+                self.send_header("Content-Type", "application/json")
+                self.send_header("Content-Length", str(len(body)))
+                self.end_headers()
+                self.wfile.write(body)
+
+            def log_message(self, *arguments):
+                pass
+
+        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", port), Handler)
+        threading.Thread(target=self.server.serve_forever, args=(0.05,), daemon=True).start()
+        self.url = f"http://127.0.0.1:{self.server.server_address[1]}"
+
+    def accepted(self):
+        return texts(update for update, status, _, _ in list(self.calls) if status == 200)
+
+    def close(self):
+        self.server.shutdown()
+        self.server.server_close()
+
+
+def message(user, chat=None, **fields):
+    return {"message_id": new_update_id(), "date": int(time.time()),
+            "from": {"id": user, "is_bot": False, "first_name": "Customer"},
+            "chat": {"id": chat or user, "type": "group" if chat else "private"}, **fields}
+
+
+def texts(updates):
+    return [update["message"]["text"] for update in updates]
+
+
+@pytest.fixture(scope="module")
+def nodes(module_cluster, standin):
+    return module_cluster(telegram=standin.url, changes=SETTINGS)
+
+
+@pytest.fixture
+def pool():
+    with concurrent.futures.ThreadPoolExecutor() as executor:
+        yield executor
+
+
+def test_every_kind_arrives_once_and_intact(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    sent = [
+        shop.send("message", message(user, text="Hi 👋", novelty={"list": [1.5, None, 1 << 70]})),
+        shop.send("message", message(user, chat=-100, text="In a group")),
+        shop.send("inline_query", {"id": "1", "from": {"id": user}, "query": "q"}),
+        shop.send("pre_checkout_query", {"id": "2", "from": {"id": user}, **PAYMENT}),
+        shop.send("kind_of_next_year", {"padding": "x" * 400_000}),
+    ]
+    assert shop.post_update(json.dumps(sent[0]).encode(), node=3).status == 200
+    shop.send("chat_member", {"chat": {"id": -100}})
+    shop.send("kind_of_next_year", {"padding": "x" * 600_000})
+    assert shop.program.poll() == sent
+    status = shop.status()
+    assert (status["mode"], status["connected"]) == ("polling", True)
+    assert (status["backlog"]["updates"], status["backlog"]["dropped"]) == (5, 1)
+    assert shop.program.poll() == []
+    assert shop.at(3).poll() == []
+    assert shop.browser("Ana").attempt("GET", f"{shop.url}/bot-program").status == 403
+
+
+def test_offset_and_limit(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    ids = [shop.write(user, text) for text in "abcde"]
+
+    def get(**arguments):
+        return "".join(texts(shop.program.call("getUpdates", **arguments)))
+
+    assert get(limit=2) == "ab"
+    assert get(limit=-1, offset="junk", timeout=[], allowed_updates=5) == "a"
+    assert get(offset=ids[-1] + 1000) == get(offset=-(1 << 63)) == "abcde"
+    assert get(offset=ids[1]) == get() == "bcde"
+    assert get(offset=-2) == get() == "de"
+    assert shop.program.call("getWebhookInfo")["url"] == ""
+    assert shop.program.call("close") is True
+    assert get() == "de"
+    assert shop.program.call("deleteWebhook", drop_pending_updates=True) is True
+    assert get() == ""
+    shop.write(user, "f")
+    assert shop.program.call("logOut") is True
+    assert get() == ""
+
+
+def test_a_long_poll_wakes_and_only_one_waits(nodes, standin, pool):
+    shop, user = Shop(nodes, standin), new_user()
+    started = time.monotonic()
+    assert shop.program.poll(timeout=1) == []
+    assert time.monotonic() - started >= 1
+    for other in (2, 3):
+        calls = [pool.submit(shop.at(node).attempt, "getUpdates", timeout=20,
+                             offset=shop.program.offset) for node in (2, other)]
+        [lost], [waiting] = concurrent.futures.wait(calls, return_when="FIRST_COMPLETED")
+        assert lost.result().status == 409
+        assert "other getUpdates" in lost.result().json()["description"]
+        shop.program.offset = shop.write(user, "Wake up") + 1
+        assert texts(waiting.result(timeout=5).json()["result"]) == ["Wake up"]
+
+    waiting = pool.submit(
+        shop.program.attempt, "getUpdates", timeout=20, offset=shop.program.offset)
+    wait_until("the offset is committed", lambda: shop.status()["backlog"]["updates"] == 0)
+    shop.at(1).call("setWebhook", url=f"http://127.0.0.1:{free_ports(1)[0]}")
+    assert waiting.result(timeout=5).status == 409
+    assert "webhook is active" in shop.program.attempt("getUpdates").json()["description"]
+
+
+def test_a_program_behind_a_balancer_gets_no_conflict(nodes, standin, pool):
+    shop, user = Shop(nodes, standin), new_user()
+    sent = [str(number) for number in range(60)]
+    writer = pool.submit(lambda: [shop.write(user, text) for text in sent])
+    received, turn = [], 0
+    while len(received) < len(sent):
+        turn += 1
+        shop.program.base = shop.at(turn % 3 + 1).base
+        received += texts(shop.program.poll(timeout=10))
+    writer.result()
+    assert received == sent
+
+
+@pytest.mark.parametrize("intake", ["webhook", "polling"])
+def test_telegram_is_asked_for_the_programs_kinds(nodes, standin, intake):
+    shop = Shop(nodes, standin, intake)
+    if intake == "webhook":
+        shop.admin.post(f"{shop.url}/webhook", {"url": nodes[1].url})
+    direct = BotApi(standin.url, shop.token)
+
+    def asked():
+        return set(direct.call("getWebhookInfo").get("allowed_updates", []))
+
+    wait_until("the default kinds are requested", lambda: "pre_checkout_query" in asked(), 40)
+    shop.program.poll(allowed_updates=["chat_member"])
+    wait_until("the new kind is requested", lambda: {"chat_member", "message"} <= asked())
+    standin.customer_writes(shop.bot, new_user(), "Only for agents")
+    member = {"chat": {"id": -100, "type": "group"}, "novelty": True}
+    standin.post(f"/standin/bots/{shop.bot}/updates", {"chat_member": member})
+    assert [update["chat_member"] for update in shop.program.poll(timeout=10)] == [member]
+    assert shop.program.call("getWebhookInfo")["allowed_updates"] == ["chat_member"]
+
+
+def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+
+    def press(data):
+        return shop.send("callback_query", {
+            "id": data, "from": {"id": user}, "message": message(user), "data": data})
+
+    shop.write(user, "Still in the backlog")
+    press("roundhouse:agent")
+    private = shop.send("message", message(user, text="For the agent"))["message"]
+    passed = [press("buy"), shop.send("message", message(user, successful_payment=PAYMENT))]
+    session = shop.session_of(user)
+    shop.admin.post(
+        f"/api/v1/sessions/{session['id']}/return-to-bot", {"version": session["version"]})
+    shop.send("edited_message", {**private, "text": "For the agent, corrected"})
+    passed.append(shop.send("message", message(user, text="For the bot")))
+    assert shop.program.poll() == passed
+
+
+def test_roundhouse_answers_only_its_own_button(nodes, standin):
+    shop, user = Shop(nodes, standin, "polling"), new_user()
+    standin.customer_writes(shop.bot, user, "/start")
+    data = ["buy", "roundhouse:agent"]
+    menu = shop.program.call("sendMessage", chat_id=user, text="Menu", reply_markup={
+        "inline_keyboard": [[{"text": each, "callback_data": each} for each in data]]})
+    own, reserved = [
+        standin.customer_acts(shop.bot, user, "press", message_id=menu["message_id"], data=each)
+        for each in data]
+    wait_until("it is answered", lambda: reserved["query_id"] in standin.answers(shop.bot))
+    assert [update["callback_query"]["id"] for update in shop.program.poll()] == [own["query_id"]]
+    assert shop.program.call("answerCallbackQuery", callback_query_id=own["query_id"]) is True
+
+
+def test_a_link_gives_the_program_its_own_start_value(nodes, standin):
+    shop = Shop(nodes, standin)
+    link = {"name": "Ad", "project": shop.id}
+    refused = shop.admin.attempt("POST", "/api/v1/links", {**link, "programStart": "a b"})
+    assert refused.status == 422
+    links = [shop.admin.post("/api/v1/links", {**link, "programStart": value})
+             for value in ("spring_1", "")]
+    assert [each.get("programStart") for each in links] == ["spring_1", None]
+    shop.wait_known()
+    for each in links:
+        location = request(nodes[1].url, "GET", f"/{each['code']}",
+                           {"User-Agent": "Firefox"}).headers["Location"]
+        shop.write(new_user(), "/start " + location.partition("start=")[2])
+    shop.write(new_user(), "/start own")
+    assert texts(shop.program.poll()) == ["/start spring_1", "/start", "/start own"]
+    assert shop.admin.get(f"/api/v1/links/{links[0]['id']}", fresh=1)["starts"] == 1
+
+
+def test_a_webhook_gets_each_chat_in_order_and_its_method_is_run(nodes, standin):
+    shop, users, failures = Shop(nodes, standin), [new_user() for _ in range(4)], [500, 503]
+    standin.customer_writes(shop.bot, users[0], "/start")
+
+    def respond(update):
+        pause(0.05)
+        text = update["message"]["text"]
+        if text == f"{users[0]} 0" and failures:
+            return failures.pop(), None
+        reply = {"method": "sendMessage", "chat_id": users[0], "text": "From the response"}
+        return 200, reply if text == f"{users[0]} 2" else None
+
+    for number in range(3):
+        for user in users:
+            shop.write(user, f"{user} {number}")
+    with contextlib.closing(Webhook(respond)) as webhook:
+        url = f"{webhook.url}/{shop.token}?a=b"
+        shop.program.call("setWebhook", url=url, secret_token="s-1", max_connections=2)
+        wait_until("all are delivered", lambda: shop.status()["backlog"]["updates"] == 0)
+    for user in users:
+        own = [text for text in webhook.accepted() if text.startswith(str(user))]
+        assert own == [f"{user} {number}" for number in range(3)]
+    assert webhook.most_active == 2
+    assert {(path, headers[telegram.SECRET_HEADER]) for _, _, path, headers in webhook.calls} == {
+        (f"/{shop.token}?a=b", "s-1")}
+    wait_until("the reply is sent",
+               lambda: "From the response" in json.dumps(standin.chat(shop.bot, users[0])))
+    info = shop.at(3).call("getWebhookInfo")
+    assert (info["url"], info["max_connections"], info["pending_update_count"]) == (url, 2, 0)
+    assert info["last_error_message"] == "Wrong response from the webhook: 500"
+    secret = shop.token.partition(":")[2]
+    assert shop.status()["webhookUrl"] == url.replace(secret, "***")
+    assert on_disk(nodes, {"token": secret}) == set()
+    assert "programWebhook" in json.dumps(shop.admin.get("/api/v1/audit", project=shop.id))
+
+    shop.admin.put(shop.url, {"token": shop.token})
+    assert shop.status()["mode"] == "webhook"
+    shop.admin.put(shop.url, {"token": shop.token + "new"})
+    assert shop.status()["mode"] == "none"
+
+
+def test_a_bad_webhook_is_refused(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}})
+    program = BotApi(cluster[1].url + PROGRAM_PATH, desk.token)
+    url = f"http://127.0.0.1:{free_ports(1)[0]}/"
+    for arguments, reason in [
+        ({"url": url}, "hooks.allowPrivate"), ({"url": "ftp://bot.example"}, "invalid webhook URL"),
+        ({"url": "https://bot.example/a\r\nb"}, "invalid webhook URL"),
+        ({"url": "https://bot.example", "secret_token": "a\r\nb"}, "secret token"),
+    ]:
+        answer = program.attempt("setWebhook", **arguments).json()
+        assert (answer["ok"], answer["error_code"]) == (False, 400)
+        assert reason in answer["description"]
+    assert program.call("getWebhookInfo")["url"] == ""
+
+
+def test_a_poller_is_replaced_when_it_is_gone_but_not_when_it_is_slow(nodes, standin):
+    shop = Shop(nodes, standin, unreachableSeconds=2)
+    served, stranded, late = new_user(), new_user(), new_user()
+    shop.program.poll(timeout=3)
+    assert not shop.status()["unreachable"]
+    shop.write(served, "A hard question")
+    assert len(shop.program.poll()) == 1
+    shop.write(stranded, "Hello?")
+    for user in (stranded, late):
+        if user == late:
+            shop.write(late, "Anybody?")
+        wait_until("a person is asked", lambda u=user: shop.state_of(u) != "bot")
+    assert shop.state_of(served) == "bot"
+    assert '"unreachable"' in json.dumps(shop.admin.history(shop.session_of(late)["id"]))
+    assert shop.program.poll() == []
+    assert shop.status()["connected"]
+
+
+def test_a_webhook_is_replaced_when_it_fails_but_not_when_it_is_slow(nodes, standin):
+    shop, [port] = Shop(nodes, standin, unreachableSeconds=1), free_ports(1)
+    stranded, served = new_user(), new_user()
+    shop.program.call("setWebhook", url=f"http://127.0.0.1:{port}")
+    shop.write(stranded, "Hello?")
+    wait_until("a person is asked", lambda: shop.state_of(stranded) != "bot")
+    assert shop.status()["unreachable"]
+
+    def respond(update):
+        pause(2.5)
+        return 200, None
+
+    with contextlib.closing(Webhook(respond, port)) as webhook:
+        shop.write(served, "A hard question")
+        wait_until("it is connected", lambda: shop.status()["connected"])
+    assert webhook.accepted() == ["A hard question"]
+    assert shop.state_of(served) == "bot"
+
+
+def test_export_and_erasure_cover_a_person_without_a_session(nodes, standin):
+    shop, user, marker = Shop(nodes, standin), new_user(), new_marker()
+    sent = shop.send("message", message(user, chat=-100, text=marker))
+    path = f"{shop.url}/customers/{user}"
+    export = shop.admin.get(path, fresh=1)
+    assert [json.loads(each) for each in export["programUpdates"]] == [sent]
+    assert shop.admin.attempt("DELETE", path).status == 202
+    assert shop.program.poll() == []
+    wait_until("the erasure is done",
+               lambda: shop.admin.get(f"{shop.url}/erasures")["items"][0]["done"], 60)
+    assert_removed(nodes, {"group message": marker})
+
+
+def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
+    polled, user = Shop(nodes, standin, unreachableSeconds=3), new_user()
+    posted, is_up = Shop(nodes, standin), threading.Event()
+    with contextlib.closing(Webhook(lambda _: (200 if is_up.is_set() else 502, None))) as webhook:
+        posted.program.call("setWebhook", url=webhook.url)
+        polled.program.poll()
+        for text in "ab":
+            polled.write(user, text)
+            posted.write(user, text)
+        leader = nodes.wait_leader()
+        others = [node for node in nodes.nodes if node is not leader]
+        for node in (leader, others[0]):
+            node.kill()
+        # Longer than the program may be silent.
+        pause(4)
+        others[0].start()
+        is_up.set()
+        nodes.wait_leader()
+        pause(1)
+        program = BotApi(others[1].url + PROGRAM_PATH, polled.token)
+        assert texts(program.poll()) == ["a", "b"]
+        wait_until("the webhook has both", lambda: webhook.accepted() == ["a", "b"])
+    leader.start()

@@ -1,0 +1,54 @@
+import Wire
+
+@testable import Routing
+
+extension RandomWorld {
+    /// The bot program's copy of an update.
+    mutating func programCopy(of update: InboundUpdate) -> ProgramUpdate {
+        let role: ProgramUpdate.Role =
+            switch update.content {
+            case .message: dice.once(in: 8) ? .payment : .message
+            case .edit: .change
+            case .callback: .press
+            case .blocked, .unsupported: .other
+            }
+        let user = update.chat?.user
+        return ProgramUpdate(
+            kind: "message", role: role, lane: user?.rawValue ?? 0, user: user, fields: [0x78])
+    }
+
+    /// A bot program confirms an update or changes its webhook, or old updates expire.
+    mutating func programActs(in project: ProjectID) -> Command {
+        let oldest = world.state.program(of: project).backlog.first?.id ?? 0
+        let webhook = ProgramWebhook(sealed: [1], origin: "o", maxConnections: 40)
+        var report = PollReport()
+        (report.confirmed, report.taken) = (oldest, oldest + 2)
+        let commands: [ProgramCommand] = [
+            .polled(project, report), .expire(project),
+            .setWebhook(
+                project, dice.once(in: 2) ? webhook : nil, allowed: nil,
+                dropsPending: dice.once(in: 5)),
+            .finishDeliveries(project, delivered: [oldest], failure: dice.pick([nil, "down"])),
+        ]
+        return .program(dice.pick(commands))
+    }
+}
+
+extension Samples {
+    static var programUpdates: [Command] {
+        let (project, user) = (ProjectID(1), TelegramID(9))
+        let press = InboundUpdate(
+            project: project, updateID: 7, content: .callback(user: user, data: ""))
+        let update = ProgramUpdate(kind: "k", role: .press, lane: 9, user: user, fields: [0x78])
+        var report = PollReport()
+        (report.confirmed, report.taken, report.ticket, report.replacing) = (3, 4, 5, 6)
+        report.allowedUpdates = AllowedUpdates(["poll"])
+        let webhook = ProgramWebhook(sealed: [1], origin: "o", maxConnections: 40)
+        let commands: [ProgramCommand] = [
+            .update(press, asks: nil, update), .polled(project, report),
+            .setWebhook(project, webhook, allowed: nil, dropsPending: true),
+            .finishDeliveries(project, delivered: [3], failure: "e"), .expire(project),
+        ]
+        return commands.map { .program($0) }
+    }
+}
