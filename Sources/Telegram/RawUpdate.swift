@@ -10,6 +10,8 @@ public struct RawUpdate: Hashable, Sendable {
     public private(set) var user: Int64?
     /// Whether it is a step of a payment.
     public private(set) var isPayment = false
+    /// Whether it concerns a message that was sent through inline mode, which can be in any chat.
+    public private(set) var isInline = false
     /// The members of the JSON object except `update_id`, without the braces.
     public private(set) var fields: [UInt8] = []
     /// Where the values of the content's `text` and `entities` are in `fields`.
@@ -104,6 +106,7 @@ public struct RawUpdate: Hashable, Sendable {
                 if json.keyIs("successful_payment") || json.keyIs("refunded_payment") {
                     isPayment = true
                 }
+                if json.keyIs("inline_message_id") { isInline = true }
                 try json.skipValue()
             }
         }

@@ -19,12 +19,18 @@ extension APIServer {
 
     /// The command for an update whose JSON is `body`.
     func programCommand(for inbound: InboundUpdate, body: [UInt8]) -> Command {
-        let isBlocked = inbound.verdict?.action == .block
-        let settings = state.project(inbound.project)?.settings
-        let asks = isBlocked ? nil : settings?.handoverCause(of: inbound)
-        let update = isBlocked ? nil : RawUpdate(body).flatMap { programUpdate($0, inbound) }
-        return .program(
-            .update(isBlocked ? state.storedPart(of: inbound) : inbound, asks: asks, update))
+        guard inbound.verdict?.action != .block else {
+            return .program(.update(state.storedPart(of: inbound), asks: nil, nil))
+        }
+        let raw = RawUpdate(body)
+        let update = raw.flatMap { programUpdate($0, inbound) }
+        var inbound = inbound
+        // A press in a group or on an inline message is not part of the private conversation.
+        if case .callback = inbound.content, let raw, raw.isInline || raw.chat ?? 0 < 0 {
+            inbound.content = .unsupported(kind: raw.kind)
+        }
+        let asks = state.project(inbound.project)?.settings.handoverCause(of: inbound)
+        return .program(.update(inbound, asks: asks, update))
     }
 
     /// Nil for a press of one of Roundhouse's buttons.
