@@ -8079,6 +8079,7 @@ components:
         project: {$ref: '#/components/schemas/ID'}
         user: {type: string, description: The customer's Telegram user ID.}
         state: {type: string, enum: [unassigned, assigned, completed, bot]}
+        botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
         version: {type: integer, minimum: 0}
         owner: {type: [string, 'null']}
         whole:

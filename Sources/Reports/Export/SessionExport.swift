@@ -182,6 +182,8 @@ extension API {
         package var project: String
         package var user: String
         package var state: String
+        /// Only for a session that began with the bot and never reached a person.
+        package var botOnly: Bool?
         package var version: Int64
         @Null package var owner: String?
         /// False when there was more than one answer holds; its history has the rest.

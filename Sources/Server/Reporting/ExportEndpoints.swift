@@ -46,10 +46,12 @@ extension APIServer {
             // The row is written anew once a state is reached that lasts.
             if let now = state.outbox(message)?.state { events[event].delivery = now.words.state }
         }
-        return API.ExportedSession(
+        var exported = API.ExportedSession(
             id: "\(session.id)", project: "\(session.project)", user: "\(session.user)",
             state: session.state.word, version: Int64(clamping: session.version),
             owner: session.owner.map { "\($0)" }, whole: found.isWhole, messages: found.messages,
             events: events, decisions: found.decisions)
+        if session.isBotOnly { exported.botOnly = true }
+        return exported
     }
 }

@@ -222,6 +222,20 @@ def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(node
     assert shop.program.poll() == passed
 
 
+def test_a_press_outside_the_private_chat_is_only_the_programs(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    passed = [shop.send("message", message(user, text="Hello"))]
+    for place in {"message": message(user, chat=-100)}, {"inline_message_id": "AgA"}:
+        own, _ = [shop.send("callback_query", {"id": "1", "from": {"id": user}, "data": data,
+                                               **place}) for data in ("vote", "roundhouse:agent")]
+        passed.append(own)
+    assert shop.program.poll() == passed
+    (session,) = wait_until("the session is exported", lambda: [
+        each for each in shop.admin.get("/api/v1/export/sessions", fresh=1)["items"]
+        if each["user"] == str(user)])
+    assert (session["state"], session["botOnly"], len(session["events"])) == ("bot", True, 1)
+
+
 def test_roundhouse_answers_only_its_own_button(nodes, standin):
     shop, user = Shop(nodes, standin, "polling"), new_user()
     standin.customer_writes(shop.bot, user, "/start")
