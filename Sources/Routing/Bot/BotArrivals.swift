@@ -41,7 +41,7 @@ extension RoutingState {
         case .edit(let message):
             isForBot =
                 message.kind == HistoryItem.Edited.reactionKind
-                || message.messageID > session?.withheldThrough ?? 0
+                || session.map { !$0.withholds(editOf: message.messageID) } ?? true
         case .callback(_, let data):
             if var session, session.state == .bot {
                 noteActivity(in: &session, slot)
@@ -61,6 +61,7 @@ extension RoutingState {
         let isContinued = previous.map { mayReopen($0, arrival.touch, in: slot) } ?? false
         var session = beginWithBot(
             chat, after: previous, isContinued: isContinued, touch: arrival.touch, in: slot)
+        if previous?.withholdsAllEdits == true { session.withhold(before: arrival.message) }
         if session.flood == Flood() { _ = isFlooding(&session, arrival.message.extras, in: slot) }
         if session.historyCount == 0 { session.language = arrival.message.language }
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
@@ -72,6 +73,7 @@ extension RoutingState {
     /// A message joins a session in the state `bot`. A link in it applies to a later handover.
     mutating func joinBot(_ arrival: Arrival, _ session: inout Session, in slot: Int) {
         if let touch = arrival.touch { apply(touch, arrival.message, to: &session) }
+        if session.withholdsAllEdits { session.withhold(before: arrival.message) }
         noteActivity(in: &session, slot)
         take(arrival, opening: .none, nil, into: &session)
     }
@@ -151,6 +153,19 @@ extension Session {
     /// Keeps edits of the customer's messages up to this one from the bot.
     mutating func withhold(through messageID: Int64) {
         withheldThrough = max(withheldThrough, messageID)
+    }
+
+    /// The same for all messages before this one.
+    fileprivate mutating func withhold(before message: InboundMessage) {
+        withhold(through: max(message.messageID, 1) - 1)
+    }
+
+    /// Whether a person had the session while the project had no bot, so that no message was noted.
+    /// The customer's first message to the bot then sets the boundary.
+    fileprivate var withholdsAllEdits: Bool { !isBotOnly && withheldThrough == 0 }
+
+    fileprivate func withholds(editOf messageID: Int64) -> Bool {
+        withholdsAllEdits || messageID <= withheldThrough
     }
 }
 

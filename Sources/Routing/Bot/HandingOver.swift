@@ -16,8 +16,7 @@ extension RoutingState {
 
     /// Routes a chat to a person, unless one has it. Its latest session must be in memory.
     ///
-    /// An entry can open one session and greet one customer, so only the cause `unreachable`, which
-    /// does neither, may be used for several chats in one entry.
+    /// Call it once per entry, which can open only one session and greet only one customer.
     @discardableResult
     mutating func handOver(_ chat: Chat, _ request: HandoverRequest) -> Outcome {
         guard let slot = roomSlots[chat.project], chat.user.rawValue > 0 else {
@@ -62,8 +61,9 @@ extension RoutingState {
             in: slot)
         record(.handover(handover), decision, in: &session)
         switch handover.cause {
-        case .command, .button, .program: greet(&session, isNew: isFirst, decision)
-        case .unreachable, .disabled:
+        case .command, .button, .program, .unreachable: greet(&session, isNew: isFirst, decision)
+        // One entry hands over many.
+        case .disabled:
             let waits = decision.chosen == nil || decision.way == .offline
             if waits, records.books[session.project] != nil { noteUntold(&session) }
         // The agent's own reply follows.

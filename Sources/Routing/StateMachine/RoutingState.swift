@@ -164,7 +164,8 @@ public struct RoutingState: Sendable {
         case .updateLink(let id, let by, let settings): updateLink(id, by: by, settings)
         // A bot program would never get this update. The ingress repeats it as a `ProgramCommand`.
         case .update(let update):
-            hasProgram(update.project) ? .refused(.wrongState) : receive(update)
+            hasProgram(update.project) && lifecycle(of: .project(update.project)) == .active
+                ? .refused(.wrongState) : receive(update)
         case .clicks(let clicks): receive(clicks)
         case .renewLeases(let node, let incarnation, let leases):
             renew(leases, node: node, incarnation: incarnation)

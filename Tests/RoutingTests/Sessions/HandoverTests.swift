@@ -268,6 +268,40 @@ import Wire
         #expect([shop.edit(2), shop.edit(3), shop.edit(4)] == [false, false, true])
     }
 
+    @Test(arguments: [false, true])
+    func `The bot gets no edit of a message from before it was switched on`(isCompleted: Bool) {
+        var shop = Shop { $0.botProgram.enabled = false }
+        for _ in 1...2 { shop.write("my card is 1234") }
+        shop.world.done(.reply(shop.id, by: shop.ana, text: "Thanks"))
+        shop.world.change(shop.project) { $0.botProgram.enabled = true }
+        if isCompleted {
+            shop.world.done(.complete(shop.id, by: shop.ana, version: shop.session.version))
+        } else {
+            shop.returnToBot(by: shop.ana)
+        }
+        #expect(shop.edit(2) == false)
+        shop.write()
+        #expect([shop.edit(2), shop.edit(3)] == [false, true])
+    }
+
+    @Test func `The customer of an unreachable program is greeted like any other`() throws {
+        var shop = Shop { $0.claimOnly = true }
+        shop.greet()
+        shop.write()
+        shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.unreachable))))
+        shop.world.pass(milliseconds: 1000)
+        #expect(shop.outbox == ["Welcome", "Please wait"])
+        try shop.world.checkRestart()
+    }
+
+    @Test func `An archived project with a bot refuses a plain update for good`() {
+        var shop = Shop()
+        shop.world.done(
+            .lifecycle(.setLifecycle(.project(shop.project), by: nil, .archived, handOver: nil)))
+        let outcome = shop.world.update(shop.project, .unsupported(kind: "message/group"))
+        #expect(outcome == Lifecycle.archived.refusal.map(Outcome.refused))
+    }
+
     @Test func `The flood limit and blocks hold for the bot too, and a payment is still recorded`()
     {
         var shop = Shop { $0.messagesPerMinute = 1 }
