@@ -5,7 +5,7 @@ import Wire
 
 /// The encrypted part of a `ProgramWebhook`.
 package struct ProgramAddress: Equatable {
-    /// A valid `HookURL`, so it has no line break.
+    /// As the program gave it. It has a `destination`, and so no line break.
     package var url: String
     /// Sent in `X-Telegram-Bot-Api-Secret-Token`; empty for none.
     package var secret: String
@@ -19,6 +19,24 @@ package struct ProgramAddress: Equatable {
         }
         let url = String(text.prefix { $0 != "\n" })
         self.init(url: url, secret: String(text.dropFirst(url.count + 1)))
+    }
+
+    /// The `user:password` before the URL's host, which Telegram sends as basic authentication.
+    package var credentials: Substring? {
+        guard let slash = url.firstIndex(of: "/"), url[slash...].hasPrefix("//") else { return nil }
+        let authority = url[slash...].dropFirst(2).prefix { !"/?#".contains($0) }
+        return authority.lastIndex(of: "@").map { authority[..<$0] }
+    }
+
+    /// The URL without its credentials.
+    package var urlWithoutCredentials: String {
+        guard let credentials else { return url }
+        return String(url[..<credentials.startIndex] + url[credentials.endIndex...].dropFirst())
+    }
+
+    /// Where updates are posted; nil if the URL is invalid.
+    package var destination: HookURL? {
+        url.utf8.allSatisfy { $0 > 0x20 && $0 < 0x7f } ? HookURL(urlWithoutCredentials) : nil
     }
 
     package func sealed(with secrets: Keyring) -> [UInt8] {

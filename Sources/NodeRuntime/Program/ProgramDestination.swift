@@ -79,10 +79,14 @@ final class ProgramDestination: Destination {
         guard let webhook = program.webhook, let queued = program.backlog[sequence] else {
             preconditionFailure("the queue builds only requests of pending deliveries")
         }
-        guard let address = ProgramAddress(webhook, node.secrets), let url = HookURL(address.url)
+        guard let address = ProgramAddress(webhook, node.secrets), let url = address.destination
         else { throw RequestFailure("this cluster cannot decrypt the URL; call setWebhook again") }
         var request = OutgoingRequest(.post, url.service, target: url.target, body: queued.json)
         request.http.headers.append("Content-Type", "application/json")
+        if let credentials = address.credentials, !credentials.isEmpty {
+            let encoded = Base64.encode(Array(credentials.utf8))
+            request.http.headers.append("Authorization", Array("Basic ".utf8) + encoded)
+        }
         if !address.secret.isEmpty {
             request.http.headers.append("X-Telegram-Bot-Api-Secret-Token", address.secret)
         }

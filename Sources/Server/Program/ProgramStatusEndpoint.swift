@@ -23,7 +23,7 @@ extension APIServer {
                 index: "\(appliedIndex)", enabled: status.isEnabled, connected: status.isConnected,
                 unreachable: status.isUnreachable, mode: status.mode.rawValue,
                 lastSeenAt: status.lastSeenAt?.text,
-                webhookUrl: address.map { withoutToken($0.url, of: id) },
+                webhookUrl: address.map { withoutToken($0.urlWithoutCredentials, of: id) },
                 lastError: status.lastError?.string, lastErrorAt: status.lastErrorAt?.text,
                 backlog: .init(
                     updates: status.updates, bytes: status.bytes, oldestAt: status.oldestAt?.text,

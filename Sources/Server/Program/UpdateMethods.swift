@@ -41,7 +41,7 @@ extension APIServer {
         let address = ProgramAddress(
             url: typed.contains("://") ? typed : "https://" + typed,
             secret: call.arguments["secret_token"]?.string ?? "")
-        guard address.url.utf8.count <= Hook.Limits.url, let url = HookURL(address.url) else {
+        guard address.url.utf8.count <= Hook.Limits.url, let url = address.destination else {
             return call.refuse(400, "Bad Request: invalid webhook URL specified")
         }
         guard configuration.hooks.allowsPrivate || !url.isPrivate else {
