@@ -38,8 +38,13 @@ package struct BotArguments: Sendable {
     /// The value of an argument; nil if it is missing.
     package subscript(name: Text) -> Text? { values[name] }
 
-    /// The value as an integer; nil if it is missing or is none.
-    package func int(_ name: Text) -> Int64? { word(name).flatMap { Int64($0) } }
+    /// The value as an integer; nil if it is missing or is no number. As at Telegram, a fraction
+    /// is ignored, because some languages write 30 as `30.0`.
+    package func int(_ name: Text) -> Int64? {
+        guard let word = word(name) else { return nil }
+        let whole = word.prefix { $0 != "." }
+        return word.dropFirst(whole.count + 1).allSatisfy(\.isNumber) ? Int64(whole) : nil
+    }
 
     /// Whether the value is `true`, `yes` or `1`, in any case.
     package func bool(_ name: Text) -> Bool { ["true", "yes", "1"].contains(word(name) ?? "") }

@@ -25,6 +25,9 @@ final class ProgramPolls {
         static let offsetAhead: Int64 = 10
         /// How often waiting calls are examined and signs of life recorded.
         static let tick: Duration = .milliseconds(250)
+        /// The delay of an empty response to a call without a `timeout`. Some libraries repeat such
+        /// a call at once and rely on Telegram to slow them down.
+        static let emptyPause: Duration = .milliseconds(100)
         /// Attempts to become the call that waits.
         static let claims = 3
     }
@@ -117,7 +120,7 @@ final class ProgramPolls {
             // A program confirms this way before it exits, so no later call would repeat it.
             submit(currentReport(project), of: project) { call.respond($0 ?? .noUpdates) }
         } else {
-            call.respond(.noUpdates)
+            _ = loop.schedule(after: Limits.emptyPause) { call.respond(.noUpdates) }
             report(project)
         }
     }

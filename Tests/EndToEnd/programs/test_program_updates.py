@@ -309,6 +309,29 @@ def test_a_webhook_gets_each_chat_in_order_and_its_method_is_run(nodes, standin)
     assert shop.status()["mode"] == "none"
 
 
+def test_credentials_in_a_webhooks_url_are_sent_as_basic_authentication(nodes, standin):
+    shop = Shop(nodes, standin)
+    with contextlib.closing(Webhook()) as webhook:
+        url = webhook.url.replace("//", "//shop:s3cret@") + "/a@b"
+        shop.program.call("setWebhook", url=url)
+        shop.write(new_user(), "Hello")
+        [(_, _, path, headers)] = wait_until("it is delivered", lambda: webhook.calls)
+    assert (path, headers["Authorization"]) == ("/a@b", "Basic c2hvcDpzM2NyZXQ=")
+    assert shop.program.call("getWebhookInfo")["url"] == url
+    assert shop.status()["webhookUrl"] == f"{webhook.url}/a@b"
+    assert on_disk(nodes, {"password": "shop:s3cret"}) == set()
+
+
+def test_an_offset_may_have_a_fraction_and_a_polling_loop_is_slowed_down(nodes, standin):
+    shop = Shop(nodes, standin)
+    shop.write(new_user(), "Hello")
+    [update] = shop.program.poll()
+    assert shop.program.call("getUpdates", offset=update["update_id"] + 1.0) == []
+    started = time.monotonic()
+    assert [shop.program.poll() for _ in range(3)] == [[], [], []]
+    assert time.monotonic() - started > 0.25
+
+
 def test_a_bad_webhook_is_refused(new_cluster, standin):
     cluster = new_cluster(nodes=1, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}})
@@ -316,6 +339,8 @@ def test_a_bad_webhook_is_refused(new_cluster, standin):
     url = f"http://127.0.0.1:{free_ports(1)[0]}/"
     for arguments, reason in [
         ({"url": url}, "hooks.allowPrivate"), ({"url": "ftp://bot.example"}, "invalid webhook URL"),
+        ({"url": url.replace("//", "//bot.example@")}, "hooks.allowPrivate"),
+        ({"url": "https://a\nb@bot.example"}, "invalid webhook URL"),
         ({"url": "https://bot.example/a\r\nb"}, "invalid webhook URL"),
         ({"url": "https://bot.example", "secret_token": "a\r\nb"}, "secret token"),
     ]:
