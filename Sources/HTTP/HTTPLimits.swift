@@ -51,19 +51,16 @@ public struct HTTPLimits: Sendable, Equatable {
         }
     }
 
-    /// Requests that may have a longer request line, and a large chunked body. The owner is asked
+    /// Bot API calls may have a longer request line, and a large chunked body. The owner is asked
     /// about every chunked body, so this needs `asksForLargeBodies`.
     public struct Relay: Sendable, Equatable {
-        /// How their paths begin.
-        public var pathPrefix: [UInt8]
         /// Replaces `HTTPLimits.maxRequestLineBytes`, and is added to `maxHeadBytes`.
         public var maxRequestLineBytes: Int
         /// The most bytes of a chunked body.
         public var maxBodyBytes: Int
 
-        /// Bounds for paths that begin with `pathPrefix`.
-        public init(pathPrefix: [UInt8], maxRequestLineBytes: Int, maxBodyBytes: Int) {
-            self.pathPrefix = pathPrefix
+        /// Bounds for these calls.
+        public init(maxRequestLineBytes: Int, maxBodyBytes: Int) {
             self.maxRequestLineBytes = maxRequestLineBytes
             self.maxBodyBytes = maxBodyBytes
         }
@@ -72,7 +69,7 @@ public struct HTTPLimits: Sendable, Equatable {
         func covers(head: UnsafeRawBufferPointer) -> Bool {
             let maxMethodBytes = 16
             guard let space = head.prefix(maxMethodBytes).firstIndex(of: 0x20) else { return false }
-            return head[(space + 1)...].starts(with: pathPrefix)
+            return BotAPIPath.begins(head[(space + 1)...])
         }
     }
 

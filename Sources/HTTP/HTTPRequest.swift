@@ -48,6 +48,8 @@ public struct HTTPRequest: Sendable, Equatable {
     public func hasPathPrefix(_ prefix: [UInt8]) -> Bool {
         target[pathRange].starts(with: prefix)
     }
+    /// Whether the path is one at which bot programs call the Bot API.
+    public var isBotAPICall: Bool { BotAPIPath.begins(target[pathRange]) }
     /// The host and port that the client means: those of the target where it has them.
     public var host: Text? {
         let authority = target.withUnsafeBytes { HTTPTarget.authority(of: $0) }

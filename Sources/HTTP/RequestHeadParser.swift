@@ -43,7 +43,7 @@ struct RequestHeadParser: Sendable {
                 }
                 continue
             }
-            try readRequestLine(bytes.part(line), at: line.lowerBound)
+            try readRequestLine(bytes.part(line), at: line.lowerBound, limits: limits)
             hasRequestLine = true
         }
         guard try parser.readFields(in: bytes, limits: limits) else { return nil }
@@ -51,7 +51,7 @@ struct RequestHeadParser: Sendable {
     }
 
     private mutating func readRequestLine(
-        _ line: UnsafeRawBufferPointer, at offset: Int
+        _ line: UnsafeRawBufferPointer, at offset: Int, limits: borrowing HTTPLimits
     ) throws(HTTPError) {
         var end = 0
         while end < line.count, Characters.isToken(line[end]) { end += 1 }
@@ -62,6 +62,10 @@ struct RequestHeadParser: Sendable {
         let start = end + 1
         end = start
         while end < line.count, Characters.isTarget(line[end]) { end += 1 }
+        // Telegram accepts UTF-8 that is not percent-encoded, and shell scripts rely on that.
+        if end < line.count, line[end] >= 0x80, limits.relay?.covers(head: line) == true {
+            while end < line.count, line[end] >= 0x80 || Characters.isTarget(line[end]) { end += 1 }
+        }
         guard end > start, end < line.count, line[end] == 0x20 else {
             throw HTTPError(400, "the request line has an invalid target")
         }

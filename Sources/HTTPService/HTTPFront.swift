@@ -11,7 +11,7 @@ package final class HTTPFront {
     /// Asked before a body that is larger than the ordinary bound is read; must say once, now or
     /// later, what becomes of it. Without it such a body is refused.
     package var onLargeBody: ((LargeBody) -> Void)?
-    /// Formats the protocol errors of requests below `programPrefix`.
+    /// Formats the protocol errors of bot programs' calls.
     package var programError: ((HTTPError) -> HTTPResponse)?
     /// Where it listens.
     var address: SocketAddress { listener.address }
@@ -30,9 +30,7 @@ package final class HTTPFront {
     fileprivate static let maxHeldBytesPerAccount = 160 << 20
     /// The longest request line: a caption of 1,024 emoji, percent-encoded, fits.
     private static let maxRequestLineBytes = 14 << 10
-    /// The beginning of the paths at which bot programs call the Bot API.
-    package static let programPrefix = Array("/api/telegram/".utf8)
-    /// The largest body of such a call: Telegram's 50 MB for a file, and the rest of the form.
+    /// The largest body of a bot program's call: Telegram's 50 MB for a file, and the other fields.
     package static let maxProgramBodyBytes = 64 << 20
     /// Its longest request line: a text of 4,096 emoji, percent-encoded, fits.
     private static let maxProgramLineBytes = 64 << 10
@@ -123,8 +121,7 @@ package final class HTTPFront {
         limits.asksForLargeBodies = true
         limits.uploads = HTTPLimits.Uploads(pathSuffix: "/files", maxUnaskedBytes: bodyUnit)
         limits.relay = HTTPLimits.Relay(
-            pathPrefix: programPrefix, maxRequestLineBytes: maxProgramLineBytes,
-            maxBodyBytes: maxProgramBodyBytes)
+            maxRequestLineBytes: maxProgramLineBytes, maxBodyBytes: maxProgramBodyBytes)
         return limits
     }
 

@@ -356,7 +356,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
 
     private func notReady(_ request: HTTPRequest) -> HTTPResponse {
         let reason = whyNotReady ?? "starting"
-        if request.hasPathPrefix(HTTPFront.programPrefix) {
+        if request.isBotAPICall {
             return .botUnavailable("this node is not ready: \(reason)")
         }
         if request.hasPathPrefix(NodeHost.apiPrefix) {

@@ -98,7 +98,7 @@ extension APIServer {
 
     package func route(_ exchange: Exchange) {
         let request = exchange.request
-        if request.hasPathPrefix(HTTPFront.programPrefix) { return serveProgram(exchange) }
+        if request.isBotAPICall { return serveProgram(exchange) }
         guard node.isVoter || !needsWholeState(request) else {
             if !admitGuest(exchange) { refuse(exchange, .joining) }
             return

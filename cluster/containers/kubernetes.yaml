@@ -14,7 +14,7 @@ spec:
     - { name: operations, port: 9080, targetPort: operations }
 ---
 # The ready nodes. Point an Ingress or a Gateway that terminates TLS at this Service. For a bot
-# program, it must neither log nor retry /api/telegram/; see docs/operating/load-balancers.md.
+# program, it must neither log nor retry its calls; see docs/operating/load-balancers.md.
 apiVersion: v1
 kind: Service
 metadata:

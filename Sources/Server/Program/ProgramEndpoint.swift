@@ -15,7 +15,7 @@ extension APIServer {
     /// A larger body is parsed on a worker thread.
     private static let maxInlineBodyBytes = 32 << 10
 
-    /// Answers a request whose path starts with `HTTPFront.programPrefix`.
+    /// Answers a request for which `isBotAPICall` is true.
     func serveProgram(_ exchange: Exchange) {
         exchange.addHeader("Cache-Control", "no-store")
         authenticate(exchange, refuse: exchange.respond) { [self] bot, path in
@@ -184,7 +184,8 @@ extension APIServer {
         guard method.name != "requestagent" else {
             return requestAgent(arguments, in: bot.project, respond: respond)
         }
-        let query = request.query.map { [UInt8(ascii: "?")] + $0 } ?? []
+        let query = (request.query.map { [UInt8(ascii: "?")] + $0 } ?? [])
+            .flatMap { $0 < 0x80 ? [$0] : URLEncoding.encode([$0]) }
         var relayed = HTTPRequest(
             method: request.method,
             target: Array("/bot\(bot.token)/\(method.written)".utf8) + query, body: request.body)

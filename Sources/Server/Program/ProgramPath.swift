@@ -1,7 +1,7 @@
 import HTTP
 import Wire
 
-/// The parts of a path below `/api/telegram/`.
+/// The parts of a Bot API call's path, with or without the prefix `/api/telegram`.
 struct ProgramPath: Equatable {
     enum Target: Equatable {
         /// A method's name, which may be invalid; empty if an argument names the method.
@@ -15,7 +15,8 @@ struct ProgramPath: Equatable {
 
     /// Nil if the path is neither `bot<token>/<method>` nor `file/bot<token>/<path>`.
     init?(_ request: HTTPRequest) {
-        var segments = request.pathSegments.filter { !$0.isEmpty }.dropFirst(2)
+        var segments = request.pathSegments.filter { !$0.isEmpty }[...]
+        if segments.first == "api" { segments = segments.dropFirst(2) }
         let isFile = segments.first == "file"
         if isFile { segments.removeFirst() }
         guard let bot = segments.popFirst(), bot.utf8.starts(with: "bot".utf8) else { return nil }

@@ -23,7 +23,7 @@ extension APIServer {
     /// Decides before a large body is read: only a file of who may send it here is.
     package func consider(_ body: LargeBody) {
         let request = body.head.request
-        if request.hasPathPrefix(HTTPFront.programPrefix) { return considerProgramBody(body) }
+        if request.isBotAPICall { return considerProgramBody(body) }
         let segments = request.pathSegments.filter { !$0.isEmpty }
         guard request.method == .post, segments.count == 5,
             Array(segments.prefix(2)) == ["api", "v1"], segments[4] == "files",

@@ -77,6 +77,7 @@ def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
         assert call("POST", f"{CALLS}/sendDocument", upload) == (200, [len(upload)])
         assert call("GET", f"/api/telegram/file/bot{TOKEN}/photos/1.jpg") == (200, [0])
         assert call("GET", f"/bot{TOKEN}/getMe") == (200, [0])
+        assert call("GET", f"/bot{TOKEN}/sendMessage?busy") == (503, [0])
         for method in ("GET", "POST"):
             assert call(method, f"{CALLS}/sendMessage?busy") == (503, [0])
 
@@ -87,6 +88,7 @@ def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
             assert call("GET", f"{CALLS}/sendMessage") == (200, [0])
         for method in ("GET", "POST"):
             assert call(method, f"{CALLS}/sendMessage?drop") == (502, [0])
+        assert call("GET", f"/bot{TOKEN}/sendMessage?drop") == (502, [0])
 
         # Other requests are still repeated and logged.
         assert len(call("GET", "/api/v1/me?busy")[1]) > 1

@@ -112,6 +112,28 @@ def answer_on(connection):
         return Answer(response)
 
 
+def test_a_library_that_takes_only_a_host_uses_telegrams_own_paths(program):
+    user, content, bot = program.customer(), os.urandom(1_500_000), f"bot{program.desk.token}"
+    body = multipart([("document", content)], chat_id=user)
+    sent = program.raw("POST", f"/{bot}/sendDocument", MULTIPART, chunks(body)).json()["result"]
+    query = f"getFile?file_id={sent['document']['file_id']}"
+    path = program.raw("GET", f"/{bot.replace(':', '%3A')}/{query}").json()["result"]["file_path"]
+    assert program.raw("GET", f"/file/{bot}/{path}").body == content
+    assert_error(program.raw("GET", f"/{bot}/a/b"), 404)
+
+    desk = program.desk
+    desk.admin.post("/api/v1/links", {"code": "bot24", "name": "Like a token", "project": desk.id})
+    desk.wait_known()
+    assert program.raw("GET", "/bot24").status == 302
+
+
+def test_a_query_may_have_text_that_is_not_percent_encoded(program):
+    user, text = program.customer(), "привет"
+    head = f"GET {program.path}/sendMessage?chat_id={user}&text={text} HTTP/1.1"
+    assert answer_on(connect(program, head)).json()["result"]["text"] == text
+    assert answer_on(connect(program, f"GET /healthz?{text} HTTP/1.1")).status == 400
+
+
 def test_every_way_to_send_arguments_reaches_telegram_and_the_history(program):
     user, send = program.customer(), f"{program.path}/sendMessage"
 
