@@ -12,25 +12,27 @@ struct ChunkedBody: Sendable {
     private var scanner = LineScanner()
     private var trailer = FieldParser()
     private var extensionBytes = 0
-    private let maxBodyBytes: Int
+    private var maxBodyBytes: Int
     /// The data so far.
     private(set) var body: [UInt8] = []
-    /// Whether a body beyond `maxGrownBytes` gets room for `maxBodyBytes` at once.
-    private let reservesBound: Bool
-
-    /// Doubling a larger array would stall the event loop. Reserved pages cost nothing until used.
-    private static let maxGrownBytes = 1 << 20
 
     /// A body that may have this many bytes of data.
-    init(maxBodyBytes: Int, reservesBound: Bool = false) {
-        self.maxBodyBytes = maxBodyBytes
-        self.reservesBound = reservesBound
-    }
+    init(maxBodyBytes: Int) { self.maxBodyBytes = maxBodyBytes }
 
     /// Removes and returns the data so far, which then no longer counts against the bound.
     mutating func takeBody() -> [UInt8] {
         defer { body = [] }
         return body
+    }
+
+    /// Doubling a larger array would stall the event loop. Reserved pages cost nothing until used.
+    private static let maxGrownBytes = 1 << 20
+
+    /// Moves the data so far to the end of `whole`. It still counts against the bound.
+    mutating func moveBody(to whole: inout [UInt8]) {
+        if whole.count > Self.maxGrownBytes { whole.reserveCapacity(whole.count + maxBodyBytes) }
+        maxBodyBytes -= body.count
+        whole.append(contentsOf: takeBody())
     }
 
     /// Digits of a chunk's size, leading zeros included.
@@ -47,9 +49,6 @@ struct ChunkedBody: Sendable {
                 state = size > 0 ? .data(size) : .trailer
             case .data(let left):
                 let count = min(left, buffer.count)
-                if reservesBound, body.count > Self.maxGrownBytes {
-                    body.reserveCapacity(maxBodyBytes)
-                }
                 buffer.withUnread { body.append(contentsOf: $0.part(0..<count)) }
                 buffer.consume(count)
                 state = left == count ? .dataEnd : .data(left - count)

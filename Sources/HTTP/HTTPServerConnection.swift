@@ -45,6 +45,8 @@ public struct HTTPServerConnection: Sendable {
     private var state = State.head
     private var parser = RequestHeadParser()
     private var buffer = ReceiveBuffer()
+    /// A chunked body so far. Inside `state`, every append could copy all of it.
+    private var chunkedBody: [UInt8] = []
     private var hasPeerClosed = false
     private var hasOverflowed = false
     /// Whether the latest request, or the one that failed, belongs to `HTTPLimits.relay`.
@@ -94,7 +96,7 @@ public struct HTTPServerConnection: Sendable {
             preconditionFailure("a body that was asked about")
         }
         if isQuestionChunked {
-            let chunks = ChunkedBody(maxBodyBytes: byteCount, reservesBound: true)
+            let chunks = ChunkedBody(maxBodyBytes: byteCount)
             state = .body(request, .chunked(chunks), owesContinue: expectsContinue)
             return
         }
@@ -279,6 +281,7 @@ public struct HTTPServerConnection: Sendable {
     private mutating func finish() {
         state = .finished
         buffer.removeAll()
+        chunkedBody = []
     }
 
     /// A client that closes in the middle of a request has not sent it.
@@ -363,10 +366,10 @@ public struct HTTPServerConnection: Sendable {
                 return request
             }
         case .chunked(var chunks):
-            // Lets go of the second reference, so that the body grows in place.
-            reader = .length(0)
-            if try chunks.read(from: &buffer, limits: limits) {
-                request.body = chunks.body
+            let isComplete = try chunks.read(from: &buffer, limits: limits)
+            chunks.moveBody(to: &chunkedBody)
+            if isComplete {
+                (request.body, chunkedBody) = (chunkedBody, [])
                 return request
             }
             reader = .chunked(chunks)

@@ -16,6 +16,31 @@ import Wire
         return bytes("POST /f HTTP/1.1\r\nHost: a\r\n" + length + more + "\r\n" + body)
     }
 
+    @Test func `A relayed chunked body is asked about, and bounded across reads`() throws {
+        var limits = limits
+        limits.relay = .init(pathPrefix: bytes("/f"), maxRequestLineBytes: 100, maxBodyBytes: 6)
+        var server = HTTPServerConnection(limits: limits)
+        var out: [UInt8] = []
+        func post(_ chunks: String...) throws(HTTPError) -> HTTPRequest? {
+            server.receive(
+                bytes("POST /f HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"))
+            var request = try server.nextRequest()
+            #expect(server.question?.byteCount == 6 && server.isQuestionChunked)
+            server.takeBody()
+            for chunk in chunks {
+                server.receive(bytes("\(chunk.count)\r\n\(chunk)\r\n"))
+                request = try server.nextRequest()
+            }
+            return request
+        }
+        for _ in 0..<2 {
+            #expect(try post("abc", "def", "")?.body == bytes("abcdef"))
+            server.respond(HTTPResponse(status: 200), into: &out)
+        }
+        #expect(throws: HTTPError(413, "the body is too large")) { try post("abc", "def", "g") }
+        #expect(server.isRelayed)
+    }
+
     /// A server that takes large bodies, or refuses them.
     private func hear(_ parts: [ArraySlice<UInt8>], takes: Bool) -> [Heard] {
         var server = HTTPServerConnection(limits: limits)
