@@ -214,16 +214,16 @@ const KEPT_GONE = 2000;
 
 /** Forgets a session that this agent no longer sees, as of a log index if one is known. */
 export function forgetSession(id, index) {
-    const wasCompleted = session(id)?.state === 'completed';
+    const lastState = session(id)?.state;
     for (const order of orders.values()) order.replace(session(id), null);
     state.sessions.delete(id);
     outdateCounts(index);
     if (index) state.gone.set(id, index);
     if (state.gone.size > KEPT_GONE) state.gone.delete(state.gone.keys().next().value);
     const talk = state.talks.get(id);
-    if (talk) talk.isGone = true;
+    if (talk) Object.assign(talk, { isGone: true, lastState: lastState ?? talk.lastState });
     // Retention deletes completed sessions, and their messages must not stay on the screen.
-    if (talk && wasCompleted) talk.hidesMessages = true;
+    if (talk && lastState === 'completed') talk.hidesMessages = true;
     for (const later of state.talks.values()) {
         if (!later.earlier?.some((part) => part.id === id)) continue;
         later.earlier = later.earlier.filter((part) => part.id !== id);

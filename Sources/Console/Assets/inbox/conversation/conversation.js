@@ -284,7 +284,7 @@ function actionButton(each, action) {
 function noteFor({ one, each, isWaiting }) {
     if (one.isGone) {
         return h('div.trouble', icon('info'), h('p.title', t('talk.gone.title')),
-            h('p', t('talk.gone.text')));
+            h('p', t(one.lastState === 'bot' ? 'talk.gone.bot' : 'talk.gone.text')));
     }
     if (one.problem) {
         return each
