@@ -25,6 +25,7 @@ class Office:
         self.members = []
         # Logins and IDs by the agent's name, and the bots' usernames by project.
         self.agents, self.ids, self.bots = {}, {}, {}
+        self.tokens = {}
         self.chats = set()
         self.project = project or self.add_project(f"Desk {run}")
 
@@ -35,7 +36,7 @@ class Office:
         project = self.admin.post("/api/v1/projects", {
             "name": name, "botUsername": bot, "token": token, "webhookSecret": SECRET,
             "mode": "roundRobin", "scope": "allAgents", **settings})["id"]
-        self.bots[project] = bot
+        self.bots[project], self.tokens[project] = bot, token
         return project
 
     def add_agent(self, name: str, permissions=("reply", "transfer"), **changes) -> str:

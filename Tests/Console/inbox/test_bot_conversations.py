@@ -1,0 +1,243 @@
+"""Setting up a bot program, and reading, taking over and returning its conversations."""
+
+import re
+
+import pytest
+from accessibility import COLOUR_RULES, violations
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.waiting import wait_until
+from playwright.sync_api import expect
+from steps import open_session, send
+
+MARTA = "Marta Kowalska"
+MARKUP = "<img src=x onerror=alert(1)>"
+
+
+class Shop:
+    """A project whose bot program the test plays. Ana is its agent."""
+
+    def __init__(self, office):
+        self.office = office
+        self.path = f"/api/v1/projects/{office.project}"
+        self.bot = office.bots[office.project]
+        self.program = BotApi(office.url + PROGRAM_PATH, office.tokens[office.project])
+        office.standin.configure(self.bot, rate_limited=False)
+        office.add_agent("Ana")
+
+    def enable(self):
+        self.office.admin.put(
+            self.path, {"botProgram": {"enabled": True, "handoverCommands": ["/agent"]}})
+
+    def says(self, user, text, *rows):
+        """The program sends a message with rows of buttons. Returns its Telegram ID."""
+        return self.program.call(
+            "sendMessage", chat_id=user, text=text,
+            reply_markup={"inline_keyboard": rows})["message_id"]
+
+    def presses(self, user, message, data):
+        chat = {"id": user, "type": "private"}
+        self.office.webhook({"callback_query": {
+            "id": str(next(self.office.numbers)), "chat_instance": "1", "data": data,
+            "from": {"id": user, "is_bot": False, "first_name": "Marta", "last_name": "Kowalska"},
+            "message": {"message_id": message, "date": 1_770_000_000, "chat": chat}}})
+
+    def reading(self, **options):
+        """Returns Ana's page with a new conversation of the bot open, and the customer's ID."""
+        self.enable()
+        page = self.office.desk_of("Ana", at="#/bot", **options)
+        user = self.office.customer_writes(MARTA, "Where is my order?")
+        open_session(page, MARTA)
+        return page, user
+
+
+@pytest.fixture
+def shop(office):
+    return Shop(office)
+
+
+def expect_accessible(page):
+    for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
+        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        assert violations(page, rules) == []
+
+
+def button(page, name):
+    return page.get_by_role("button", name=name, exact=True)
+
+
+def reply_box(page):
+    return page.get_by_role("textbox", name="Reply", exact=True)
+
+
+def test_a_manager_turns_the_program_on_and_off_and_only_then_agents_see_its_list(office, shop):
+    agent = office.desk_of("Ana")
+    office.customer_writes("Daniel Osei", "Hello")
+    open_session(agent, "Daniel Osei")
+    tab = agent.get_by_role("link", name="With the bot")
+    expect(tab).to_have_count(0)
+    expect(button(agent, "Return to bot")).to_have_count(0)
+    loaded = agent.evaluate("performance.getEntriesByType('resource').map((each) => each.name)")
+    assert [name for name in loaded if "/bot" in name] == []
+
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/bot")
+    expect(page.get_by_label("Base URL", exact=True)).to_have_value(
+        f"{office.url}{PROGRAM_PATH}/bot")
+    page.get_by_label("Use a bot program").check()
+    page.get_by_label("Handover commands").fill("/agent, call me!")
+    button(page, "Save").click()
+    expect(page.locator(".ps-error")).to_contain_text("/me! is not a command")
+    page.get_by_label("Handover commands").fill("/agent human")
+    page.get_by_label("Program's messages during a handover").select_option("refuse")
+    button(page, "Save").click()
+    status = page.locator(".ps-facts")
+    expect(status).to_contain_text("Not connected yet")
+    assert office.admin.get(shop.path)["botProgram"] == {
+        "enabled": True, "handoverCommands": ["/agent", "/human"], "unreachableSeconds": 120,
+        "duringHandover": "refuse", "idleSeconds": 3600}
+    expect(button(agent, "Return to bot")).to_be_visible()
+
+    office.customer_writes(MARTA, "Where is my order?")
+    expect(status).to_contain_text(re.compile(r"\d updates? \("))
+    assert shop.program.poll() and not shop.program.poll()
+    expect(status).to_contain_text(re.compile("Connected.*Long polling.*No updates are waiting"))
+    expect_accessible(page)
+    expect(agent.locator(".session", has_text=MARTA)).to_have_count(0)
+    tab.click()
+    open_session(agent, MARTA)
+
+    page.get_by_label("Use a bot program").uncheck()
+    button(page, "Save").click()
+    button(page, "Turn off").click()
+    expect(status).to_have_count(0)
+    expect(agent.get_by_role("log")).to_contain_text("the bot program was turned off")
+    agent.get_by_role("link", name="Mine").click()
+    expect(tab).to_have_count(0)
+    page.goto(f"{office.url}/#/admin/audit")
+    expect(page.locator(".auditfield", has_text="Handover commands").first).to_be_attached()
+
+
+def test_an_agent_reads_the_bots_messages_buttons_edits_and_deletions_live(shop):
+    page, user = shop.reading()
+    log, bubbles = page.get_by_role("log"), page.locator(".message.bot")
+    menu = shop.says(
+        user, f"Choose {MARKUP}", [{"text": MARKUP, "callback_data": "orders"}],
+        [{"text": "Track", "url": "https://shop.example/track"},
+         {"text": "Profile", "url": "tg://user?id=1"}])
+    expect(bubbles).to_contain_text([f"Bot: Choose {MARKUP}"])
+    expect(page.locator(".bot-buttons li")).to_have_text([MARKUP, "Trackshop.exampleProfile"])
+    expect(log.get_by_role("link")).to_have_attribute("href", "https://shop.example/track")
+
+    def edit(message, text):
+        shop.program.call("editMessageText", chat_id=user, message_id=message, text=text)
+        expect(bubbles.last).to_contain_text(text)
+
+    # A menu's next page keeps its place after the press, which keeps the label that it had.
+    shop.presses(user, menu, "orders")
+    edit(menu, "Order 20417")
+    expect(bubbles).to_contain_text(["Choose", "changed an earlier message"])
+    expect(log).to_contain_text(f"pressed a button: {MARKUP}")
+    shop.presses(user, menu, "from-last-year")
+    expect(log).to_contain_text("pressed a button: from-last-year")
+
+    # A streamed answer stays one message.
+    answer = shop.says(user, "It ships")
+    edit(answer, "It ships on")
+    edit(answer, "It ships on Monday")
+    expect(bubbles).to_have_count(3)
+    expect(page.locator(".session")).to_contain_text("Bot: It ships")
+    expect_accessible(page)
+
+    shop.program.call("deleteMessage", chat_id=user, message_id=menu)
+    expect(log).to_contain_text("The bot deleted a message")
+    expect(bubbles.filter(has_text="Deleted for the customer")).to_have_count(2)
+    expect(page.locator(".bot-buttons")).to_have_count(0)
+    expect(log.locator("img")).to_have_count(0)
+    shown = log.inner_text()
+    page.reload()
+    expect(log).to_have_text(shown.replace("Unread messages", ""), use_inner_text=True)
+
+
+def test_a_reply_takes_over_and_return_to_bot_can_be_undone(office, shop):
+    page, user = shop.reading()
+    second = page.context.new_page()
+    second.goto(page.url)
+    expect(button(second, "Take over and send")).to_be_visible()
+    send(page, "Let me look")
+    expect(page).to_have_url(re.compile("#/mine/"))
+    expect(second.get_by_role("log")).to_contain_text("Taken from the bot by you")
+    expect(second.locator(".session")).to_have_count(0)
+    wait_until("the reply arrives", lambda: office.chat(user)[-1]["text"] == "Let me look")
+
+    reply_box(page).fill("half a sentence")
+    button(page, "Return to bot").click()
+    page.locator(".composer").get_by_role("button", name="Undo").click()
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
+
+    # A message that arrives meanwhile would be answered by nobody.
+    page.clock.install()
+    button(page, "Return to bot").click()
+    office.customer_writes(MARTA, "One more thing", user=user)
+    expect(page.get_by_role("log")).to_contain_text("One more thing")
+    page.clock.fast_forward(6_000)
+    expect(page.locator(".notice", has_text="was not returned to the bot")).to_be_visible()
+    assert office.session_of(user)["state"] == "assigned"
+
+    button(page, "Return to bot").click()
+    page.clock.fast_forward(6_000)
+    expect(page.get_by_role("log")).to_contain_text("Returned to the bot by you")
+    expect(page.locator(".session")).to_have_count(0)
+    expect(second.locator(".session")).to_contain_text(MARTA)
+    button(second, "Take over").click()
+    expect(page.locator(".session")).to_contain_text(MARTA)
+
+
+def test_a_handover_while_reading_keeps_the_draft_and_explains_itself(office, shop):
+    page, user = shop.reading(width=390, height=800)
+    shop.says(user, "One moment")
+    expect(page.locator(".message.bot")).to_be_visible()
+    reply_box(page).fill("half a sentence")
+    shop.program.call("requestAgent", chat_id=user, note=f"Wants a refund {MARKUP}")
+    line = page.locator(".event", has_text="The bot asked for a person · Assigned to you")
+    expect(line.locator(".remark")).to_have_text(f"Wants a refund {MARKUP}")
+    line.locator("summary").click()
+    expect(line.locator(".cause")).to_have_text("Handed over by the bot")
+    expect(reply_box(page)).to_have_js_property("value", "half a sentence")
+    expect(button(page, "Send")).to_be_visible()
+    expect(button(page, "Return to bot")).to_be_in_viewport(ratio=1)
+    expect_accessible(page)
+    # Another browser has read nothing, and opens at the handover and not at the bot's dialogue.
+    other = office.desk_of("Ana")
+    open_session(other, MARTA)
+    expect(other.locator(".first-unread + li")).to_contain_text("The bot asked for a person")
+
+
+def test_an_idle_conversation_leaves_the_list_and_its_reader_is_told(office, shop):
+    page, _ = shop.reading()
+    office.admin.put(shop.path, {"botProgram": {"idleSeconds": 1}})
+    expect(page.locator(".trouble")).to_contain_text("The conversation with the bot has ended")
+    expect(page.locator(".list")).to_contain_text("Nobody is talking to the bot")
+
+
+def test_a_links_start_value_reaches_the_program_and_reports_count_the_outcomes(office, shop):
+    shop.enable()
+    link = office.admin.post(
+        "/api/v1/links", {"project": office.project, "name": "Spring", "code": "spring"})["id"]
+    page = office.desk_of_admin(at=f"#/admin/links/{link}/settings")
+    page.get_by_label("Start value for the bot program").fill("sale-7")
+    button(page, "Save").click()
+    expect(page.locator(".notice.good")).to_be_visible()
+    for name in (MARTA, "Daniel Osei", "Elif Demir"):
+        target = page.request.get(f"{office.url}/spring", max_redirects=0, headers={
+            "User-Agent": "Mozilla/5.0 Firefox/133.0"}).headers["location"]
+        user = office.customer_writes(name, f"/start {target.partition('start=')[2]}")
+    assert [each["message"]["text"] for each in shop.program.poll()].count("/start sale-7") == 3
+    office.customer_writes("Elif Demir", "/agent", user=user)
+
+    def shows(address, selector, texts):
+        page.goto(f"{office.url}/#/admin/{address}")
+        expect(page.locator(selector).filter(has_text=re.compile(
+            "^(Handled by the bot alone|Reached a person)"))).to_contain_text(texts)
+        expect_accessible(page)
+
+    shows(f"links/{link}/report", ".chart-bars li", ["alone2", "person1"])
+    shows("numbers", ".tiles > div", ["alone2", "person1"])
