@@ -85,11 +85,13 @@ import Wire
         let time = LogTime(milliseconds: 0)
         let assigned = HookDelivery.What.assigned(SessionID(1), to: AgentID(1), version: 1)
         let clicked = HookDelivery.What.clicked(LinkID(1), Samples.key, at: time)
-        for (number, what) in [assigned, assigned, clicked].enumerated() {
+        let events = Array(repeating: assigned, count: Hook.Limits.pending + 1) + [clicked]
+        for (number, what) in events.enumerated() {
             queue.append(HookDelivery(sequence: Int64(number), at: time, what: what))
         }
-        let evicted = [queue.evict(at: .third), queue.evict(at: .third)]
-        #expect(evicted == [2, 0])
+        var evicted: [Int64] = []
+        while let next = queue.excess(at: .third), queue.remove(next) { evicted.append(next) }
+        #expect(evicted == [Int64(events.count - 1), 0])
     }
 
     @Test func `An account remembers its latest networks from level 3 on`() throws {
