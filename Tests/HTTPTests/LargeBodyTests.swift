@@ -18,12 +18,12 @@ import Wire
 
     @Test func `A relayed chunked body is asked about, and bounded across reads`() throws {
         var limits = limits
-        limits.relay = .init(pathPrefix: bytes("/f"), maxRequestLineBytes: 100, maxBodyBytes: 6)
+        limits.relay = .init(maxRequestLineBytes: 100, maxBodyBytes: 6)
         var server = HTTPServerConnection(limits: limits)
         var out: [UInt8] = []
         func post(_ chunks: String...) throws(HTTPError) -> HTTPRequest? {
             server.receive(
-                bytes("POST /f HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"))
+                bytes("POST /bot1:a HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n"))
             var request = try server.nextRequest()
             #expect(server.question?.byteCount == 6 && server.isQuestionChunked)
             server.takeBody()
