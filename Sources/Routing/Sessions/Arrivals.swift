@@ -251,6 +251,10 @@ extension RoutingState {
         session.unread &+= 1
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
+        // Once there is a boundary, it must also advance while the bot is switched off.
+        if session.withheldThrough != 0, session.state != .bot {
+            session.withhold(through: message.messageID)
+        }
         session.topic = message.extras.topic
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""

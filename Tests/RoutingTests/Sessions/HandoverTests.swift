@@ -284,6 +284,17 @@ import Wire
         #expect([shop.edit(2), shop.edit(3)] == [false, true])
     }
 
+    @Test func `The bot gets no edit of a message from while it was switched off`() {
+        var shop = Shop()
+        shop.write("/agent")
+        shop.world.change(shop.project) { $0.botProgram.enabled = false }
+        shop.write("my card is 1234")
+        shop.world.change(shop.project) { $0.botProgram.enabled = true }
+        shop.returnToBot(by: shop.ana)
+        shop.write()
+        #expect([shop.edit(2), shop.edit(3)] == [false, true])
+    }
+
     @Test func `The customer of an unreachable program is greeted like any other`() throws {
         var shop = Shop { $0.claimOnly = true }
         shop.greet()
