@@ -18,7 +18,8 @@ public struct RowChange: Hashable, Sendable {
     }
 }
 
-/// The tables of state.db. Numbers are never reused. `definition` describes each table.
+/// The tables of state.db. Numbers are never reused, and cases are listed by ascending number.
+/// `definition` describes each table.
 public enum RowTable: UInt8, CaseIterable, Sendable {
     /// Settings of the whole cluster and scalar state (feature level, last log time): (key).
     case scalar = 1
@@ -86,8 +87,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case hook = 97
     /// Events that wait to be posted: (hook, number).
     case hookDelivery = 98
-    /// The customer data of those events: (hook, number).
-    case hookContent = 159
     /// Erasures of customers: (erasure).
     case erasure = 102
     /// The log index of the entry that finished an erasure last: (1).
@@ -138,4 +137,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case program = 153
     /// Updates that wait for a bot program: (project, update ID).
     case programUpdate = 154
+    /// The customer data of the events in `hookDelivery`: (hook, number).
+    case hookContent = 159
 }
