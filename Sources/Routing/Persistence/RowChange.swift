@@ -139,4 +139,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case programUpdate = 154
     /// The customer data of the events in `hookDelivery`: (hook, number).
     case hookContent = 159
+    /// The fields and tags of customer profiles: (project).
+    case customerSchema = 160
 }

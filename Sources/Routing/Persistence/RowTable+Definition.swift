@@ -131,6 +131,11 @@ extension RowTable {
                 state, row throws(WireError) in
                 state.records.books[ProjectID(row.major)] = try DeskBook(row: row.value)
             }
+        case .customerSchema:
+            .loaded(.major, journal: .redact(JournalBase.customerSchema), customerData: false) {
+                state, row throws(WireError) in
+                state.records.schemas[ProjectID(row.major)] = try CustomerSchema(row: row.value)
+            }
         case .tags:
             .loaded(.major, journal: .omit, customerData: true) { state, row throws(WireError) in
                 state.records.tags[SessionID(row.major)] = try [Text](alone: row.value)

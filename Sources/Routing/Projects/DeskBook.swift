@@ -151,6 +151,8 @@ extension DeskBook: Coded {
 struct DeskRecords: Equatable, Sendable {
     /// Books that are not empty.
     var books: [ProjectID: DeskBook] = [:]
+    /// Customer schemas of the projects that ever had one.
+    var schemas: [ProjectID: CustomerSchema] = [:]
     /// What is not to be said, where somebody has said so.
     var moderation: [ProjectID: Moderation] = [:]
     /// Console preferences of the accounts that have some.

@@ -148,6 +148,10 @@ extension RoutingState {
         if let previous {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
+            if var previous = previous.hasProfile ? previous : nil {
+                swap(&session.packedProfile, &previous.packedProfile)
+                store(previous)
+            }
             if level >= .second {
                 session.earlier = previous.touchesForNext
                 session.previous = previous.id

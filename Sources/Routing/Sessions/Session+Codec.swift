@@ -31,7 +31,7 @@ extension Session {
     /// The row's value. Times are written as distances from the opening.
     func encoded() -> [UInt8] {
         let texts = name.utf8.count + username.utf8.count + (last?.text.utf8.count ?? 0)
-        var writer = ByteWriter(capacity: 64 + texts + 40 * touches.count)
+        var writer = ByteWriter(capacity: 64 + texts + packedProfile.count + 40 * touches.count)
         let fields = fields
         writer.u8(fields.rawValue)
         let more = more
@@ -90,6 +90,8 @@ extension Session {
         static let earlierOwner = Extras(rawValue: 256)
         static let botOnly = Extras(rawValue: 512)
         static let withheldThrough = Extras(rawValue: 1024)
+        static let profile = Extras(rawValue: 1 << 11)
+        static let routingTag = Extras(rawValue: 1 << 12)
     }
 
     private var extras: Extras {
@@ -105,6 +107,8 @@ extension Session {
         if earlierOwner != nil { extras.insert(.earlierOwner) }
         if isBotOnly { extras.insert(.botOnly) }
         if withheldThrough != 0 { extras.insert(.withheldThrough) }
+        if hasProfile { extras.insert(.profile) }
+        if routingTag != nil { extras.insert(.routingTag) }
         return extras
     }
 
@@ -120,6 +124,8 @@ extension Session {
         if let wokeAt { writer.put(wokeAt) }
         if let earlierOwner { writer.put(earlierOwner) }
         if withheldThrough != 0 { writer.put(withheldThrough) }
+        if hasProfile { writer.text(Text(packedProfile)) }
+        if let routingTag { writer.put(routingTag) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -135,6 +141,8 @@ extension Session {
         if found.contains(.wokeAt) { wokeAt = try LogTime(from: &reader) }
         if found.contains(.earlierOwner) { earlierOwner = try AgentID(from: &reader) }
         if found.contains(.withheldThrough) { withheldThrough = try reader.zigzag() }
+        if found.contains(.profile) { packedProfile = try reader.text().utf8 }
+        if found.contains(.routingTag) { routingTag = try UInt32(from: &reader) }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

@@ -77,6 +77,10 @@ public struct JournalBase: Sendable {
         return book == DeskBook() ? nil : book.encodedAlone()
     }
 
+    static func customerSchema(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
+        try CustomerSchema(row: row.value).forJournal.encodedAlone()
+    }
+
     static func session(_ base: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
         let session = try Session(id: SessionID(row.major), value: row.value)
         if session.state == .completed, let completedAt = session.completedAt {

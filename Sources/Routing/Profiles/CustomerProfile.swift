@@ -1,0 +1,96 @@
+import Wire
+
+/// A customer's tags and field values, by their numbers in the project's `CustomerSchema`. It can
+/// still hold those of removed tags and fields, so read it through the schema.
+public struct CustomerProfile: Hashable, Sendable {
+    /// The value of one field.
+    public struct Value: Hashable, Sendable {
+        /// The field's number.
+        public var field: UInt32
+        /// The value in its stored form.
+        public var text: Text
+        /// A value of these parts.
+        public init(field: UInt32, text: Text) { (self.field, self.text) = (field, text) }
+    }
+
+    /// The numbers of the tags, ascending.
+    public internal(set) var tags: [UInt32] = []
+    /// The values, ascending by field.
+    public internal(set) var values: [Value] = []
+    /// When it last changed; nil if it is empty.
+    public internal(set) var changedAt: LogTime?
+
+    /// A profile without tags or values.
+    public init() {}
+
+    /// Whether it has neither tags nor values.
+    public var isEmpty: Bool { tags.isEmpty && values.isEmpty }
+
+    /// The value of the field with this number.
+    public internal(set) subscript(field: UInt32) -> Text? {
+        get { values.first { $0.field == field }?.text }
+        set {
+            values.removeAll { $0.field == field }
+            guard let newValue else { return }
+            let place = values.firstIndex { $0.field > field } ?? values.count
+            values.insert(Value(field: field, text: newValue), at: place)
+        }
+    }
+}
+
+extension CustomerProfile.Value: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(field)
+        writer.put(text)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(field: try reader.take(), text: try reader.take())
+    }
+}
+
+extension CustomerProfile: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(changedAt)
+        writer.put(tags)
+        writer.put(values)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        (changedAt, tags, values) = (try reader.take(), try reader.take(), try reader.take())
+    }
+}
+
+extension Session {
+    /// Whether the session carries a profile. Only a customer's latest session does.
+    public var hasProfile: Bool { !packedProfile.isEmpty }
+
+    /// The customer's profile if this is their latest session, and otherwise an empty one. Each
+    /// access decodes it.
+    public internal(set) var profile: CustomerProfile {
+        // Only the setter writes these bytes, so decoding fails only if there are none.
+        get { (try? CustomerProfile(alone: packedProfile)) ?? CustomerProfile() }
+        set { packedProfile = newValue.isEmpty ? [] : newValue.encodedAlone() }
+    }
+
+    /// Whether the session was never open: it only holds a profile, or messages that a bot sent.
+    public var isHolder: Bool { isBotOnly && version == 1 }
+}
+
+extension RoutingState {
+    /// A customer's profile. If their latest session is evicted, it must be borrowed.
+    public func profile(of chat: Chat) -> CustomerProfile {
+        latestSession(project: chat.project, user: chat.user).flatMap { sessions[$0] }?.profile
+            ?? CustomerProfile()
+    }
+
+    /// `{customer.KEY}` for every field of a session's project.
+    public func profilePlaceholders(for session: Session) -> [Placeholder] {
+        guard let schema = records.schemas[session.project], !schema.fields.isEmpty else {
+            return []
+        }
+        // The caller's copy may be newer than the stored session, or not stored yet.
+        let isLatest = latest[session.chat] == session.id
+        return schema.placeholders(of: isLatest ? session.profile : profile(of: session.chat))
+    }
+}
