@@ -73,6 +73,8 @@ public struct ContactFacts: Hashable, Sendable {
     public var firstName: Text = ""
     /// Last name; may be empty.
     public var lastName: Text = ""
+    /// The person's Telegram ID; nil if they have none or it is hidden.
+    public var userID: Int64?
 
     /// Nobody yet.
     public init() {}
@@ -88,6 +90,8 @@ public struct ContactFacts: Hashable, Sendable {
                 contact.firstName = try json.lenientText() ?? ""
             } else if json.keyIs("last_name") {
                 contact.lastName = try json.lenientText() ?? ""
+            } else if json.keyIs("user_id") {
+                contact.userID = try json.lenientInt64()
             } else {
                 try json.skipValue()
             }

@@ -285,11 +285,13 @@ extension HistoryItem.Outbound {
     /// Whether it has what the first level does not know.
     fileprivate var hasMore: Bool { !entities.isEmpty || changedAt != nil }
     /// Whether it has a combination that no form before level 4 can hold.
-    fileprivate var needsFields: Bool { album != nil || (file != nil && replyTo != nil) }
+    fileprivate var needsFields: Bool {
+        album != nil || keyboard != nil || (file != nil && replyTo != nil)
+    }
 
     fileprivate static let fields = ExtraFields<Self>([
         .init(1, \.entities, default: []), .init(2, \.changedAt), .init(3, \.file),
-        .init(4, \.replyTo), .init(5, \.album),
+        .init(4, \.replyTo), .init(5, \.album), .init(6, \.keyboard),
     ])
 }
 

@@ -150,6 +150,8 @@ public struct HistoryItem: Hashable, Sendable {
         public var replyTo: Int64?
         /// The first message of its album; nil outside albums.
         public var album: OutboxID?
+        /// The controls of an automatic message.
+        public var keyboard: Keyboard?
     }
     /// The log index at which it happened.
     public var index: Int64

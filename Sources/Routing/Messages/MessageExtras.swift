@@ -59,6 +59,12 @@ public struct MessageExtras: Hashable, Sendable {
     /// The topic of the context, without a copy of the context; 0 outside topics.
     var topic: Int64 { isEmpty ? 0 : parts.context?.topic ?? 0 }
 
+    /// The sender's phone number, if the message is their own contact.
+    public var ownPhoneNumber: Text? {
+        guard case .contact(let person) = enclosure, person.isOwn else { return nil }
+        return person.phoneNumber
+    }
+
     /// The longest name of an album that is kept, in bytes.
     public static let maxAlbumBytes = 64
 
@@ -199,6 +205,8 @@ public struct ContactCard: Hashable, Sendable {
     public var firstName: Text
     /// Last name; may be empty.
     public var lastName: Text
+    /// Whether it is the sender's own, so that Telegram vouches for the number (level 4).
+    public var isOwn = false
 
     /// The longest name and number kept, in bytes.
     public static let maxTextBytes = 255
@@ -222,7 +230,7 @@ extension Enclosure: Coded {
             writer.text(place.title)
             writer.text(place.address)
         case .contact(let person):
-            writer.u8(2)
+            writer.u8(person.isOwn ? 3 : 2)
             writer.text(person.phoneNumber)
             writer.text(person.firstName)
             writer.text(person.lastName)
@@ -239,8 +247,9 @@ extension Enclosure: Coded {
             place.title = try reader.text()
             place.address = try reader.text()
             self = .location(place)
-        case 2:
+        case 2, 3:
             var person = ContactCard(phoneNumber: "", firstName: "")
+            person.isOwn = tag == 3
             person.phoneNumber = try reader.text()
             person.firstName = try reader.text()
             person.lastName = try reader.text()

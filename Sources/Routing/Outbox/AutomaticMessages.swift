@@ -23,13 +23,12 @@ extension RoutingState {
         } else if decision.chosen == nil || decision.way == .offline {
             texts.append(waitingText(of: book, for: &session))
         }
-        say(texts.flatMap { automatic($0, for: session) }, from: 0, in: &session)
+        say(texts.flatMap { automatic($0, for: session) }, in: &session)
     }
 
     /// The backlog is gone: who came during it and still waits is told so, the oldest sessions
     /// first. What is more than one entry's messages is for the next.
     mutating func tellUntold() {
-        var number = 0
         for id in untold.ascending(limit: Int(OutboxMessage.partsPerReply)) {
             var session = sessions[id]!
             // Who has it may be there by now; and what can't arrive is not said.
@@ -38,11 +37,10 @@ extension RoutingState {
             let book = isServed || session.isOutOfReach ? nil : records.books[session.project]
             let text = book.map { waitingText(of: $0, for: &session) } ?? ""
             let parts = automatic(text, for: session)
-            guard number == 0 || number + parts.count <= OutboxMessage.partsPerReply else { return }
+            guard usedParts == 0 || parts.count <= freeParts else { return }
             forgetUntold(&session)
-            say(parts, from: number, in: &session)
+            say(parts, in: &session)
             store(session)
-            number += parts.count
         }
     }
 
@@ -65,7 +63,7 @@ extension RoutingState {
             let book = records.books[session.project], !book.outOfHours.isEmpty
         else { return }
         let text = waitingText(of: book, for: &session)
-        if !text.isEmpty { say(automatic(text, for: session), from: 0, in: &session) }
+        if !text.isEmpty { say(automatic(text, for: session), in: &session) }
     }
 
     /// What is said to who has to wait; may be empty. From level 4 on, a customer gets the
@@ -79,21 +77,19 @@ extension RoutingState {
         return session.toldClosedAt == period ? "" : book.outOfHours
     }
 
-    /// Queues parts of texts, of which an entry has `partsPerReply` at most; `number` were queued
-    /// by this entry before.
-    private mutating func say(_ parts: [Text], from number: Int, in session: inout Session) {
+    /// Queues parts of texts, of which an entry has `partsPerReply` at most.
+    private mutating func say(_ parts: [Text], in session: inout Session) {
         let chat = Chat(project: session.project, user: session.user)
-        let room = max(0, Int(OutboxMessage.partsPerReply) - number)
-        for (place, part) in parts.prefix(room).enumerated() {
+        for part in parts.prefix(freeParts) {
             guard !outgoing.isFull(chat) else { return }
-            queue(part, number: Int64(number + place), by: .automatic, in: &session)
+            queue(part, number: usedParts, by: .automatic, in: &session)
         }
     }
 
     /// The messages of an automatic text with its placeholders filled in: `{customer}`,
     /// `{project}`, and `{minutes}` for the expected wait. While that is unknown, the lines that
     /// name it are left out.
-    private func automatic(_ text: Text, for session: Session) -> [Text] {
+    func automatic(_ text: Text, for session: Session) -> [Text] {
         var text = text
         var placeholders = [
             Placeholder("customer", session.name),

@@ -9,17 +9,25 @@ extension RoutingState {
         isInAlbum: Bool = false, number: Int64,
         by agent: AgentID, in session: inout Session
     ) {
-        var message = OutboxMessage(
-            id: OutboxID(now.index * OutboxMessage.partsPerReply + number), session: session.id,
-            ordinal: session.historyCount, project: session.project, chat: session.user,
-            agent: agent, at: now.time, text: text)
+        var message = newMessage(text, number: number, by: agent, in: session)
         message.entities = entities
-        message.topic = session.topic
         if let file { message.act = .sendFile(file) }
         if isInAlbum { message.album = OutboxID(now.index * OutboxMessage.partsPerReply) }
         keep(message)
         record(message.historyWhat, in: &session)
         if agent != .automatic { session.answer?.messages &+= 1 }
+    }
+
+    /// The message with this number in the entry, as the session's next history item.
+    func newMessage(
+        _ text: Text, number: Int64, by agent: AgentID, in session: Session
+    ) -> OutboxMessage {
+        var message = OutboxMessage(
+            id: OutboxID(now.index * OutboxMessage.partsPerReply + number), session: session.id,
+            ordinal: session.historyCount, project: session.project, chat: session.user,
+            agent: agent, at: now.time, text: text)
+        message.topic = session.topic
+        return message
     }
 
     /// A new leader's office: what an older one was sending is in doubt. What it was changing or
@@ -184,6 +192,7 @@ extension RoutingState {
         draft.messages.note(id)
         write(message.historyItem, message.session, ordinal: message.ordinal)
         tellHooks(settled: message)
+        if let feature = message.feature { promptSettled(message, of: feature) }
     }
 }
 
@@ -194,6 +203,13 @@ extension OutboxMessage {
             index: id.rawValue / OutboxMessage.partsPerReply, at: at, what: historyWhat,
             decision: nil)
     }
+    /// The history's form of `picture`; nil if the text had to be sent without it.
+    private var sentPicture: OutboundFile? {
+        if case .sent = state, sentFile == nil { return nil }
+        return OutboundFile(
+            kind: .photo, fileID: sentFile?.fileID ?? "",
+            attachment: Attachment(thumbnailID: sentFile?.thumbnailID ?? ""))
+    }
     /// The message as its session's history shows it.
     var historyWhat: HistoryItem.What {
         var outbound = HistoryItem.Outbound(
@@ -203,6 +219,8 @@ extension OutboxMessage {
         outbound.file = file.map { OutboundFile($0, sentFile) }
         outbound.replyTo = replyTo?.ordinal
         outbound.album = album
+        outbound.keyboard = keyboard
+        if picture != nil { outbound.file = sentPicture }
         guard let target = act.target else { return .outbound(outbound) }
         return .revised(
             outbound, of: target.ordinal, isDeletion: act == .delete(target))

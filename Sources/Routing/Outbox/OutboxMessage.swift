@@ -40,6 +40,12 @@ public struct OutboxMessage: Hashable, Sendable {
     public internal(set) var album: OutboxID?
     /// The other messages of its album that its latest call carries. They stay `queued` meanwhile.
     public internal(set) var companions: [OutboxID] = []
+    /// The controls of a prompt.
+    public internal(set) var keyboard: Keyboard?
+    /// The picture of a prompt, with `text` as its caption. The leader sends it.
+    public internal(set) var picture: StoredFileID?
+    /// The feature that waits for the result of the delivery.
+    var feature: ButtonPress.Feature?
 
     /// What is done at Telegram.
     public enum Act: Hashable, Sendable {

@@ -217,7 +217,8 @@ extension DeliveryState: Coded {
 
 extension OutboxMessage {
     private static let extras = ExtraFields<OutboxMessage>([
-        .init(1, \.album), .init(2, \.companions, default: []),
+        .init(1, \.album), .init(2, \.companions, default: []), .init(3, \.keyboard),
+        .init(4, \.picture), .init(5, \.feature),
     ])
 
     func encoded() -> [UInt8] {

@@ -49,6 +49,7 @@ extension HistoryItem.Outbound {
         var message = self
         message.text = ""
         message.entities = []
+        message.keyboard = nil
         message.file = file.map {
             OutboundFile(kind: $0.kind, fileID: "", attachment: Attachment())
         }

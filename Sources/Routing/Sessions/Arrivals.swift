@@ -32,6 +32,9 @@ extension RoutingState {
             }
             return edit(message, update.verdict, in: slot)
         case .callback(let user, let data):
+            if level >= .fourth, let press = ButtonPress(data: data) {
+                return .done(id: receive(press, from: user, in: slot).rawValue)
+            }
             return note(.callback(data: data), nil, user, in: slot)
         case .blocked(let user, let isBlocked):
             return block(user, isBlocked, update.updateID, in: slot)

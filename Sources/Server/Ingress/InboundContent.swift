@@ -46,6 +46,12 @@ extension APIServer {
             messageID: message.messageID, kind: message.knownKind, text: text,
             fileID: message.fileID, start: start)
         if node.level >= .second { inbound.extras = MessageExtras(message, keptText: text) }
+        if message.contact?.userID == message.from.id, node.level >= .fourth,
+            case .contact(var person) = inbound.extras.enclosure
+        {
+            person.isOwn = true
+            inbound.extras.enclosure = .contact(person)
+        }
         if let context = MessageContext(message, now: logTime) { add(context, to: &inbound) }
         if message.isFromBot { keepCustomer(of: &inbound, in: project) }
         return inbound
