@@ -91,6 +91,7 @@ extension API.AuditView.Subject {
             known = state.agent(AgentID(number))?.name.string
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
+            .changedMenuDraft, .publishedMenu, .unpublishedMenu,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
             kind = "project"
@@ -140,6 +141,9 @@ extension AuditLine.Act {
         case .usedRecoveryCode: "usedRecoveryCode"
         case .changedTwoFactorPolicy: "changedTwoFactorPolicy"
         case .endedSignIns: "endedSignIns"
+        case .changedMenuDraft: "changedMenuDraft"
+        case .publishedMenu: "publishedMenu"
+        case .unpublishedMenu: "unpublishedMenu"
         case .storedFile: "storedFile"
         case .deletedFile: "deletedFile"
         case .createdProject: "createdProject"

@@ -322,6 +322,20 @@ package enum API {
     struct HandoverDetails: Encodable {
         var cause: String
     }
+    /// A customer's arrival at a step of a menu.
+    struct MenuDetails: Encodable {
+        var step: String
+        var type: String
+        var via: String
+        var text: String?
+        var field: String?
+
+        init(_ visit: MenuVisit) {
+            (step, type, via) = (visit.step.string, visit.kind.word, visit.via.word)
+            text = visit.text.isEmpty ? nil : visit.text.string
+            field = visit.field.isEmpty ? nil : visit.field.string
+        }
+    }
     /// Something that happened in a session.
     package struct Item: JSONObject {
         var ordinal: String
@@ -383,6 +397,7 @@ package enum API {
         var mentions: [Named]?
         var snooze: SnoozeDetails?
         var handover: HandoverDetails?
+        var menu: MenuDetails?
         var bot: BotDetails?
         /// Tags that were set, and that were removed.
         var added: [String]?
@@ -431,6 +446,7 @@ package enum API {
             json.field("mentions", objects: mentions)
             json.field("snooze", encoding: snooze)
             json.field("handover", encoding: handover)
+            json.field("menu", encoding: menu)
             json.field("bot", encoding: bot)
             json.field("added", texts: added)
             json.field("removed", texts: removed)

@@ -218,6 +218,9 @@ extension RoutingState {
             view.to = item.decision?.chosen.map { named($0) }
             view.text = handover.note.isEmpty ? nil : handover.note.string
             view.added = handover.tags.isEmpty ? nil : handover.tags.map(\.string)
+        case .menu(let visit):
+            view.kind = "menu"
+            view.menu = API.MenuDetails(visit)
         case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
         case .tagged(let agent, let added, let removed):

@@ -53,6 +53,14 @@ extension RoutingState {
             facts.add("signIns", signIns(of: id).count)
         case .cluster where act.isAboutSignIn: facts.add("twoFactorRequired", isTwoFactorRequired)
         case .agent(let id): id.flatMap { agent($0) }.map { add($0, to: &facts) }
+        case .project(let id?) where act == .changedMenuDraft:
+            guard let draft = menu(of: id).draft else { break }
+            facts.add("menuDraft", Text(draft.encodedAlone()).masked)
+            facts.add("menuSteps", draft.steps.count)
+        case .project(let id?) where act == .publishedMenu || act == .unpublishedMenu:
+            facts.add("enabled", hasMenu(id))
+            facts.add("menuVersion", menu(of: id).version)
+            facts.add("menuSteps", menu(of: id).published?.steps.count ?? 0)
         case .project(let id?) where act == .storedFile || act == .deletedFile:
             for file in storedFiles(of: id) { facts.add(Text("file \(file.id)"), file.name) }
         case .project(let id):

@@ -35,6 +35,12 @@ public struct AuditLine: Hashable, Sendable {
         case changedMembers = 6
         /// What a project's desk says and files by was changed.
         case changedDesk = 7
+        /// The draft of a project's menu was changed.
+        case changedMenuDraft = 110
+        /// A project's menu was published.
+        case publishedMenu = 111
+        /// A project's menu was switched off.
+        case unpublishedMenu = 112
         /// A new pool.
         case createdPool = 8
         /// A pool was changed.

@@ -114,7 +114,7 @@ extension ProjectSettings {
 
 extension UInt8 {
     /// Whether the byte can be part of a command's name or of a username.
-    fileprivate var isOfCommand: Bool {
+    var isOfCommand: Bool {
         switch self {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
             UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"):

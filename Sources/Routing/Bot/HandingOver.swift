@@ -62,8 +62,10 @@ extension RoutingState {
         record(.handover(handover), decision, in: &session)
         switch handover.cause {
         case .command, .button, .program, .unreachable: greet(&session, isNew: isFirst, decision)
+        // The menu has taken the place of the welcome.
+        case .menu, .freeText, .invalidAnswer: greet(&session, isNew: false, decision)
         // One entry hands over many.
-        case .disabled:
+        case .disabled, .timeout, .undelivered:
             let waits = decision.chosen == nil || decision.way == .offline
             if waits, records.books[session.project] != nil { noteUntold(&session) }
         // The agent's own reply follows.

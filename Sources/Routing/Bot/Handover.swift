@@ -14,6 +14,16 @@ public enum HandoverCause: UInt8, Hashable, Sendable, CaseIterable {
     case agent = 4
     /// The bot was switched off.
     case disabled = 5
+    /// The customer reached a handover step of the menu.
+    case menu = 6
+    /// The customer wrote where the menu expected a button.
+    case freeText = 7
+    /// The customer had written something, and then stayed silent in the menu.
+    case timeout = 8
+    /// The customer gave a second invalid answer to the menu's question.
+    case invalidAnswer = 9
+    /// The menu's message could not be delivered.
+    case undelivered = 10
 
     /// The API's name of the case.
     public var word: String {
@@ -24,6 +34,11 @@ public enum HandoverCause: UInt8, Hashable, Sendable, CaseIterable {
         case .unreachable: "unreachable"
         case .agent: "agent"
         case .disabled: "disabled"
+        case .menu: "menu"
+        case .freeText: "freeText"
+        case .timeout: "timeout"
+        case .invalidAnswer: "invalidAnswer"
+        case .undelivered: "undelivered"
         }
     }
 }

@@ -38,6 +38,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LegacyReply.self,
         LifecycleCommand.self,
         MentionCommand.self,
+        MenuCommand.self,
         PreferenceCommand.self,
         ProgramCommand.self,
         RequestCommand.self,

@@ -19,7 +19,7 @@ extension RoutingState {
     }
 
     private func filesInUse(in project: ProjectID) -> Set<StoredFileID> {
-        Set(deskBook(of: project).canned.flatMap(\.files))
+        Set(deskBook(of: project).canned.flatMap(\.files) + menu(of: project).pictures)
     }
 
     /// Starts or stops the expiry of the files whose use has changed.

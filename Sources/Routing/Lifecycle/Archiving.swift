@@ -75,6 +75,7 @@ extension RoutingState {
         case .deleted:
             (project.settings.sealedToken, project.settings.sealedSecret) = ([], [])
             project.intake = IntakeState()
+            removeMenus(of: project.id)
             removeFiles(of: project.id)
             removeProgram(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {

@@ -7,7 +7,7 @@ extension HistoryItem {
             .handedOver(_, let agent), .transferred(_, let agent, _, _):
             agent
         case .snoozed, .woke, .returnedToBot, .botEnded: nil
-        case .bot: nil
+        case .bot, .menu: nil
         case .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred,
             .flooded,
             .autoCompleted, .completed, .blocked, .unreachable, .noted, .remarked, .tagged,

@@ -71,6 +71,7 @@ private enum HistoryTag: UInt8 {
     case returnedToBot = 120
     case botEnded = 121
     case bot = 123
+    case menu = 129
 }
 
 extension ByteWriter {
@@ -121,6 +122,7 @@ extension HistoryItem.What: Coded {
                 .editedWithEntities, edited.messageID, edited.text, edited.extras.entities)
         case .edited(let edited): writer.put(.edited, edited.messageID, edited.text)
         case .bot(let message): writer.put(.bot, message)
+        case .menu(let visit): writer.put(.menu, visit)
         case .callback(let data): writer.put(.callback, data)
         case .assigned: writer.put(.assigned)
         case .claimed(let agent, let isOverride): writer.put(.claimed, agent, isOverride)
@@ -219,6 +221,7 @@ extension HistoryItem.What: Coded {
             self = .rewritten(
                 by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
         case .bot: self = .bot(try r.take())
+        case .menu: self = .menu(try r.take())
         case .callback: self = .callback(data: try r.take())
         case .assigned: self = .assigned
         case .claimed: self = .claimed(try r.take(), isOverride: try r.take())

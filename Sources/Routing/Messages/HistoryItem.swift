@@ -73,6 +73,8 @@ public struct HistoryItem: Hashable, Sendable {
         case returnedToBot(by: AgentID)
         /// The session was completed while the bot had it: by an agent, or (nil) by itself.
         case botEnded(by: AgentID?)
+        /// The customer came to a step of the project's menu.
+        case menu(MenuVisit)
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {

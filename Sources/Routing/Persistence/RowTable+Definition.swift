@@ -258,6 +258,18 @@ extension RowTable {
                 let queued = try QueuedUpdate(id: row.minor, value: row.value)
                 state.programs[ProjectID(row.major), default: Program()].backlog.put(queued)
             }
+        case .menu:
+            .loaded(.major, journal: .redact(JournalBase.menu), customerData: false) {
+                state, row throws(WireError) in
+                state.menus[ProjectID(row.major), default: ProjectMenu()].head =
+                    try ProjectMenu.Head(alone: row.value)
+            }
+        case .menuVersion:
+            .loaded(.majorAndMinor, journal: .redact(JournalBase.menuVersion), customerData: false)
+            { state, row throws(WireError) in
+                state.menus[ProjectID(row.major), default: ProjectMenu()].versions[row.minor] =
+                    try Menu(alone: row.value)
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

@@ -24,6 +24,7 @@ extension HistoryItem.What {
             .rewritten(by: agent, of: ordinal, text: "", entities: [])
         case .edited: .edited(HistoryItem.Edited(messageID: 0, text: ""))
         case .bot(let message): .bot(BotMessage(message.action, messageID: 0, kind: message.kind))
+        case .menu(let visit): .menu(MenuVisit(step: visit.step, kind: visit.kind, via: visit.via))
         case .callback: .callback(data: "")
         case .transferred(let from, let to, let by, _):
             .transferred(from: from, to: to, by: by, remark: "")

@@ -24,6 +24,9 @@ extension RoutingState {
         guard let slot = roomSlots[id] else { return .refused(.notFound) }
         guard isManager(by, of: id) else { return .refused(.forbidden) }
         if let why = settings.refusal { return .refused(.invalid(why)) }
+        if settings.botProgram.enabled, hasMenu(id) {
+            return .refused(.invalid(MenuCommand.conflict))
+        }
         let before = rooms[slot].project.settings
         if rooms[slot].project.lifecycle == .deleted {
             // Its history remains, so the retention periods must stay adjustable.

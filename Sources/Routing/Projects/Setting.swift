@@ -21,6 +21,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case agent = 7
         /// An address that events are posted to.
         case hook = 8
+        /// A project's menu: its draft, and what is published.
+        case menu = 12
     }
     /// Which sort.
     public let kind: Kind

@@ -51,6 +51,8 @@ public struct RoutingState: Sendable {
     var trail = AuditTrail()
     var hooks = Hooks()
     var programs: [ProjectID: Program] = [:]
+    /// Only for projects that have saved a menu.
+    var menus: [ProjectID: ProjectMenu] = [:]
     /// Of settings that were changed since they were made.
     var settingVersions: [Setting: Int64] = [:]
     var erasures = Erasures()
@@ -238,7 +240,7 @@ extension RoutingState: Equatable {
             && a.hooks == b.hooks && a.settingVersions == b.settingVersions
             && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries && a.botSessions == b.botSessions
-            && a.programs == b.programs
+            && a.programs == b.programs && a.menus == b.menus
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

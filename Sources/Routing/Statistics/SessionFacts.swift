@@ -84,7 +84,7 @@ public struct SessionFacts: Sendable {
             release(at)
             assign(item.decision, at)
         case .outbound(let outbound): answer(outbound.agent, at)
-        case .bot: return
+        case .bot, .menu: return
         case .replyTarget(let result):
             targets[result.since] = Fact(
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)

@@ -89,7 +89,7 @@ struct NumbersWalk: Sendable {
             release(at, &numbers)
             give(item.decision, at, &numbers)
         case .outbound(let outbound): answer(outbound.agent, at, &numbers)
-        case .bot: return
+        case .bot, .menu: return
         case .replyTarget(let result): targets[result.since] = result
         case .completed: resolve(at, &numbers)
         case .snoozed, .woke: break

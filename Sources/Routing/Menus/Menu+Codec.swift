@@ -1,0 +1,105 @@
+import Wire
+
+extension Menu: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(start)
+        writer.put(Int64(timeoutSeconds))
+        writer.put(back)
+        writer.put(commands)
+        writer.put(links)
+        writer.put(steps)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(
+            start: try r.take(), timeoutSeconds: Int(try r.zigzag()), back: try r.take(),
+            commands: try r.take(), links: try r.take(), steps: try r.take())
+    }
+}
+
+extension Menu.Shortcut: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(command)
+        writer.put(description)
+        writer.put(step)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(command: try r.take(), description: try r.take(), step: try r.take())
+    }
+}
+
+extension Menu.LinkStart: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(link)
+        writer.put(step)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(link: try r.take(), step: try r.take())
+    }
+}
+
+extension Menu.Step: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(id)
+        writer.put(text)
+        writer.put(picture)
+        writer.put(action)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(id: try r.take(), text: try r.take(), picture: try r.take(), action: try r.take())
+    }
+}
+
+extension Menu.Action: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(kind)
+        switch self {
+        case .buttons(let buttons): writer.put(buttons)
+        case .question(let question):
+            writer.put(question.answer)
+            writer.put(question.field)
+            writer.put(question.next)
+            writer.put(question.retry)
+            writer.put(question.contactLabel)
+        case .handover(let destination):
+            writer.put(destination.pool)
+            writer.put(destination.tags)
+            writer.put(destination.language)
+            writer.put(destination.whenClosed)
+        case .end: break
+        }
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        let kind: Menu.Kind = try r.takeCase()
+        switch kind {
+        case .buttons: self = .buttons(try r.take())
+        case .question:
+            self = .question(
+                Menu.Question(
+                    try r.takeCase(), field: try r.take(), next: try r.take(), retry: try r.take(),
+                    contactLabel: try r.take()))
+        case .handover:
+            self = .handover(
+                Menu.Destination(
+                    pool: try r.take(), tags: try r.take(), language: try r.take(),
+                    whenClosed: try r.take()))
+        case .end: self = .end
+        }
+    }
+}
+
+extension Menu.Button: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(label)
+        writer.put(step)
+        writer.put(url)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(try r.take(), step: try r.take(), url: try r.take())
+    }
+}

@@ -1,0 +1,174 @@
+import Wire
+
+// What even a draft must satisfy.
+extension Menu {
+    /// The bounds of a menu. The lengths of texts are in code points, for each language.
+    public enum Limits {
+        /// Steps of a menu.
+        public static let steps = 100
+        /// Steps on the shortest way from a start to any step, including both.
+        public static let depth = 10
+        /// Buttons of a step, besides Back.
+        public static let buttons = 10
+        /// Commands of a menu.
+        public static let commands = 20
+        /// Links with a first step of their own.
+        public static let links = 100
+        /// Bytes of a step's ID, and of a command.
+        public static let id = 32
+        /// Bytes of a field's key.
+        public static let field = 64
+        /// A step's text.
+        public static let text = OutboxMessage.codePointLimit
+        /// The text of a step with a picture.
+        public static let caption = 1024
+        /// A button's label.
+        public static let label = 64
+        /// A command's description.
+        public static let description = 256
+        /// Bytes of a button's URL.
+        public static let url = 1024
+        /// Bytes of the whole menu as it is stored.
+        public static let bytes = 256 << 10
+        /// How long a conversation stays in the menu while its customer is silent.
+        public static let idleSeconds = 3600
+        /// The range of `timeoutSeconds`.
+        public static let timeoutSeconds = 1...idleSeconds
+        /// Replaced versions that are kept for the conversations in them.
+        public static let olderVersions = 8
+    }
+
+    /// A value that not even a draft may have.
+    public struct Violation: Error, Hashable, Sendable {
+        /// Its path in the API's JSON, such as `steps[2].buttons[0].label`.
+        public var field: String
+        /// What it must be, as the rest of a sentence that begins with the field.
+        public var rule: String
+    }
+
+    /// Whether a text has only Latin letters, digits, `_` and `-`, and an allowed length.
+    public static func isStepID(_ text: Text) -> Bool {
+        (1...Limits.id).contains(text.utf8.count)
+            && text.utf8.allSatisfy { $0.isOfCommand || $0 == UInt8(ascii: "-") }
+    }
+
+    /// Whether `setMyCommands` accepts a name.
+    public static func isCommand(_ text: Text) -> Bool {
+        (1...Limits.id).contains(text.utf8.count) && text.utf8.allSatisfy(\.isOfCommand)
+            && text == text.lowercased
+    }
+
+    /// Whether a button may open a URL: it has a host and no spaces or control characters.
+    public static func isURL(_ text: Text) -> Bool {
+        let schemes: [Text] = ["https://", "http://", "tg://"]
+        guard let scheme = schemes.first(where: { text.utf8.starts(with: $0.utf8) }),
+            let first = text.utf8.dropFirst(scheme.utf8.count).first
+        else { return false }
+        return text.utf8.count <= Limits.url && !"/?#:".utf8.contains(first)
+            && text.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7f }
+    }
+
+    /// The first value that is malformed or beyond its limit.
+    public var violation: Violation? {
+        do {
+            try checkStarts()
+            try require(steps.count, atMost: Limits.steps, "steps")
+            for (number, step) in steps.enumerated() {
+                try check(step, "steps[\(number)]")
+                try require(index(of: step.id) == number, "steps[\(number)].id", "must be unique")
+            }
+            try require(
+                encodedAlone().count <= Limits.bytes, "steps",
+                "must have at most \(Limits.bytes >> 10) KiB of text together")
+            return nil
+        } catch {
+            return error
+        }
+    }
+
+    private func checkStarts() throws(Violation) {
+        try require(target: start, "start")
+        try require(
+            Limits.timeoutSeconds.contains(timeoutSeconds), "timeoutSeconds",
+            "must be between \(Limits.timeoutSeconds.lowerBound) and \(Limits.idleSeconds)")
+        try require(back, atMost: Limits.label, "back")
+        try require(commands.count, atMost: Limits.commands, "commands")
+        for (number, entry) in commands.enumerated() {
+            let path = "commands[\(number)]"
+            try require(
+                Self.isCommand(entry.command), "\(path).command",
+                "must be 1 to \(Limits.id) lower-case Latin letters, digits or underscores")
+            try require(
+                commands.firstIndex { $0.command == entry.command } == number, "\(path).command",
+                "must be unique")
+            try require(entry.description, atMost: Limits.description, "\(path).description")
+            try require(target: entry.step, "\(path).step")
+        }
+        try require(links.count, atMost: Limits.links, "links")
+        for (number, entry) in links.enumerated() {
+            try require(
+                links.firstIndex { $0.link == entry.link } == number, "links[\(number)].linkId",
+                "must be unique")
+            try require(target: entry.step, "links[\(number)].step")
+        }
+    }
+
+    private func check(_ step: Step, _ path: String) throws(Violation) {
+        try require(Self.isStepID(step.id), "\(path).id", Self.idRule)
+        let length = step.picture == nil ? Limits.text : Limits.caption
+        try require(step.text, atMost: length, "\(path).text")
+        switch step.action {
+        case .buttons(let buttons):
+            try require(buttons.count, atMost: Limits.buttons, "\(path).buttons")
+            for (number, button) in buttons.enumerated() {
+                let path = "\(path).buttons[\(number)]"
+                try require(button.label, atMost: Limits.label, "\(path).label")
+                try require(target: button.step, "\(path).step")
+                guard !button.url.isEmpty else { continue }
+                try require(button.step.isEmpty, "\(path).url", "cannot be combined with a step")
+                try require(
+                    Self.isURL(button.url), "\(path).url",
+                    "must be an https, http or tg URL of at most \(Limits.url) bytes")
+            }
+        case .question(let question):
+            try require(
+                question.field.utf8.count <= Limits.field, "\(path).field", "must be a field's key")
+            try require(target: question.next, "\(path).next")
+            try require(question.retry, atMost: Limits.text, "\(path).retry")
+            try require(question.contactLabel, atMost: Limits.label, "\(path).contactLabel")
+        case .handover(let to):
+            try require(to.tags.count, atMost: DeskBook.Limits.tagsPerSession, "\(path).tags")
+            try require(
+                to.tags.allSatisfy { (1...DeskBook.Limits.name).contains($0.utf8.count) },
+                "\(path).tags", "must be tags of the project")
+            try require(
+                to.language.isEmpty || Localized.isLanguage(to.language), "\(path).language",
+                "must be a language tag in lower case, such as en or pt-br")
+            try require(target: to.whenClosed, "\(path).whenClosed")
+        case .end: break
+        }
+    }
+
+    private static let idRule = "must be 1 to \(Limits.id) Latin letters, digits, _ or -"
+
+    private func require(_ holds: Bool, _ field: String, _ rule: String) throws(Violation) {
+        guard holds else { throw Violation(field: field, rule: rule) }
+    }
+
+    private func require(target id: Text, _ field: String) throws(Violation) {
+        try require(id.isEmpty || Self.isStepID(id), field, Self.idRule)
+    }
+
+    private func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
+        try require(count <= limit, field, "must have at most \(limit) entries")
+    }
+
+    private func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
+        try require(
+            text.texts.allSatisfy { $0.utf8.count { $0 & 0xc0 != 0x80 } <= limit }, field,
+            "must have at most \(limit) characters")
+        try require(
+            text.isValid(maxBytes: 4 * limit), field,
+            "must have at most \(Localized.maxVersions) versions, each with its own language tag")
+    }
+}

@@ -1,0 +1,70 @@
+import Wire
+
+/// A customer's arrival at a step of a menu, in a session's history.
+public struct MenuVisit: Hashable, Sendable {
+    /// How the customer came to the step.
+    public enum Via: UInt8, Hashable, Sendable, CaseIterable {
+        /// A new conversation, `/start` or Return to bot.
+        case start = 0
+        /// One of the menu's commands.
+        case command = 1
+        /// A magic link with a step of its own.
+        case link = 2
+        /// A button of the previous step.
+        case button = 3
+        /// The Back button.
+        case back = 4
+        /// A valid answer to the previous step's question.
+        case answer = 5
+        /// The previous step is a handover, and the project is closed.
+        case closed = 6
+
+        /// Whether the visit begins a way through the menu.
+        public var isStart: Bool { self == .start || self == .command || self == .link }
+
+        /// The API's name of the case.
+        public var word: String {
+            switch self {
+            case .start: "start"
+            case .command: "command"
+            case .link: "link"
+            case .button: "button"
+            case .back: "back"
+            case .answer: "answer"
+            case .closed: "closed"
+            }
+        }
+    }
+
+    /// The step's ID.
+    public var step: Text
+    /// The step's type.
+    public var kind: Menu.Kind
+    /// How the customer came to it.
+    public var via: Via
+    /// The button's default label, the command or the answer; otherwise empty.
+    public var text: Text
+    /// The key of the field that was answered; otherwise empty.
+    public var field: Text
+
+    /// A visit of these parts.
+    public init(step: Text, kind: Menu.Kind, via: Via, text: Text = "", field: Text = "") {
+        (self.step, self.kind, self.via, self.text, self.field) = (step, kind, via, text, field)
+    }
+}
+
+extension MenuVisit: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(step)
+        writer.put(kind)
+        writer.put(via)
+        writer.put(text)
+        writer.put(field)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(
+            step: try r.take(), kind: try r.takeCase(), via: try r.takeCase(), text: try r.take(),
+            field: try r.take())
+    }
+}
