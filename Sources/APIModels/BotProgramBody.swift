@@ -49,22 +49,23 @@ extension API {
                 }
                 new.duringHandover = choice
             }
-            new.unreachableSeconds = try Self.checked(
+            new.unreachableSeconds = try API.checked(
                 unreachableSeconds ?? current.unreachableSeconds, "unreachableSeconds",
                 in: Limits.unreachableSeconds)
-            new.idleSeconds = try Self.checked(
+            new.idleSeconds = try API.checked(
                 idleSeconds ?? current.idleSeconds, "idleSeconds", in: Limits.idleSeconds)
             return new
         }
+    }
 
-        private static func checked(
-            _ value: Int, _ field: String, in range: ClosedRange<Int>
-        ) throws(Problem) -> Int {
-            guard range.contains(value) else {
-                throw .invalidField(
-                    field, .range, "must be from \(range.lowerBound) to \(range.upperBound).")
-            }
-            return value
+    /// A number, if it is in a range.
+    static func checked(
+        _ value: Int, _ field: String, in range: ClosedRange<Int>
+    ) throws(Problem) -> Int {
+        guard range.contains(value) else {
+            throw .invalidField(
+                field, .range, "must be from \(range.lowerBound) to \(range.upperBound).")
         }
+        return value
     }
 }

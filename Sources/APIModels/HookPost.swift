@@ -49,6 +49,7 @@ package struct HookPost: Encodable {
         var cause: String?
         var message: Message?
         var tags: Tags?
+        var rating: API.RatingDetails?
     }
 
     var id: String
@@ -90,6 +91,7 @@ package struct HookPost: Encodable {
             data.link = event.link.map { HookPost.link($0, in: state) }
             data.cause = event.queueCause?.word ?? event.handoverCause?.word
             data.message = Data.Message(event, content)
+            data.rating = event.rating.map { API.RatingDetails($0, comment: content?.text ?? "") }
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
         }
     }
@@ -187,6 +189,8 @@ extension HookDelivery.Kind {
         case .handover: "bot.handover"
         case .returnedToBot: "bot.resumed"
         case .botCompleted: "bot.completed"
+        case .rated: "rating.received"
+        case .ratedPoor: "rating.poor"
         }
     }
 }

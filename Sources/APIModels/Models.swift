@@ -398,6 +398,7 @@ package enum API {
         var snooze: SnoozeDetails?
         var handover: HandoverDetails?
         var menu: MenuDetails?
+        var rating: RatingDetails?
         var bot: BotDetails?
         /// Tags that were set, and that were removed.
         var added: [String]?
@@ -447,6 +448,7 @@ package enum API {
             json.field("snooze", encoding: snooze)
             json.field("handover", encoding: handover)
             json.field("menu", encoding: menu)
+            json.field("rating", encoding: rating)
             json.field("bot", encoding: bot)
             json.field("added", texts: added)
             json.field("removed", texts: removed)

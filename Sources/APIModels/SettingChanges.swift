@@ -97,6 +97,11 @@ extension API {
                 return { settings throws(Problem) in
                     settings.botProgram = try program.settings(replacing: settings.botProgram)
                 }
+            case .ratings:
+                let ratings = try body.decode(RatingsBody.self, forKey: key)
+                return { settings throws(Problem) in
+                    settings.ratings = try ratings.settings(replacing: settings.ratings)
+                }
             }
         }
     }
@@ -124,6 +129,7 @@ extension SettingField {
         case .assignOffline: try put(settings.assignOffline.map(API.AssignOfflineBody.init))
         case .hours: try put(settings.hours.map(API.HoursBody.init))
         case .botProgram: try put(API.BotProgramBody(settings.botProgram))
+        case .ratings: try put(API.RatingsBody(settings.ratings))
         }
     }
 }

@@ -56,6 +56,7 @@ extension APIServer {
         addAuditRoutes(&routes)
         addBoardRoutes(&routes)
         addAssignmentRoutes(&routes)
+        addRatingRoutes(&routes)
         addClusterRoutes(&routes)
         addCustomerRoutes(&routes)
         addExportRoutes(&routes)

@@ -2,7 +2,7 @@ import Routing
 import Wire
 
 extension API {
-    /// An unread mention, with its team note.
+    /// An unread mention, with its team note or poor rating.
     package struct Mention: Encodable {
         var id: String
         var project: String
@@ -12,19 +12,26 @@ extension API {
         var at: String
         var agent: Named
         var text: String
+        var rating: RatingDetails?
     }
 }
 
 extension RoutingState {
-    /// A mention with the history item that it refers to; nil if that is no team note.
+    /// A mention with the history item that it refers to; nil for another kind of item.
     package func view(_ mention: Mention, of item: HistoryItem) -> API.Mention? {
-        guard case .remarked(let author, let text, _) = item.what,
-            let session = session(mention.session)
-        else { return nil }
+        let (agent, text, rating): (AgentID, Text, API.RatingDetails?)
+        if case .remarked(let author, let note, _) = item.what {
+            (agent, text, rating) = (author, note, nil)
+        } else if case .rating(let poor) = item.what {
+            (agent, text, rating) = (poor.agent, "", API.RatingDetails(poor))
+        } else {
+            return nil
+        }
+        guard let session = session(mention.session) else { return nil }
         return API.Mention(
             id: "\(mention.index)", project: "\(session.project)", session: "\(session.id)",
             ordinal: "\(mention.ordinal)", customer: session.name.string, at: item.at.text,
-            agent: named(author), text: text.string)
+            agent: named(agent), text: text.string, rating: rating)
     }
 
     /// The IDs of an agent's unread mentions, newest first; nil if there are none.

@@ -223,6 +223,9 @@ extension RoutingState {
             view.menu = API.MenuDetails(visit)
         case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
+        case .rating(let rating):
+            (view.kind, view.agent) = ("rating", named(rating.agent))
+            view.rating = API.RatingDetails(rating, comment: rating.comment)
         case .tagged(let agent, let added, let removed):
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))

@@ -143,6 +143,16 @@ extension RoutingState {
                 facts.add("unreachableSeconds", program.unreachableSeconds)
                 facts.add("duringHandover", Text(program.duringHandover.word))
                 facts.add("idleSeconds", program.idleSeconds)
+            case .ratings:
+                let ratings = settings.ratings
+                guard ratings != RatingSettings() else { continue }
+                facts.add(name, ratings.enabled)
+                facts.add("askComment", ratings.askComment)
+                facts.add("poorAtMost", ratings.poorAtMost)
+                facts.add("ratingDelaySeconds", ratings.delaySeconds)
+                facts.add("ratingQuestion", ratings.question.auditText)
+                facts.add("ratingCommentPrompt", ratings.commentPrompt.auditText)
+                facts.add("ratingThanks", ratings.thanks.auditText)
             }
         }
     }
@@ -240,5 +250,12 @@ extension Permissions {
             (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
         ]
         return all.filter { contains($0.0) }.map(\.1)
+    }
+}
+
+extension Localized {
+    /// The default text, then a line for each version.
+    fileprivate var auditText: Text {
+        versions.reduce(standard) { Text("\($0)\n\($1.language): \($1.text)") }
     }
 }

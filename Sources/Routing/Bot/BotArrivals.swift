@@ -12,6 +12,9 @@ struct BotReceipt {
 extension RoutingState {
     /// Applies an update in a project with a bot. `asks` is `ProjectSettings.handoverCause(of:)`.
     mutating func receiveForBot(_ update: InboundUpdate, asks: HandoverCause?) -> BotReceipt {
+        if isRatingComment(update, at: now.time) {
+            return BotReceipt(outcome: receive(update), isForBot: false)
+        }
         let outcome = receive(update, isPayment: update.paymentKind != nil)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
         guard outcome.isDone, let slot = roomSlots[update.project],

@@ -60,7 +60,7 @@ extension BotCommand: CommandFamily {
         case .receive(let update, let asks):
             var kept = update.forJournal
             // A press restarts the idle time, and may hand the chat over.
-            if case .callback(let user, _) = update.content {
+            if case .callback(let user, let data) = update.content, ButtonPress(data: data) == nil {
                 kept.content = .callback(user: user, data: "")
             }
             if let kind = update.paymentKind, case .message(var message) = kept.content {

@@ -66,7 +66,7 @@ extension RoutingState {
         guard !rooms[slot].barred.contains(user) else { return .outdated }
         switch press.feature {
         case .menu: return .outdated
-        case .rating: return .outdated
+        case .rating: return rate(press.numbers, from: user, in: slot)
         }
     }
 }

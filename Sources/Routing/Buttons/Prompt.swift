@@ -62,7 +62,7 @@ extension RoutingState {
     mutating func promptSettled(_ message: OutboxMessage, of feature: ButtonPress.Feature) {
         switch feature {
         case .menu: break
-        case .rating: break
+        case .rating: ratingPromptSettled(message)
         }
     }
 }

@@ -25,6 +25,7 @@ extension RoutingState {
             {
                 ids.append(first)
             }
+            if let rated = evictedRatedSession(neededBy: update) { ids.append(rated) }
             return ids
         case .clicks(let clicks): return clicks.compactMap { evictedStart(of: $0.key) }
         case .bar(let user, let project, _, _, _):

@@ -81,7 +81,7 @@ extension RoutingState {
     /// Timers, delivery results and mentions refer to a session without naming it in a command.
     private func canEvict(_ session: Session) -> Bool {
         session.state == .completed && records.mentions.bySession[session.id] == nil
-            && outgoing.messages(of: session.chat).isEmpty
+            && outgoing.messages(of: session.chat).isEmpty && session.rating.dueAt == nil
     }
 
     /// Applies `EvictionCommand.evict`.
@@ -122,6 +122,7 @@ extension RoutingState {
     mutating func removeFromMemory(_ session: Session) {
         let (id, slot) = (session.id, roomSlots[session.project]!)
         unlistCompleted(session, in: slot)
+        unlistRatingDue(of: session)
         rooms[slot].sessions.remove(id)
         sessions.remove(id)
         erasures.sessions.remove(id, of: session.chat)

@@ -41,11 +41,13 @@ public struct ConversationEvent: Hashable, Sendable {
     public var message: Message?
     /// Whether a message that failed may have arrived after all.
     public var isUncertain = false
+    /// The score or comment of a rating event, without its text.
+    public var rating: RatingItem?
 
     private static let extras = ExtraFields<ConversationEvent>([
         .init(1, \.isWithBot, default: false), .init(2, \.agent), .init(3, \.link),
         .init(4, \.queueCause), .init(5, \.message), .init(6, \.isUncertain, default: false),
-        .init(7, \.handoverCause),
+        .init(7, \.handoverCause), .init(17, \.rating),
     ])
 }
 

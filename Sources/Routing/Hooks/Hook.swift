@@ -178,6 +178,8 @@ public struct HookDelivery: Hashable, Sendable {
         case handover = 12
         case returnedToBot = 13
         case botCompleted = 14
+        case rated = 17
+        case ratedPoor = 18
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

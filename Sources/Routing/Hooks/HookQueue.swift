@@ -78,6 +78,8 @@ extension HookDelivery.Kind {
         case .opened, .reopened, .tagged, .messageReceived, .messageSent, .messageFailed,
             .botCompleted:
             .activity
+        case .rated: .activity
+        case .ratedPoor: .routing
         case .assigned, .completed, .overdue, .unassigned, .handover, .returnedToBot: .routing
         }
     }

@@ -72,6 +72,7 @@ private enum HistoryTag: UInt8 {
     case botEnded = 121
     case bot = 123
     case menu = 129
+    case rating = 134
 }
 
 extension ByteWriter {
@@ -153,6 +154,7 @@ extension HistoryItem.What: Coded {
         case .handover(let handover): writer.put(.handover, handover)
         case .returnedToBot(let agent): writer.put(.returnedToBot, agent)
         case .botEnded(let agent): writer.put(.botEnded, agent)
+        case .rating(let rating): writer.put(.rating, rating)
         case .tagged(let agent, let added, let removed):
             writer.put(.tagged, agent, added, removed)
         case .moderated(let agent, let verdict): writer.put(.moderated, agent, verdict)
@@ -251,6 +253,7 @@ extension HistoryItem.What: Coded {
         case .handover: self = .handover(try r.take())
         case .returnedToBot: self = .returnedToBot(by: try r.take())
         case .botEnded: self = .botEnded(by: try r.take())
+        case .rating: self = .rating(try r.take())
         case .tagged:
             self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
         case .moderated: self = .moderated(by: try r.take(), try r.take())

@@ -75,6 +75,8 @@ public struct HistoryItem: Hashable, Sendable {
         case botEnded(by: AgentID?)
         /// The customer came to a step of the project's menu.
         case menu(MenuVisit)
+        /// The customer was asked for a rating, gave a score or commented (level 4).
+        case rating(RatingItem)
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {

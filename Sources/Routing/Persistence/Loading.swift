@@ -115,6 +115,7 @@ extension RoutingState {
             retention.link(session.id, to: earlier)
         }
         if session.isErased { erasures.sessions.insert(session.id, of: session.chat) }
+        if session.hasRating { listRatingDue(of: session) }
         for touch in session.startingTouches {
             if started[touch.key] == nil {
                 started[touch.key] = session.id

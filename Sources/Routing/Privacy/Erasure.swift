@@ -178,6 +178,8 @@ extension RoutingState {
     private mutating func forgetHead(_ session: inout Session, _ place: Int) {
         if !session.isErased { erasures.list[place].sessions += 1 }
         erasures.sessions.remove(session.id, of: session.chat)
+        setRatingDue(nil, of: &session)
+        session.rating = SessionRating(wasAsked: session.rating.wasAsked)
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
         removeMentions(in: session.id)

@@ -14,6 +14,10 @@ public struct TotalsDraft: Sendable {
         for quarter in facts.keys.sorted() {
             byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(facts[quarter] ?? [])
         }
+        for rating in history.ratings {
+            let quarter = KeptTotals.quarter(of: rating.askedAt.milliseconds)
+            byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(rating)
+        }
         let session = expiring.session
         let funnel = session.funnel(
             hasReply: history.hasReply, beganWithBot: history.beganWithBot ?? false)

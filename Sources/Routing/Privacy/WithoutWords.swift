@@ -30,6 +30,7 @@ extension HistoryItem.What {
             .transferred(from: from, to: to, by: by, remark: "")
         case .remarked(let agent, _, _): .remarked(by: agent, text: "")
         case .handover(let handover): .handover(Handover(handover.cause, by: handover.by))
+        case .rating(let rating): .rating(rating.withoutWords)
         case .snoozed, .woke, .returnedToBot, .botEnded: self
         case .tagged(let agent, _, _): .tagged(by: agent, added: [], removed: [])
         // A rule's text was in what was said.

@@ -128,6 +128,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var sessionRetentionMilliseconds: Int64?
     /// How the bot is shared with the operator's own program.
     public var botProgram = BotProgramSettings()
+    /// Whether and how customers are asked for a rating.
+    public var ratings = RatingSettings()
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -197,6 +199,7 @@ extension ProjectSettings {
             fixedSince: .third),
         SettingField("hours", .hours, fixedSince: .second),
         SettingField("botProgram", .botProgram, number: 8, since: .fourth),
+        SettingField("ratings", .ratings, number: 15, since: .fourth),
     ]
     private static let year = 31_536_000
 

@@ -30,6 +30,8 @@ public struct SettingField: Sendable {
         case hours
         /// `ProjectSettings.botProgram`.
         case botProgram
+        /// `ProjectSettings.ratings`.
+        case ratings
 
         /// One of the cases of an enum.
         static func choice<Choice: SettingChoice>(_ path: Path<Choice>) -> Kind {
@@ -90,6 +92,7 @@ extension SettingField {
         case .assignOffline: return coded(\.assignOffline)
         case .hours: return coded(\.hours)
         case .botProgram: return coded(\.botProgram)
+        case .ratings: return coded(\.ratings)
         case .word(let words, let get, let set):
             // Stored as the word, so that the order of the cases can change.
             let standard = words.firstIndex(of: get(Self.defaults))!
@@ -111,6 +114,7 @@ extension SettingField {
         switch kind {
         case .flag, .word, .assignOffline, .hours: true
         case .botProgram: settings.botProgram.isInRange
+        case .ratings: settings.ratings.isInRange
         case .count(let path, let max, _): settings[keyPath: path] <= max
         case .optionalCount(let path, let max):
             settings[keyPath: path].map { (1...max).contains($0) } ?? true
@@ -126,6 +130,7 @@ extension SettingField {
         switch kind {
         case .text(let path, _): settings[keyPath: path] = settings[keyPath: path].presence
         case .botProgram: settings.botProgram.handoverCommands = []
+        case .ratings: settings.ratings = settings.ratings.forJournal
         case .flag, .word, .count, .optionalCount, .seconds, .timeout, .assignOffline, .hours: break
         }
     }

@@ -22,6 +22,9 @@ extension RoutingState {
             if let verdict = update.verdict, verdict.action == .block {
                 return note(.moderated(by: nil, verdict), nil, message.user, in: slot)
             }
+            if !message.extras.isEmpty, isRatingComment(update, at: now.time) {
+                return takeComment(message, update.verdict, in: slot)
+            }
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
                 isPayment: isPayment)
@@ -151,6 +154,7 @@ extension RoutingState {
         if let previous {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
+            if previous.hasRating { session.rating.request = previous.rating.request }
             if var previous = previous.hasProfile ? previous : nil {
                 swap(&session.packedProfile, &previous.packedProfile)
                 store(previous)

@@ -97,6 +97,7 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)
+        noteReplyToRate(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)
         if level >= .fourth { session.lastKey = session.historyCount }
@@ -154,6 +155,7 @@ extension RoutingState {
         closeOpen(&session, in: slot)
         let item: HistoryItem.What = agent.map { .completed(by: $0) } ?? .autoCompleted
         record(wasWithBot ? .botEnded(by: agent) : item, in: &session)
+        scheduleRating(of: &session, in: slot)
     }
 
     /// Takes an open session from its agent, the queue or the bot, and ends it.

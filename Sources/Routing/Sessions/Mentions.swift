@@ -1,6 +1,7 @@
 import Wire
 
-/// A reference to a team note that mentions an agent who has not read it yet.
+/// A reference to a team note that mentions an agent, or to a poor rating for a manager, until they
+/// have read it.
 public struct Mention: Hashable, Sendable {
     /// The most colleagues that one note can mention.
     public static let maxPerNote = 20

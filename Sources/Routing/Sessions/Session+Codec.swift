@@ -92,6 +92,7 @@ extension Session {
         static let withheldThrough = Extras(rawValue: 1024)
         static let profile = Extras(rawValue: 1 << 11)
         static let routingTag = Extras(rawValue: 1 << 12)
+        static let rating = Extras(rawValue: 1 << 15)
     }
 
     private var extras: Extras {
@@ -109,6 +110,7 @@ extension Session {
         if withheldThrough != 0 { extras.insert(.withheldThrough) }
         if hasProfile { extras.insert(.profile) }
         if routingTag != nil { extras.insert(.routingTag) }
+        if hasRating { extras.insert(.rating) }
         return extras
     }
 
@@ -126,6 +128,7 @@ extension Session {
         if withheldThrough != 0 { writer.put(withheldThrough) }
         if hasProfile { writer.text(Text(packedProfile)) }
         if let routingTag { writer.put(routingTag) }
+        if hasRating { writer.put(rating) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -143,6 +146,7 @@ extension Session {
         if found.contains(.withheldThrough) { withheldThrough = try reader.zigzag() }
         if found.contains(.profile) { packedProfile = try reader.text().utf8 }
         if found.contains(.routingTag) { routingTag = try UInt32(from: &reader) }
+        if found.contains(.rating) { rating = try reader.take() }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

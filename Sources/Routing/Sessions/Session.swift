@@ -163,6 +163,8 @@ public struct Session: Hashable, Sendable {
     var packedProfile: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.
     public internal(set) var routingTag: UInt32?
+    /// The storage of `rating`.
+    var ratingBox = SessionRating.Box.none
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

@@ -70,6 +70,8 @@ public struct RoutingState: Sendable {
     var isDrainPending = false
     /// Sessions that wait and whose customers are to be told so once nothing is given any more.
     var untold = OrderedSet<SessionID>()
+    /// The sessions with a scheduled question for a rating, by its time.
+    var ratingsDue = OrderedSet<QueuePlace>()
     /// Agents whose sessions in a project go back to the queue, ascending.
     var leaving: [Leaving] = []
     /// Archived and deleted objects whose cleanup continues in the next entry, ascending.
@@ -114,6 +116,7 @@ public struct RoutingState: Sendable {
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
         if case .advance = command, isTellingDue { tellUntold() }
+        if !ratingsDue.isEmpty { askForRatings() }
         for slot in draft.candidates { runGone(slot) }
         writeRows()
         swap(&draft.applied, &applied)
@@ -124,9 +127,8 @@ public struct RoutingState: Sendable {
     public var nextDeadline: LogTime? {
         if isDrainPending || !leaving.isEmpty || isTellingDue { return now.time }
         if !cleanups.isEmpty { return now.time }
-        guard let expiry = expiries.first else { return triggers.first }
-        guard let trigger = triggers.first else { return expiry }
-        return min(expiry, trigger)
+        func earlier(_ a: LogTime?, _ b: LogTime?) -> LogTime? { a.map { min($0, b ?? $0) } ?? b }
+        return earlier(earlier(expiries.first, triggers.first), ratingsDue.first?.since)
     }
 
     /// Whether customers wait who came behind others, and nothing is left to be given. They are
@@ -241,6 +243,7 @@ extension RoutingState: Equatable {
             && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.programs == b.programs && a.menus == b.menus
+            && a.ratingsDue == b.ratingsDue
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

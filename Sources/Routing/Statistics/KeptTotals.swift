@@ -34,6 +34,9 @@ public struct KeptTotals: Equatable, Sendable {
         }
     }
     private static let nobody: Int64 = -1
+    /// Among the keys of sessions, this plus a score, or 0 for none, counts questions for a rating.
+    /// Such a key has its link in place of a duration.
+    private static let ratingMeasure: UInt8 = 128
 
     /// The number of quarters since 1970.
     public let quarter: Int64
@@ -79,6 +82,16 @@ public struct KeptTotals: Equatable, Sendable {
         }
     }
 
+    /// Counts a question for a rating that was asked in this quarter.
+    public mutating func add(_ rating: RatingRecord) {
+        let key = Key(
+            subject: rating.agent.rawValue, measure: Self.ratingMeasure | (rating.score ?? 0),
+            milliseconds: rating.link?.rawValue ?? Self.nobody)
+        sessions[key, default: 0] += 1
+        let at = rating.askedAt.milliseconds
+        sessionSpan = Self.union(sessionSpan, at...at)
+    }
+
     /// Counts a click of this quarter, or something that followed from it.
     public mutating func add(_ measure: LinkMeasure, on link: LinkID, clickedAt at: LogTime) {
         links[Key(subject: link.rawValue, measure: measure.rawValue), default: 0] += 1
@@ -101,7 +114,7 @@ public struct KeptTotals: Equatable, Sendable {
         guard moments > Self.exactMoments else { return }
         var rounded: [Key: Int64] = [:]
         for (var key, count) in Self.sorted(sessions) {
-            key.milliseconds = round(key.milliseconds)
+            if key.measure < Self.ratingMeasure { key.milliseconds = round(key.milliseconds) }
             rounded[key, default: 0] += count
         }
         sessions = rounded
@@ -130,6 +143,17 @@ public struct KeptTotals: Equatable, Sendable {
                 kind, at: LogTime(milliseconds: first),
                 agent: key.subject == Self.nobody ? nil : AgentID(key.subject),
                 milliseconds: delay ?? key.milliseconds, count: count)
+        }
+    }
+
+    /// The questions for a rating.
+    public var ratingCounts: [RatingCount] {
+        Self.sorted(sessions.filter { $0.key.measure >= Self.ratingMeasure }).map { key, count in
+            RatingCount(
+                agent: AgentID(key.subject),
+                link: key.milliseconds == Self.nobody ? nil : LinkID(key.milliseconds),
+                score: key.measure == Self.ratingMeasure ? nil : key.measure - Self.ratingMeasure,
+                count: count)
         }
     }
 

@@ -35,6 +35,10 @@ public struct SessionFacts: Sendable {
     private(set) var beganWithBot: Bool?
     /// Whether an agent wrote to the customer.
     public private(set) var hasReply = false
+    /// The questions for a rating, with their answers.
+    public private(set) var ratings: [RatingRecord] = []
+    /// The ordinal of the next item.
+    private var ordinal: Int64 = 0
 
     /// Starts with an empty history.
     public init() {}
@@ -53,6 +57,7 @@ public struct SessionFacts: Sendable {
     /// Takes the next item.
     public mutating func take(_ item: HistoryItem) {
         let at = item.at
+        defer { ordinal += 1 }
         if beganWithBot == nil { beganWithBot = item.beginsWithBot }
         if let undo = undos.take(item), case .reopened(let agent) = item.what {
             return takeCompletionBack(undo, by: agent, at)
@@ -72,6 +77,7 @@ public struct SessionFacts: Sendable {
             returned = (at, ownership?.agent)
             complete(at, resolvedAt: at)
         case .botEnded: end(at)
+        case .rating(let rating): ratings.take(rating, at: at, ordinal: ordinal)
         case .assigned: assign(item.decision, at)
         case .claimed(let agent, _): assign(to: agent, isReceiving: true, at)
         case .transferred(let from, let to, _, _): transfer(from, to, item)

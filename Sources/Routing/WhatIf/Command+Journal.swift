@@ -200,6 +200,8 @@ extension InboundUpdate {
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
                 .edit(
                     InboundMessage(user: message.user, name: "", messageID: 0, kind: "", text: ""))
+            // The data of a menu or rating button has only numbers.
+            case .callback(_, let data) where ButtonPress(data: data) != nil: content
             // They join a history, which no decision looks at, and count apart from messages.
             case .edit, .callback, .unsupported: .unsupported(kind: "")
             }
@@ -214,6 +216,7 @@ extension InboundMessage {
         var message = InboundMessage(
             user: user, name: "", language: language, messageID: 0, kind: "", text: "",
             start: payload)
+        if let target = commentTarget { (message.kind, message.extras.replyTo) = (kind, target) }
         // The parts of an album count as one towards the flood limit.
         message.extras.album = extras.album.masked
         // The flood limit counts a late message by its time of writing.
@@ -229,7 +232,9 @@ extension InboundMessage {
 extension DeliveryResult {
     fileprivate var forJournal: DeliveryResult {
         switch self {
-        case .sent, .sentFile, .sentAlbum: .sent(messageID: 0)
+        // A replay recognises a comment on a rating by the ID of its prompt.
+        case .sent: self
+        case .sentFile, .sentAlbum: .sent(messageID: 0)
         case .failed(_, let why): .failed(reason: "", unreachable: why)
         case .retry(let notBefore, _): .retry(notBefore: notBefore, reason: "")
         case .uncertain: .uncertain(reason: "")

@@ -85,7 +85,10 @@ public struct JournalBase: Sendable {
         let session = try Session(id: SessionID(row.major), value: row.value)
         if session.state == .completed, let completedAt = session.completedAt {
             let span = max(completedMilliseconds, base.reopening[session.project] ?? 0)
-            guard base.time <= completedAt.adding(milliseconds: span) else { return nil }
+            let awaitsRating = session.rating.request?.isOpen(at: base.time) ?? false
+            guard awaitsRating || base.time <= completedAt.adding(milliseconds: span) else {
+                return nil
+            }
         }
         return session.forJournal.encoded()
     }
@@ -130,6 +133,7 @@ extension OutboxMessage {
             at: at, text: "x")
         message.attempts = attempts
         message.notBefore = notBefore
+        message.feature = feature
         message.state =
             switch state {
             case .queued, .sending: state

@@ -13,6 +13,8 @@ struct Recording: Sendable {
         case unreachable(Chat, Unreachable)
         /// A customer's message that went to the bot.
         case forBot(Chat)
+        /// A comment on a rating, which must not open a session under any rules.
+        case comment(InboundUpdate)
         /// Refused: it changed nothing.
         case refused
     }
@@ -48,6 +50,9 @@ struct Recording: Sendable {
         let before = entry.command.deed.flatMap { state.sessions[$0.session] }
         let pace = before.flatMap { paces[$0.chat] } ?? Pace()
         let lost = lostChat(entry.command)
+        let comment = entry.command.journalUpdate.flatMap {
+            state.isRatingComment($0, at: entry.time) ? $0 : nil
+        }
         applied.removeAll()
         let outcome = state.apply(
             entry.command, at: entry.index, time: entry.time, into: &applied)
@@ -60,6 +65,7 @@ struct Recording: Sendable {
             answers.note(session, after: entry)
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
+        if let comment { return notes[entry.index] = .comment(comment) }
         if let chat = entry.command.messageChat, outcome.isDone {
             if entry.command.asBot != nil, !state.isWithPerson(chat) {
                 notes[entry.index] = .forBot(chat)
@@ -139,6 +145,12 @@ extension Command {
     }
 
     var isReturnToBot: Bool { if case .returnToBot? = unconditional.asBot { true } else { false } }
+
+    /// The customer's update in a command of the journal.
+    fileprivate var journalUpdate: InboundUpdate? {
+        if case .receive(let update, _)? = asBot { return update }
+        return if case .update(let update) = self { update } else { nil }
+    }
 
     /// The chat of a customer's message, or of a request for a person, which agents answer alike.
     var messageChat: Chat? {

@@ -80,6 +80,10 @@ struct Rehearsal: Sendable {
         // If an agent is slower here, the message must not keep that agent's session open.
         case .forBot(let chat):
             apply(state.isWithPerson(chat) ? .advance : entry.command, at: entry.place)
+        // Its update ID must count as seen, in case Telegram repeats it.
+        case .comment(var update):
+            update.content = .unsupported(kind: "")
+            apply(.bot(.receive(update, asks: nil)), at: entry.place)
         case .refused: apply(.advance, at: entry.place)
         case nil:
             let outcome = apply(

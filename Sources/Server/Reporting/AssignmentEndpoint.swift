@@ -38,7 +38,7 @@ extension APIServer {
             let page = Array(found.prefix(limit))
             call.borrow(page.map(\.sessionID)) { [self] in
                 call.respond(
-                    items: page, next: last.map { "\($0.at).\($0.session).\($0.ordinal)" }
+                    items: page, next: last?.cursor
                 ) { [self] in API.Assignment($0, in: state, zone: zone) }
             }
         }
@@ -99,10 +99,23 @@ extension APICall {
         }
         let query = AssignmentQuery(
             of: project, agent: try agentFilter, cause: cause, in: from..<to)
-        guard let cursor = parameter("cursor") else { return query }
-        let parts = cursor.split(separator: ".").map { Int64($0) }
-        guard parts.count == 3, let at = parts[0], let session = parts[1], let ordinal = parts[2]
-        else { throw .badCursor }
-        return query.continued(from: .init(at: at, session: session, ordinal: ordinal))
+        return try positionCursor.map(query.continued) ?? query
     }
+
+    /// The parameter `cursor` of a list of history items.
+    var positionCursor: AssignmentRecord.Position? {
+        get throws(Problem) {
+            guard let cursor = parameter("cursor") else { return nil }
+            let parts = cursor.split(separator: ".").map { Int64($0) }
+            guard parts.count == 3, let at = parts[0], let session = parts[1],
+                let ordinal = parts[2]
+            else { throw .badCursor }
+            return .init(at: at, session: session, ordinal: ordinal)
+        }
+    }
+}
+
+extension AssignmentRecord.Position {
+    /// The cursor of the page after this position.
+    var cursor: String { "\(at).\(session).\(ordinal)" }
 }

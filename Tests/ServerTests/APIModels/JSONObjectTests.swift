@@ -1,9 +1,9 @@
-import Routing
 import Testing
 import Wire
 
 @testable import APIModels
 @testable import Base
+@testable import Routing
 
 /// Compares the models that write their own JSON with their declarations.
 @Suite struct JSONObjectTests {
@@ -70,6 +70,7 @@ import Wire
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             override: false, remark: "v", mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
+            rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []), added: ["x"],
             removed: ["y"],
             replyTarget: API.TargetResult(since: "z", met: true), decision: Self.decision)

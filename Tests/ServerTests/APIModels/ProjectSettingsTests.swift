@@ -59,6 +59,9 @@ import Wire
             case .botProgram:
                 [#"{"enabled":true,"handoverCommands":["/agent"],"unreachableSeconds":5,"#]
                     .map { $0 + #""duringHandover":"refuse","idleSeconds":60}"# }
+            case .ratings:
+                [#"{"enabled":true,"askComment":false,"poorAtMost":1,"delaySeconds":0,"#]
+                    .map { $0 + #""question":"How?","commentPrompt":"Why?","thanks":"Bye"}"# }
             case .hours:
                 [#"{"zone":"UTC","week":[{"day":"mon","from":"09:00","to":"17:00"}],"#]
                     .map { $0 + #""outside":"hold"}"# }
@@ -140,6 +143,7 @@ import Wire
             kept.name = "x"
             if case .text(let path, _) = field.kind { kept[keyPath: path] = "x" }
             kept.botProgram.handoverCommands = []
+            (kept.ratings.question, kept.ratings.commentPrompt, kept.ratings.thanks) = ("", "", "")
             #expect(settings.forJournal == kept)
         }
     }
@@ -154,6 +158,7 @@ import Wire
         case .flag, .word, .assignOffline, .hours: return
         case .botProgram:
             above.botProgram.idleSeconds = BotProgramSettings.Limits.idleSeconds.upperBound + 1
+        case .ratings: above.ratings.poorAtMost = RatingSettings.Limits.poorAtMost.upperBound + 1
         case .count(let path, let max, _): above[keyPath: path] = max + 1
         case .optionalCount(let path, let max): above[keyPath: path] = max + 1
         case .seconds(let path, let max): above[keyPath: path] = Int64(max) * 1000 + 1

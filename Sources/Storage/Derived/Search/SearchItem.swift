@@ -63,6 +63,8 @@ extension HistoryItem.What {
         case .remarked(_, let text, _): (3, text)
         case .rewritten(_, _, let text, _): (4, text)
         case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))
+        // A comment takes the place of the message that it arrived as.
+        case .rating(let rating): (0, rating.comment)
         case .outbound(let message), .revised(let message, _, _):
             (
                 OutboxMessage.partsPerReply

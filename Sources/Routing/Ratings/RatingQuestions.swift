@@ -1,0 +1,121 @@
+import Wire
+
+// Asking for a rating. A completion only schedules the question. It is queued at the end of a later
+// entry, which leaves time for Undo and spreads mass completions over several entries.
+extension RoutingState {
+    /// Notes an agent's reply, so that the session can be rated.
+    func noteReplyToRate(in session: inout Session, by agent: AgentID, _ slot: Int) {
+        guard rooms[slot].project.settings.ratings.enabled else { return }
+        session.rating.repliedBy = agent
+    }
+
+    /// Schedules the question for a session that was just completed, if a person answered in it.
+    mutating func scheduleRating(of session: inout Session, in slot: Int) {
+        guard rooms[slot].project.settings.ratings.enabled else { return }
+        // The reply may be from before ratings were switched on.
+        if session.rating.repliedBy == nil, !session.rating.wasAsked, session.isAnswered {
+            session.rating.repliedBy = session.lastOwner
+        }
+        guard session.rating.repliedBy != nil else { return }
+        let delay = Int64(rooms[slot].project.settings.ratings.delaySeconds) * 1000
+        setRatingDue(now.time.adding(milliseconds: delay), of: &session)
+    }
+
+    /// Sets or clears the time of a session's question.
+    mutating func setRatingDue(_ time: LogTime?, of session: inout Session) {
+        unlistRatingDue(of: session)
+        session.rating.dueAt = time
+        listRatingDue(of: session)
+    }
+
+    /// Adds a session to `ratingsDue`, if its question is scheduled.
+    mutating func listRatingDue(of session: Session) {
+        guard let time = session.rating.dueAt else { return }
+        ratingsDue.insert(QueuePlace(since: time, session: session.id))
+    }
+
+    /// Removes a session from `ratingsDue`.
+    mutating func unlistRatingDue(of session: Session) {
+        guard let time = session.rating.dueAt else { return }
+        ratingsDue.remove(QueuePlace(since: time, session: session.id))
+    }
+
+    /// Queues the questions that are due, as far as the entry has outbox IDs. An entry with
+    /// messages of its own leaves them to the next: the journal may shorten those messages, and a
+    /// replay must give each question the same ID.
+    mutating func askForRatings() {
+        guard usedParts == 0 else { return }
+        for _ in 0..<RatingLimits.duePerEntry {
+            guard let due = ratingsDue.first, due.since <= now.time,
+                freeParts > Int(OutboxMessage.partsPerReply) / 4
+            else { return }
+            var session = sessions[due.session]!
+            setRatingDue(nil, of: &session)
+            if mayAskForRating(in: session) { askForRating(in: &session) }
+            store(session)
+        }
+    }
+
+    private func mayAskForRating(in session: Session) -> Bool {
+        let slot = roomSlots[session.project]!
+        let wasAskedToday = session.rating.request?
+            .isYounger(than: RatingLimits.intervalMilliseconds, at: now.time)
+        return rooms[slot].project.settings.ratings.enabled
+            && rooms[slot].project.lifecycle == .active && session.state == .completed
+            && latest[session.chat] == session.id && !session.isOutOfReach
+            && !rooms[slot].barred.contains(session.user) && wasAskedToday != true
+    }
+
+    private mutating func askForRating(in session: inout Session) {
+        guard let agent = session.rating.repliedBy else { return }
+        let number = (session.rating.request?.number ?? 0) + 1
+        let buttons = RatingLimits.scores.map { score in
+            let press = ButtonPress(.rating, [session.id.rawValue, number, Int64(score)])
+            return BotMessage.Button(text: Text("\(score) ★"), data: press.data)
+        }
+        let question = Prompt(
+            text: ratingText(\.question, for: session), keyboard: .inline([buttons]),
+            feature: .rating)
+        guard say(question, in: &session) != nil else { return }
+        session.rating = SessionRating(
+            wasAsked: true,
+            request: RatingRequest(
+                session: session.id, number: number, agent: agent, askedAt: now.time))
+        let link = session.customersLastTouch?.link
+        record(.rating(RatingItem(step: .asked, agent: agent, link: link)), in: &session)
+    }
+
+    /// The project's text in the session's language, or the built-in one if it would be empty.
+    func ratingText(_ path: KeyPath<RatingSettings, Localized>, for session: Session) -> Text {
+        let settings = rooms[roomSlots[session.project]!].project.settings.ratings
+        let own = settings[keyPath: path].text(for: session.spokenLanguage)
+        guard automatic(own, for: session).isEmpty else { return own }
+        return RatingSettings.builtIn[keyPath: path].text(for: session.spokenLanguage)
+    }
+
+    /// Notes Telegram's ID of a question or a comment prompt.
+    mutating func ratingPromptSettled(_ message: OutboxMessage) {
+        guard var session = latest[message.address].flatMap({ sessions[$0] }),
+            var request = session.rating.request
+        else { return }
+        let isPrompt = request.prompt == message.id
+        switch message.state {
+        case .sent(let id) where isPrompt: request.promptID = id
+        case .sent(let id) where message.at == request.askedAt: request.questionID = id
+        case .failed where isPrompt: request.prompt = nil
+        case .queued, .sending, .sent, .failed, .uncertain, .withdrawn: return
+        }
+        session.rating.request = request
+        store(session)
+    }
+
+    /// Makes the questions due that `resetTime` left in the future.
+    mutating func resetRatingTimes() {
+        let present = QueuePlace(since: now.time, session: SessionID(.max))
+        for due in ratingsDue.ascending(after: present, limit: ratingsDue.count) {
+            var session = sessions[due.session]!
+            setRatingDue(now.time, of: &session)
+            store(session)
+        }
+    }
+}
