@@ -92,6 +92,7 @@ extension API.AuditView.Subject {
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
+            .changedCustomerSchema,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
             kind = "project"
@@ -170,6 +171,7 @@ extension AuditLine.Act {
         case .rotatedKey: "rotatedKey"
         case .changedWebhook: "changedWebhook"
         case .changedModeration: "changedModeration"
+        case .changedCustomerSchema: "changedCustomerSchema"
         case .createdHook: "createdHook"
         case .changedHook: "changedHook"
         case .removedHook: "removedHook"

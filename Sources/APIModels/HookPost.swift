@@ -50,6 +50,9 @@ package struct HookPost: Encodable {
         var message: Message?
         var tags: Tags?
         var rating: API.RatingDetails?
+        var changedFields: [String]?
+        /// The current values; only for a webhook that includes content.
+        var fields: API.FieldValues?
     }
 
     var id: String
@@ -93,6 +96,14 @@ package struct HookPost: Encodable {
             data.message = Data.Message(event, content)
             data.rating = event.rating.map { API.RatingDetails($0, comment: content?.text ?? "") }
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
+            if event.kind == .customerUpdated, let content {
+                data.tags = Data.Tags(content)
+                data.changedFields = content.changedFields.map(\.string)
+                if settings.includesContent, let user = state.session(event.session)?.user {
+                    let profile = state.profile(of: Chat(project: hook.project, user: user))
+                    data.fields = API.FieldValues(profile, state.customerSchema(of: hook.project))
+                }
+            }
         }
     }
 
@@ -191,6 +202,7 @@ extension HookDelivery.Kind {
         case .botCompleted: "bot.completed"
         case .rated: "rating.received"
         case .ratedPoor: "rating.poor"
+        case .customerUpdated: "customer.updated"
         }
     }
 }

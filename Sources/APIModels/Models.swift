@@ -87,6 +87,8 @@ package enum API {
             var tags: [String]
             /// Absent without a reply target. When it changes, any `replyDueAt` may have changed.
             var replyTargetRevision: String?
+            /// Changes with the customer schema; absent while that is empty.
+            var customerSchemaRevision: String?
             /// True while new conversations go to a bot.
             var hasBot: Bool?
         }
@@ -198,6 +200,8 @@ package enum API {
         var lastOwner: Named?
         /// True if it began with the bot and has never been handed to a person.
         var botOnly: Bool?
+        /// Changes with the customer's profile; only in their latest session.
+        var profileRevision: String?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -237,6 +241,7 @@ package enum API {
             json.field("editedAt", ifAny: editedAt)
             json.field("lastOwner", object: lastOwner)
             json.field("botOnly", ifAny: botOnly)
+            json.field("profileRevision", ifAny: profileRevision)
             json.field("decision", object: decision)
             json.field("blockers", objects: blockers)
             json.field("releases", encoding: releases)
@@ -295,6 +300,8 @@ package enum API {
         var pool: Named?
         /// The tier that had a candidate, the most wanted being 0; absent: all were alike.
         var tier: Int?
+        /// The customer tag that chose the pool or the preferred agents.
+        var customerTag: String?
         var chosen: Named?
         /// Given by a person's word although load or presence spoke against it.
         var override: Bool
@@ -308,6 +315,7 @@ package enum API {
             json.field("method", method)
             json.field("pool", object: pool)
             json.field("tier", ifAny: tier)
+            json.field("customerTag", ifAny: customerTag)
             json.field("chosen", orNull: chosen)
             json.field("override", override)
             json.field("candidates", objects: candidates)

@@ -59,6 +59,7 @@ extension APIServer {
         addRatingRoutes(&routes)
         addClusterRoutes(&routes)
         addCustomerRoutes(&routes)
+        addProfileRoutes(&routes)
         addExportRoutes(&routes)
         addTokenRoutes(&routes)
         addHookRoutes(&routes)

@@ -61,6 +61,7 @@ extension Decision.Way {
         case .mode: "mode"
         case .offline: "offline"
         case .lastOwner: "lastAgent"
+        case .previousAgent: "previousAgent"
         case .named: "manual"
         case .behindQueue: "queued"
         case .held: "closed"

@@ -30,13 +30,14 @@ extension RoutingState {
         var views: [API.EarlierSession] = []
         var next = sessionBefore(session)
         while views.count < limit, let earlier = next.flatMap(self.session) {
+            next = sessionBefore(earlier)
+            if earlier.isEmptyHolder { continue }
             views.append(
                 API.EarlierSession(
                     id: "\(earlier.id)", openedAt: earlier.openedAt.text,
                     agent: (earlier.owner ?? earlier.lastOwner).map(named),
                     lastMessage: earlier.last.map { view($0) },
                     canOpen: canSee(viewer, earlier.id)))
-            next = sessionBefore(earlier)
         }
         return (views, next != nil)
     }

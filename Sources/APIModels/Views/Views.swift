@@ -70,6 +70,7 @@ extension RoutingState {
             },
             tags: deskBook(of: project.id).tags.map(\.string),
             replyTargetRevision: replyTargetRevision(of: project.id),
+            customerSchemaRevision: customerSchemaRevision(of: project.id),
             hasBot: project.settings.botProgram.enabled ? true : nil)
     }
 
@@ -99,7 +100,8 @@ extension RoutingState {
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
             overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,
             lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map { named($0) } : nil,
-            botOnly: session.isBotOnly ? true : nil)
+            botOnly: session.isBotOnly ? true : nil,
+            profileRevision: session.profileRevision.map { "\($0)" })
     }
 
     /// Where a customer came from.
@@ -128,7 +130,9 @@ extension RoutingState {
             index: "\(index)", at: time.text, cause: decision.cause.word,
             mode: decision.mode.word, method: decision.way.word,
             pool: decision.pool.map { named($0) },
-            tier: decision.tier.map { Int($0) }, chosen: decision.chosen.map { named($0) },
+            tier: decision.tier.map { Int($0) },
+            customerTag: decision.customerTag.flatMap(name(of:))?.string,
+            chosen: decision.chosen.map { named($0) },
             override: decision.isOverride,
             candidates: decision.candidates.map { view($0, chosen: decision.chosen) })
     }

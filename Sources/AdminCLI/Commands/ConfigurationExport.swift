@@ -1,3 +1,4 @@
+import Glibc
 import Routing
 import Wire
 
@@ -94,8 +95,26 @@ struct ConfigurationExport {
         members.append(.init("desk", .object(deskMembers)))
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         members.append(.init("moderation", .object([moderation.member("rules")])))
+        do {
+            members.append(.init("customerSchema", try exportedCustomerSchema(of: id, client)))
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            // A node of an earlier release has no customer schemas.
+        }
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
+    }
+
+    private func exportedCustomerSchema(of project: String, _ client: AdminClient) throws
+        -> JSONValue
+    {
+        let schema = try client.get("/api/v1/projects/\(project)/customer-schema")
+        let tags = (schema["tags"]?.elements ?? []).map { tag in
+            JSONValue.object([
+                tag.member("name"), .init("pool", .text(Text(poolName(tag["pool"])))),
+                .init("prefer", rule(tag["prefer"])),
+            ])
+        }
+        return .object([schema.member("fields"), .init("tags", .array(tags))])
     }
 
     /// Stored files are not exported, and their IDs mean nothing in another cluster. An import

@@ -187,6 +187,13 @@ final class ConfigurationImport {
             guard found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
+        if let schema = wanted["customerSchema"],
+            !(found?["customerSchema"] ?? ["fields": [], "tags": []]).says(schema.value)
+        {
+            try step("customer fields and tags of", bot, "changed", schema) {
+                try send(.put, path("customer-schema"), try customerSchema(schema, of: bot))
+            }
+        }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
     }
 
@@ -319,6 +326,19 @@ final class ConfigurationImport {
     private func rule(_ item: Item) throws -> JSONValue {
         let agents = try item.list("logins").map { try agent($0) }
         return ["agents": .array(agents), "tags": item.value["tags"] ?? []]
+    }
+
+    /// A customer schema with IDs for the pools and agents of its tags.
+    private func customerSchema(_ schema: Item, of bot: String) throws -> JSONValue {
+        try replacing(in: schema) { name, list in
+            guard name == "tags" else { return list.value }
+            return .array(
+                try schema.list("tags").map { tag in
+                    try replacing(in: tag) { name, field in
+                        try name == "prefer" ? rule(field) : destination(name, field, bot: bot)
+                    }
+                })
+        }
     }
 
     /// A field of a link or of a link's rule, with an ID for the name of a project or pool.

@@ -29,7 +29,9 @@ struct ImportDocument {
     }
 
     /// The fields of a project that have operations of their own.
-    static let parts = ["members", "pools", "desk", "moderation", "hooks", "archived"]
+    static let parts = [
+        "members", "pools", "desk", "moderation", "customerSchema", "hooks", "archived",
+    ]
 
     private let file: JSONFile
     private(set) var root: Item
@@ -90,6 +92,11 @@ struct ImportDocument {
         try checkList("pools", of: project, namedBy: "name")
         try checkList("hooks", of: project, namedBy: "url", isUnique: false)
         for pool in project.list("pools") { try checkRule(pool["only"]) }
+        if let schema = project["customerSchema"] {
+            try checkFields(of: schema, among: ["fields", "tags"])
+            try checkList("tags", of: schema, namedBy: "name")
+            for tag in schema.list("tags") { try checkRule(tag["prefer"]) }
+        }
     }
 
     /// A dry run tries each link by itself, so the node would not see that two new ones collide.

@@ -23,6 +23,7 @@ struct ProjectWatch {
         var permissions: [AgentID: Permissions] = [:]
         var tags: [Text]
         var replyTargetRevision: String?
+        var customerSchemaRevision: String?
         var hasBot: Bool
 
         init(_ project: Project, in state: RoutingState) {
@@ -31,6 +32,7 @@ struct ProjectWatch {
             members = project.members.map(\.agent)
             tags = state.deskBook(of: project.id).tags
             replyTargetRevision = state.replyTargetRevision(of: project.id)
+            customerSchemaRevision = state.customerSchemaRevision(of: project.id)
             hasBot = project.settings.botProgram.enabled
             for member in project.members { permissions[member.agent] = member.permissions }
         }

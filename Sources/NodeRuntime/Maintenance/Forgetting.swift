@@ -229,6 +229,9 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     private func expire(
         _ pass: ExpirySchedule.Pass, in state: RoutingState, at time: LogTime, since start: Int64
     ) {
+        let held = state.sessionsToDetach(in: pass.project, at: time, after: pass.after)
+        // The next look finds these sessions expired.
+        guard held.isEmpty else { return detachProfiles(from: held[...]) }
         let (ids, next) = state.expiredSessions(in: pass.project, at: time, after: pass.after)
         let advance = { [self] (last: SessionID?) in
             expiry.advance(pass, to: last, now: node.loop.now)
@@ -251,6 +254,11 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
             }
             fold(.foldSessions(batch, update)) { advance(last) }
         }
+    }
+
+    private func detachProfiles(from sessions: ArraySlice<SessionID>) {
+        guard let id = sessions.first else { return look(after: .nanoseconds(Limits.minRest)) }
+        put(.profile(.detach(id))) { [self] in detachProfiles(from: sessions.dropFirst()) }
     }
 
     /// Deletes as much of the histories of deleted sessions as one entry may, each from its end.

@@ -31,6 +31,10 @@ extension API {
         var project: Named
         var user: String
         var isBarred: Bool
+        /// Absent if the customer has none.
+        var profile: Profile?
+        /// The values of removed fields and choices, which stay until the profile next changes.
+        var removedValues: [String]?
         /// False when there is more than one answer holds.
         var whole: Bool
         /// Where the rest begins, perhaps within the last session's items.
@@ -105,6 +109,12 @@ extension API.CustomerData {
         whole = scan.next == nil
         next = scan.next.map { "\($0.session)-\($0.ordinal)" }
         sessions = scan.sessions
+        let stored = state.profile(of: Chat(project: project.id, user: scan.user))
+        let schema = state.customerSchema(of: project.id)
+        if !stored.isEmpty { profile = API.Profile(scan.user, stored, schema) }
+        let shown = schema.values(of: stored).map(\.field.number)
+        let removed = stored.values.filter { !shown.contains($0.field) }
+        if !removed.isEmpty { removedValues = removed.map(\.text.string) }
         if whole, !queued.isEmpty { programUpdates = queued.map { Text($0.json).string } }
     }
 }

@@ -36,9 +36,9 @@ package final class CustomerScan: @unchecked Sendable {
     }
 
     /// Whose customer it is.
-    let project: ProjectID
+    package let project: ProjectID
     /// Who.
-    let user: TelegramID
+    package let user: TelegramID
     /// What was read so far, oldest first, as it is shown.
     private(set) var sessions: [API.CustomerData.OneSession] = []
     /// Where the next answer begins; nil: everything is read.

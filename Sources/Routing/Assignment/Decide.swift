@@ -28,6 +28,9 @@ extension RoutingState {
                 for: question.session, giver: question.giver, in: slot, at: moment.time),
             chosen: nil, cursorBefore: rooms[slot].cursor, cursorAfter: rooms[slot].cursor)
         if question.session.pool != nil { point(&decision, at: question.session, in: slot) }
+        if let number = question.session.routingTag {
+            decision.customerTag = RoutingTag(project: question.session.project, number: number)
+        }
         if rooms[slot].project.settings.claimOnly, question.cause != .transfer { return decision }
         if question.cause != .transfer, heldUntil(slot, at: moment.time) != nil {
             decision.way = .held
@@ -38,6 +41,13 @@ extension RoutingState {
         {
             decision.chosen = lastOwner
             decision.way = .lastOwner
+            return decision
+        }
+        if question.cause != .transfer,
+            let agent = previousAgent(for: question.session, among: decision.candidates, in: slot)
+        {
+            decision.chosen = agent
+            decision.way = .previousAgent
             return decision
         }
         let strategy = Strategy(mode, rooms[slot].project.settings.balance)

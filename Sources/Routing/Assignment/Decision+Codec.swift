@@ -3,10 +3,17 @@ import Wire
 // Compact: ids, bit masks and figures, no personal data. A figure is written only with its reason.
 
 extension Decision: Coded {
+    /// Beside the cause: `customerTag` follows the first two bytes.
+    private static let tagBit: UInt8 = 0x40
+
     func encode(into writer: inout ByteWriter) {
-        writer.u8(cause.rawValue | (isOverride ? 0x80 : 0))
+        writer.u8(cause.rawValue | (isOverride ? 0x80 : 0) | (customerTag == nil ? 0 : Self.tagBit))
         let isLonger = pool != nil || tier != nil
         writer.u8(way.rawValue | mode.rawValue << 4, isLonger: isLonger)
+        if let customerTag {
+            writer.put(customerTag.project)
+            writer.put(customerTag.number)
+        }
         writer.varint(rosterVersion)
         writer.put(chosen)
         writer.put(cursorBefore)
@@ -28,9 +35,13 @@ extension Decision: Coded {
         let start = reader.offset
         let first = try reader.u8()
         let (second, isLonger) = try reader.u8OrLonger()
-        guard let cause = Cause(rawValue: first & 0x7f), let way = Way(rawValue: second & 0x0f),
+        guard let cause = Cause(rawValue: first & 0x3f), let way = Way(rawValue: second & 0x0f),
             let mode = Mode(rawValue: second >> 4)
         else { throw WireError(.badValue("decision"), offset: start) }
+        var tag: RoutingTag?
+        if first & Self.tagBit != 0 {
+            tag = RoutingTag(project: try reader.take(), number: try reader.take())
+        }
         let rosterVersion = try reader.varint()
         let chosen: AgentID? = try reader.take()
         let cursorBefore: AgentID? = try reader.take()
@@ -46,7 +57,8 @@ extension Decision: Coded {
         self.init(
             cause: cause, mode: mode, way: way, isOverride: first & 0x80 != 0,
             rosterVersion: rosterVersion, candidates: candidates, chosen: chosen,
-            cursorBefore: cursorBefore, cursorAfter: isMoved ? chosen : cursorBefore)
+            cursorBefore: cursorBefore, cursorAfter: isMoved ? chosen : cursorBefore,
+            customerTag: tag)
         guard isLonger else { return }
         pool = try reader.take()
         tier = try reader.take()

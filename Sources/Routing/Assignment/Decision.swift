@@ -45,6 +45,8 @@ public struct Decision: Hashable, Sendable {
         case behindQueue = 5
         /// The project is closed and holds sessions until it opens.
         case held = 6
+        /// To the agent of the customer's previous session; the cursor stays (level 4).
+        case previousAgent = 7
     }
     /// What made the router look.
     public var cause: Cause
@@ -68,6 +70,8 @@ public struct Decision: Hashable, Sendable {
     public var pool: PoolID?
     /// The tier that had a candidate, the most wanted being 0; nil: members were all alike.
     public var tier: UInt8?
+    /// The customer tag that chose the pool or the preferred agents (level 4).
+    public var customerTag: RoutingTag?
 }
 
 /// One member as a decision saw them.

@@ -143,7 +143,7 @@ extension RoutingState {
         guard let first = waiting.compactMap(\.places.first).min() else { return }
         var session = sessions[first.session]!
         rooms[slot].queue.remove(session)
-        session.pool = nil
+        (session.pool, session.routingTag) = (nil, nil)
         rooms[slot].queue.insert(session)
         scheduleRestriction(id, in: slot)
         noteDrain(slot)

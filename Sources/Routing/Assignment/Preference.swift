@@ -17,12 +17,15 @@ struct Preference {
     /// What these tiers are named after; tiers of another preference have other cursors.
     var name = Digest64()
 
+    /// Whether a link or a customer tag prefers other members to this one.
+    func passesOver(_ place: ProjectRoom.Place) -> Bool {
+        (tags != 0 || !agents.isEmpty) && place.tags & tags == 0 && !agents.contains(place.agent)
+    }
+
     /// The tier of a member, the most wanted first.
     func tier(of place: ProjectRoom.Place) -> UInt8 {
         var tier: UInt8 = 0
-        if tags != 0 || !agents.isEmpty, place.tags & tags == 0, !agents.contains(place.agent) {
-            tier += 3
-        }
+        if passesOver(place) { tier += 3 }
         if exact | related != 0, place.tags & exact == 0 {
             tier += place.tags & related == 0 ? 2 : 1
         }

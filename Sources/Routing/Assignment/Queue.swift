@@ -9,6 +9,7 @@ extension RoutingState {
     mutating func arrive(
         _ session: inout Session, cause: Decision.Cause, lastOwner: AgentID? = nil, in slot: Int
     ) -> Decision {
+        if cause == .new || cause == .reopen || cause == .handover { followTags(&session) }
         var decision = decide(
             Question(
                 session: session, cause: cause, waitsSince: session.place, lastOwner: lastOwner),

@@ -63,6 +63,8 @@ extension RoutingState {
             facts.add("menuSteps", menu(of: id).published?.steps.count ?? 0)
         case .project(let id?) where act == .storedFile || act == .deletedFile:
             for file in storedFiles(of: id) { facts.add(Text("file \(file.id)"), file.name) }
+        case .project(let id?) where act == .changedCustomerSchema:
+            add(customerSchema(of: id), to: &facts)
         case .project(let id):
             id.flatMap { project($0) }.map { project in
                 if act.changesSettings { add(project.settings, to: &facts) }
@@ -189,6 +191,19 @@ extension RoutingState {
         facts.add("privacyNotice", book.privacyNotice)
         facts.add("nobodyAvailable", book.nobodyAvailable)
         facts.add("outOfHours", book.outOfHours)
+    }
+
+    private func add(_ schema: CustomerSchema, to facts: inout Facts) {
+        facts.add("customerFields", Text(schema.fields.map(\.key.string).joined(", ")))
+        for field in schema.fields {
+            let words = [field.label.string, field.kind.word] + field.choices.map(\.string)
+            facts.add(Text("customerField \(field.key)"), Text(words.joined(", ")))
+        }
+        facts.add("customerTags", Text(schema.tags.map(\.name.string).joined(", ")))
+        for tag in schema.tags {
+            tag.pool.map { facts.add(Text("customerTagPool \(tag.name)"), $0.rawValue) }
+            facts.add(Text("customerTagPrefer \(tag.name)"), tag.prefer)
+        }
     }
 
     private func add(_ pool: Pool, to facts: inout Facts) {

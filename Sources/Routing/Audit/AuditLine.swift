@@ -63,6 +63,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedWebhook = 16
         /// What a project does not want said was changed.
         case changedModeration = 17
+        /// The fields and tags of a project's customers were changed.
+        case changedCustomerSchema = 100
         /// A customer was erased.
         case erasedCustomer = 30
         /// A project was archived.

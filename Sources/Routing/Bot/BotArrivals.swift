@@ -96,6 +96,7 @@ extension RoutingState {
         var session = newBotSession(chat, after: previous, in: slot)
         if isContinued, let previous {
             (session.pool, session.prefer) = (previous.pool, previous.prefer)
+            session.routingTag = previous.routingTag
             session.fixedLanguage = previous.fixedLanguage
             session.earlierOwner = previous.lastOwner
         }
@@ -126,7 +127,7 @@ extension RoutingState {
         guard let slot = roomSlots[chat.project], rooms[slot].project.lifecycle == .active,
             chat.user.rawValue > 0
         else { return nil }
-        var session = latest[chat].flatMap { sessions[$0] } ?? keepForBot(chat, in: slot)
+        var session = latest[chat].flatMap { sessions[$0] } ?? newHolder(chat, after: nil, in: slot)
         // The auto-complete timer of an answered session counts from its preview.
         if let preview, session.isOfBot, !session.isAnswered {
             session.last = Session.Preview(
@@ -139,8 +140,9 @@ extension RoutingState {
         return session.id
     }
 
-    private mutating func keepForBot(_ chat: Chat, in slot: Int) -> Session {
-        var session = newBotSession(chat, after: nil, in: slot)
+    /// Returns a session that is completed from the start; the caller stores it.
+    mutating func newHolder(_ chat: Chat, after previous: Session?, in slot: Int) -> Session {
+        var session = newBotSession(chat, after: previous, in: slot)
         session.state = .completed
         session.completedAt = now.time
         listCompleted(session.id, lastOwner: nil, isBotOnly: true, in: slot)

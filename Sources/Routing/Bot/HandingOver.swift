@@ -44,7 +44,9 @@ extension RoutingState {
             session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
             session.unreachable = nil
         }
-        if let pool = request.pool { (session.pool, session.prefer) = (pool, MemberRule()) }
+        if let pool = request.pool {
+            (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
+        }
         if !request.language.isEmpty { session.fixedLanguage = request.language }
         let added = addTags(request.tags, to: session)
         route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)

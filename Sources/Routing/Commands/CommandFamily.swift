@@ -40,6 +40,7 @@ public struct FamilyCommand: Hashable, Sendable {
         MentionCommand.self,
         MenuCommand.self,
         PreferenceCommand.self,
+        ProfileCommand.self,
         ProgramCommand.self,
         RequestCommand.self,
         RetentionCommand.self,

@@ -47,6 +47,7 @@ extension RoutingState {
                 return [id].filter(isEvicted)
             }
             if let ids = command.asBot?.evictedSessions(in: self) { return ids }
+            if let command = command.asProfile { return command.evictedSessions(in: self) }
             if let chat = command.erasedChat {
                 let last = latestSession(project: chat.project, user: chat.user)
                 return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []

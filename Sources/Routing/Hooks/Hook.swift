@@ -178,6 +178,7 @@ public struct HookDelivery: Hashable, Sendable {
         case handover = 12
         case returnedToBot = 13
         case botCompleted = 14
+        case customerUpdated = 15
         case rated = 17
         case ratedPoor = 18
     }

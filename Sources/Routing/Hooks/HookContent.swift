@@ -11,20 +11,24 @@ public struct HookContent: Hashable, Sendable {
     public var fileName: Text = ""
     /// Why a message was not delivered.
     public var failure: Text = ""
-    /// The session's tags before they changed.
+    /// The session's or the customer's tags before they changed.
     public var tagsBefore: [Text] = []
-    /// The session's tags afterwards.
+    /// The same tags afterwards.
     public var tags: [Text] = []
+    /// The keys of the customer's fields that changed.
+    public var changedFields: [Text] = []
 
     private static let extras = ExtraFields<HookContent>([
         .init(1, \.text, default: ""), .init(2, \.fileName, default: ""),
         .init(3, \.failure, default: ""), .init(4, \.tagsBefore, default: []),
-        .init(5, \.tags, default: []),
+        .init(5, \.tags, default: []), .init(10, \.changedFields, default: []),
     ])
 
     /// The size that counts against `Hook.Limits.contentBytes`.
     var bytes: Int {
-        ([text, fileName, failure] + tagsBefore + tags).reduce(0) { $0 + $1.utf8.count }
+        ([text, fileName, failure] + tagsBefore + tags + changedFields).reduce(0) {
+            $0 + $1.utf8.count
+        }
     }
 
     /// The part that a webhook with these settings may receive; nil if that is empty.

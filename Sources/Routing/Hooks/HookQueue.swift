@@ -76,7 +76,7 @@ extension HookDelivery.Kind {
         switch self {
         case .clicked, .ping: .clicks
         case .opened, .reopened, .tagged, .messageReceived, .messageSent, .messageFailed,
-            .botCompleted:
+            .customerUpdated, .botCompleted:
             .activity
         case .rated: .activity
         case .ratedPoor: .routing

@@ -92,7 +92,7 @@ extension RoutingState {
     func hasExpired(_ session: Session, at time: LogTime) -> Bool {
         guard let completedAt = session.completedAt,
             let since = project(session.project)?.settings.sessionsKeptSince(at: time),
-            completedAt < since
+            completedAt < since, session.profile.changedAt ?? completedAt < since
         else { return false }
         return !outgoing.messages(of: session.chat).contains {
             $0.session == session.id && !$0.state.isStuck

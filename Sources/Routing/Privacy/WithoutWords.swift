@@ -5,7 +5,9 @@ import Wire
 extension HistoryItem {
     /// The item without words.
     public var withoutWords: HistoryItem {
-        HistoryItem(index: index, at: at, what: what.withoutWords, decision: decision)
+        var decision = decision
+        decision?.customerTag = nil
+        return HistoryItem(index: index, at: at, what: what.withoutWords, decision: decision)
     }
 }
 

@@ -19,6 +19,8 @@ public struct CustomerProfile: Hashable, Sendable {
     public internal(set) var values: [Value] = []
     /// When it last changed; nil if it is empty.
     public internal(set) var changedAt: LogTime?
+    /// The log index of that change; 0 if it is empty.
+    public internal(set) var revision: Int64 = 0
 
     /// A profile without tags or values.
     public init() {}
@@ -51,12 +53,14 @@ extension CustomerProfile.Value: Coded {
 
 extension CustomerProfile: Coded {
     func encode(into writer: inout ByteWriter) {
+        writer.put(revision)
         writer.put(changedAt)
         writer.put(tags)
         writer.put(values)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
+        revision = try reader.take()
         (changedAt, tags, values) = (try reader.take(), try reader.take(), try reader.take())
     }
 }
@@ -68,13 +72,24 @@ extension Session {
     /// The customer's profile if this is their latest session, and otherwise an empty one. Each
     /// access decodes it.
     public internal(set) var profile: CustomerProfile {
-        // Only the setter writes these bytes, so decoding fails only if there are none.
-        get { (try? CustomerProfile(alone: packedProfile)) ?? CustomerProfile() }
+        // Only the setter writes these bytes, so they always decode.
+        get { (hasProfile ? try? CustomerProfile(alone: packedProfile) : nil) ?? CustomerProfile() }
         set { packedProfile = newValue.isEmpty ? [] : newValue.encodedAlone() }
     }
 
     /// Whether the session was never open: it only holds a profile, or messages that a bot sent.
     public var isHolder: Bool { isBotOnly && version == 1 }
+
+    /// Whether it is a holder without any history, which is no conversation to show.
+    public var isEmptyHolder: Bool { isHolder && historyCount == 0 }
+
+    /// `profile.revision` without decoding the rest; nil if there is no profile.
+    public var profileRevision: Int64? {
+        guard hasProfile else { return nil }
+        var reader = ByteReader(packedProfile)
+        // As in `profile`, these bytes always decode.
+        return try? reader.zigzag()
+    }
 }
 
 extension RoutingState {

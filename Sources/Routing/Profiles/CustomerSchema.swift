@@ -6,6 +6,8 @@ public enum ProfileLimits {
     public static let fields = 50
     /// Customer tags of a project. A customer can have all of them.
     public static let tags = 100
+    /// Agents whom one tag prefers by name.
+    public static let preferredAgents = 100
     /// Choices of one field.
     public static let choices = 100
     /// A field's key.

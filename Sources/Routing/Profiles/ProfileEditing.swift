@@ -1,6 +1,113 @@
 import Wire
 
+/// A change of one profile. It names tags and fields by their numbers, and leaves the rest alone.
+public struct ProfileChange: Hashable, Sendable {
+    /// Whether all tags are removed before `addTags` are added.
+    public var replacesTags = false
+    /// The tags to add.
+    public var addTags: [UInt32] = []
+    /// The tags to remove.
+    public var removeTags: [UInt32] = []
+    /// The values to set. An empty text clears its field.
+    public var values: [CustomerProfile.Value] = []
+    /// In the journal, whether values were set and then omitted. A replay still needs the holder
+    /// session that they created.
+    var hadValues = false
+
+    /// No change.
+    public init() {}
+}
+
+extension ProfileChange: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(replacesTags)
+        writer.put(addTags)
+        writer.put(removeTags)
+        writer.put(values)
+        writer.put(hadValues)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        (replacesTags, addTags) = (try reader.take(), try reader.take())
+        (removeTags, values) = (try reader.take(), try reader.take())
+        hadValues = try reader.take()
+    }
+}
+
+extension CustomerSchema {
+    private struct Invalid: Error { let reason: Text }
+
+    /// Why a profile cannot take a change; nil if it can.
+    public func refusal(of change: ProfileChange, to profile: CustomerProfile) -> Refusal? {
+        if case .failure(let error) = applying(change, to: profile) {
+            .invalid(error.reason)
+        } else {
+            nil
+        }
+    }
+
+    /// The profile after a change, without what the schema no longer has; nil if it is refused.
+    fileprivate func changed(_ profile: CustomerProfile, by change: ProfileChange)
+        -> CustomerProfile?
+    {
+        if case .success(let changed) = applying(change, to: profile) { changed } else { nil }
+    }
+
+    private func applying(_ change: ProfileChange, to profile: CustomerProfile)
+        -> Result<CustomerProfile, Invalid>
+    {
+        let outdated = Invalid(reason: "the customer schema")
+        let known = Set(tags.map(\.number))
+        guard known.isSuperset(of: change.addTags), change.values.count <= fields.count else {
+            return .failure(outdated)
+        }
+        var new = profile
+        new.tags = known.intersection(change.replacesTags ? [] : profile.tags)
+            .subtracting(change.removeTags).union(change.addTags).sorted()
+        new.values = []
+        for (field, value) in values(of: profile) { new[field.number] = value }
+        for value in change.values {
+            let stored = fields.first { $0.number == value.field }?.value(of: value.text)
+            guard stored != nil || value.text.isEmpty else { return .failure(outdated) }
+            new[value.field] = stored
+        }
+        guard new.values.reduce(0, { $0 + $1.text.utf8.count }) <= ProfileLimits.profileBytes else {
+            return .failure(Invalid(reason: "the size of the profile"))
+        }
+        return .success(new)
+    }
+}
+
 extension RoutingState {
+    /// Applies `ProfileCommand.change`. The API checks that the agent sees one of the customer's
+    /// sessions, because those may be evicted.
+    mutating func changeProfile(_ chat: Chat, by agent: AgentID?, _ change: ProfileChange)
+        -> Outcome
+    {
+        guard let slot = roomSlots[chat.project], chat.user.rawValue > 0 else {
+            return .refused(.notFound)
+        }
+        if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
+        if let agent, !canReply(agent, chat.project), !isManager(agent, of: chat.project) {
+            return .refused(.forbidden)
+        }
+        let known = latest[chat].flatMap { sessions[$0] }
+        let (schema, old) = (customerSchema(of: chat.project), known?.profile ?? CustomerProfile())
+        guard let new = schema.changed(old, by: change) else {
+            return .refused(schema.refusal(of: change, to: old)!)
+        }
+        guard new != old || (known == nil && change.hadValues) else {
+            return .done(id: known?.id.rawValue ?? 0)
+        }
+        var session = known ?? newHolder(chat, after: nil, in: slot)
+        setProfile(new, of: &session, by: agent)
+        if schema.routingTag(of: old, in: self) != schema.routingTag(of: new, in: self) {
+            followChangedTags(&session, in: slot)
+        }
+        store(session)
+        return .done(id: session.id.rawValue)
+    }
+
     /// Stores a customer's answer in a field. `session` is their latest; the caller stores it. A
     /// long text is truncated. Returns false, and changes nothing, if the field is gone, the answer
     /// is not of its type or the profile is full. A replay has no fields, so routing must not
@@ -8,16 +115,29 @@ extension RoutingState {
     @discardableResult
     mutating func storeAnswer(_ answer: Text, inField key: Text, of session: inout Session) -> Bool
     {
-        guard let field = records.schemas[session.project]?.field(key),
-            let value = field.value(
-                of: field.kind == .text ? answer.prefix(bytes: ProfileLimits.valueBytes) : answer)
-        else { return false }
-        var profile = session.profile
-        profile[field.number] = value
-        guard profile.values.reduce(0, { $0 + $1.text.utf8.count }) <= ProfileLimits.profileBytes
-        else { return false }
-        profile.changedAt = now.time
-        session.profile = profile
+        let schema = customerSchema(of: session.project)
+        guard let field = schema.field(key), !answer.isEmpty else { return false }
+        let text = field.kind == .text ? answer.prefix(bytes: ProfileLimits.valueBytes) : answer
+        var change = ProfileChange()
+        change.values = [CustomerProfile.Value(field: field.number, text: text)]
+        guard let new = schema.changed(session.profile, by: change) else { return false }
+        if new != session.profile { setProfile(new, of: &session, by: nil) }
         return true
+    }
+
+    private mutating func setProfile(
+        _ profile: CustomerProfile, of session: inout Session, by agent: AgentID?
+    ) {
+        let (schema, old) = (customerSchema(of: session.project), session.profile)
+        var new = profile
+        (new.revision, new.changedAt) = (now.index, now.time)
+        session.profile = new
+        tellHooks(.customerUpdated, in: session) { event, content in
+            event.agent = agent
+            content.tagsBefore = schema.tags(of: old).map(\.name)
+            content.tags = schema.tags(of: new).map(\.name)
+            content.changedFields = schema.fields.filter { old[$0.number] != new[$0.number] }
+                .map(\.key)
+        }
     }
 }

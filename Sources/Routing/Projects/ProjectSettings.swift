@@ -106,6 +106,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var claim: ClaimRule = .any
     /// Waiting sessions are only ever claimed, never assigned.
     public var claimOnly = false
+    /// Whether a returning customer's new session goes to their previous agent, if eligible.
+    public var preferPreviousAgent = false
     /// Tighter limit of open sessions per agent in this project; 0 is none.
     public var openLimit: UInt32 = 0
     /// Tighter limit of new sessions a minute per agent in this project; 0 is none.
@@ -161,6 +163,8 @@ extension ProjectSettings {
             inWhatIf: true),
         SettingField("claim", .choice(\.claim), fixedSince: .first),
         SettingField("claimOnly", .flag(\.claimOnly), fixedSince: .first),
+        SettingField(
+            "preferPreviousAgent", .flag(\.preferPreviousAgent), number: 10, since: .fourth),
         SettingField(
             "openLimit", .count(\.openLimit, max: 1_000_000), fixedSince: .first, inWhatIf: true),
         SettingField(

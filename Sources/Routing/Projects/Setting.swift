@@ -23,6 +23,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case hook = 8
         /// A project's menu: its draft, and what is published.
         case menu = 12
+        /// The fields and tags of a project's customers.
+        case customerSchema = 16
     }
     /// Which sort.
     public let kind: Kind

@@ -155,10 +155,7 @@ extension RoutingState {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
             if previous.hasRating { session.rating.request = previous.rating.request }
-            if var previous = previous.hasProfile ? previous : nil {
-                swap(&session.packedProfile, &previous.packedProfile)
-                store(previous)
-            }
+            carryProfile(from: previous, to: &session)
             if level >= .second {
                 session.earlier = previous.touchesForNext
                 session.previous = previous.id
@@ -208,6 +205,7 @@ extension RoutingState {
         let isOwn = link.project == session.project
         session.pool = isOwn ? link.pool : nil
         session.prefer = isOwn ? link.prefer : MemberRule()
+        session.routingTag = nil
         // It was fixed when the session opened: a later link that names none leaves it. No link of
         // the first level names one.
         if !link.language.isEmpty { session.fixedLanguage = link.language }
@@ -232,6 +230,12 @@ extension RoutingState {
     ) {
         var led = session
         apply(touch, message, to: &led)
+        followTags(&led)
+        redirect(&session, to: led, in: slot)
+    }
+
+    /// Replaces a waiting session with a copy that has another pool, preference or language.
+    mutating func redirect(_ session: inout Session, to led: Session, in slot: Int) {
         guard led != session else { return }
         rooms[slot].queue.remove(session)
         rooms[slot].queue.insert(led)

@@ -93,6 +93,7 @@ extension Session {
         static let profile = Extras(rawValue: 1 << 11)
         static let routingTag = Extras(rawValue: 1 << 12)
         static let rating = Extras(rawValue: 1 << 15)
+        static let previousAgent = Extras(rawValue: 1 << 20)
     }
 
     private var extras: Extras {
@@ -111,6 +112,7 @@ extension Session {
         if hasProfile { extras.insert(.profile) }
         if routingTag != nil { extras.insert(.routingTag) }
         if hasRating { extras.insert(.rating) }
+        if previousAgent != nil { extras.insert(.previousAgent) }
         return extras
     }
 
@@ -129,6 +131,7 @@ extension Session {
         if hasProfile { writer.text(Text(packedProfile)) }
         if let routingTag { writer.put(routingTag) }
         if hasRating { writer.put(rating) }
+        if let previousAgent { writer.put(previousAgent) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -147,6 +150,7 @@ extension Session {
         if found.contains(.profile) { packedProfile = try reader.text().utf8 }
         if found.contains(.routingTag) { routingTag = try UInt32(from: &reader) }
         if found.contains(.rating) { rating = try reader.take() }
+        if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

@@ -165,6 +165,8 @@ public struct Session: Hashable, Sendable {
     public internal(set) var routingTag: UInt32?
     /// The storage of `rating`.
     var ratingBox = SessionRating.Box.none
+    /// The agent who last served the customer before this session, if the project prefers them.
+    var previousAgent: AgentID?
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

@@ -12,6 +12,7 @@ public struct JournalBase: Sendable {
 
     private let time: LogTime
     private var reopening: [ProjectID: Int64] = [:]
+    private var preferringPreviousAgents: Set<ProjectID> = []
 
     /// A base of a state at this log time.
     public init(at time: LogTime) { self.time = time }
@@ -33,6 +34,7 @@ public struct JournalBase: Sendable {
         project.settings = project.settings.forJournal
         project.intake = IntakeState()
         base.reopening[project.id] = project.settings.reopenMilliseconds
+        if project.settings.preferPreviousAgent { base.preferringPreviousAgents.insert(project.id) }
         return project.encoded()
     }
 
@@ -83,7 +85,10 @@ public struct JournalBase: Sendable {
 
     static func session(_ base: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
         let session = try Session(id: SessionID(row.major), value: row.value)
-        if session.state == .completed, let completedAt = session.completedAt {
+        // The customer's next session inherits the tags and the agent, however late it begins.
+        let isInherited =
+            !session.profile.tags.isEmpty || base.preferringPreviousAgents.contains(session.project)
+        if session.state == .completed, !isInherited, let completedAt = session.completedAt {
             let span = max(completedMilliseconds, base.reopening[session.project] ?? 0)
             let awaitsRating = session.rating.request?.isOpen(at: base.time) ?? false
             guard awaitsRating || base.time <= completedAt.adding(milliseconds: span) else {
@@ -99,6 +104,7 @@ extension Session {
         var session = self
         session.name = ""
         session.username = ""
+        if hasProfile { session.profile.values = [] }
         // When it was says since when an answered session rests.
         session.last?.text = ""
         session.last?.isForwarded = false

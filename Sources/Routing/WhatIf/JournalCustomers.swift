@@ -63,6 +63,10 @@ extension Command {
         }
         guard case .family(let family) = self else { return self }
         if let command = asBot { return .bot(command.replacingCustomers(at: index, replace)) }
+        if case .change(var chat, let by, let change)? = asProfile {
+            chat.user = replace(chat, index)
+            return .profile(.change(chat, by: by, change))
+        }
         if case .eraseCustomer(let user, let project, let by)? = family.base as? ErasureCommand {
             return .erasure(.eraseCustomer(replaced(user, project), of: project, by: by))
         }

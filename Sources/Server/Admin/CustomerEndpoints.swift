@@ -106,7 +106,9 @@ extension APIServer {
         read(call) { reader throws(StorageError) in
             try scan.step(reader)
         } completion: { [self] goesOn in
-            call.borrow(scan.sessionsToShow) { [self] in
+            // The latest session has the profile.
+            let latest = state.latestSession(project: scan.project, user: scan.user)
+            call.borrow(scan.sessionsToShow + (latest.map { [$0] } ?? [])) { [self] in
                 scan.show(in: state)
                 if goesOn { return readOn(call, scan) }
                 guard let data = API.CustomerData(index: "\(appliedIndex)", scan, in: state) else {
@@ -120,7 +122,7 @@ extension APIServer {
 
 extension APICall {
     /// The Telegram ID in the path. People copy it from a customer's request.
-    fileprivate var customer: TelegramID {
+    var customer: TelegramID {
         get throws(Problem) {
             guard let number = Int64(typed: parts[1].string), number > 0 else { throw .notFound }
             return TelegramID(number)

@@ -17,6 +17,7 @@ extension APIServer {
         "POST /api/v1/projects/*/hooks", "PUT /api/v1/hooks/*", "POST /api/v1/links",
         "PUT /api/v1/links/*", "POST /api/v1/projects/*/archive", "POST /api/v1/projects/*/restore",
         "POST /api/v1/links/*/archive", "POST /api/v1/links/*/restore",
+        "PUT /api/v1/projects/*/customer-schema",
     ]
     /// The most placeholder projects, pools or outgoing webhooks.
     private static let maxPlanned = 100

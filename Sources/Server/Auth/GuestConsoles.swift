@@ -63,7 +63,7 @@ extension APIServer {
         for (name, value) in headers { exchange.addHeader(name, value) }
         guard !headers.isEmpty, exchange.request.method == .options else { return false }
         var response = HTTPResponse(status: 204)
-        response.headers.append("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE")
+        response.headers.append("Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE")
         response.headers.append("Access-Control-Allow-Headers", Self.guestRequestHeaders)
         response.headers.append("Access-Control-Max-Age", "\(Self.preflightSeconds)")
         exchange.respond(response)

@@ -184,6 +184,9 @@ extension APIServer {
         guard method.name != "requestagent" else {
             return requestAgent(arguments, in: bot.project, respond: respond)
         }
+        guard method.name != "setcustomerprofile" else {
+            return setCustomerProfile(arguments, in: bot.project, respond: respond)
+        }
         let query = (request.query.map { [UInt8(ascii: "?")] + $0 } ?? [])
             .flatMap { $0 < 0x80 ? [$0] : URLEncoding.encode([$0]) }
         var relayed = HTTPRequest(

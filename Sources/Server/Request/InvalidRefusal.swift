@@ -51,6 +51,13 @@ enum InvalidRefusal {
             "rules.pool", .reference, "must be the ID of a pool in the rule's project."),
         "prefer": .invalid(
             "A link cannot have both a pool and preferred agents.", .conflict, field: "prefer"),
+        "tags.pool": .invalidField("tags", .reference, "must name only pools of this project."),
+        "the customer schema": .invalid(
+            "The project's customer fields or tags have just changed.", .state,
+            hint: "Reload them and try again."),
+        "the size of the profile": .invalid(
+            "The values of one customer can have at most \(ProfileLimits.profileBytes) bytes "
+                + "in total.", .limit, field: "fields", hint: "Shorten or clear some fields."),
         "only": .invalidField("only", .count, "must list at least one agent or tag."),
         "the end of the snooze": .invalidField(
             "until", .range, "must be in the future, and at most \(Snooze.maxDays) days from now."),

@@ -28,14 +28,11 @@ extension APIServer {
         }
         api(.get, "/api/v1/sessions/*/canned", &routes) { server, call throws(Problem) in
             let session = try server.visibleSession(call)
-            let (replies, placeholders) = server.state.cannedReplies(
-                for: session, by: call.caller.agent)
-            let project = server.state.session(session)?.project
-            call.respond(items: replies, next: nil) { reply in
-                API.Canned(reply, text: reply.text.filled(placeholders)) { file in
-                    project.flatMap { server.state.storedFile(file, of: $0) }
-                }
+            // The customer's latest session has the profile.
+            let latest = server.state.session(session).flatMap {
+                server.state.latestSession(project: $0.project, user: $0.user)
             }
+            call.borrow([latest ?? session]) { server.respondCanned(for: session, call) }
         }
         api(.get, "/api/v1/projects/*/desk", &routes) { server, call throws(Problem) in
             server.respondDesk(try server.managedProject(call).id, call)
@@ -46,6 +43,16 @@ extension APIServer {
             try call.body(API.DeskBody.self).apply(to: &book) { server.state.canUse($0, in: id) }
             call.submit(.setDeskBook(id, by: call.caller.agent, book)) { _ in
                 server.respondDesk(id, call)
+            }
+        }
+    }
+
+    private func respondCanned(for session: SessionID, _ call: APICall) {
+        let (replies, placeholders) = state.cannedReplies(for: session, by: call.caller.agent)
+        let project = state.session(session)?.project
+        call.respond(items: replies, next: nil) { [self] reply in
+            API.Canned(reply, text: reply.text.filled(placeholders)) { file in
+                project.flatMap { state.storedFile(file, of: $0) }
             }
         }
     }
@@ -115,7 +122,7 @@ extension RoutingState {
             Placeholder("agent", self.agent(agent)?.name ?? ""),
             Placeholder("project", project.settings.name),
         ]
-        return (deskBook(of: project.id).canned, placeholders)
+        return (deskBook(of: project.id).canned, placeholders + profilePlaceholders(for: session))
     }
 }
 

@@ -14,6 +14,7 @@ import Wire
     private static let candidate = API.Candidate(agent: named, reasons: [reason], chosen: true)
     private static let decision = API.Decision(
         index: "5", at: "at", cause: "new", mode: "mode", method: "turn", pool: named, tier: 1,
+        customerTag: "t",
         chosen: named, override: false, candidates: [candidate, candidate])
     private static let last = API.LastMessage(
         text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false)
@@ -56,6 +57,7 @@ import Wire
             pool: Self.named, spokenLanguage: "en", tags: ["x", "y"], snoozedUntil: "c",
             wokeAt: "d", previous: "e", unansweredSince: "f", replyDueAt: "g", isOverdue: true,
             overdueIndex: "h", editedAt: "i", lastOwner: Self.named, botOnly: true,
+            profileRevision: "p",
             decision: Self.decision,
             blockers: [], releases: [API.Release(code: "j", text: "k")], triedAll: false)
         check(session, absent: ["waiting"])
@@ -82,6 +84,7 @@ import Wire
     @Test func `a missing value is null or omitted, as the API reference says`() {
         var decision = Self.decision
         (decision.pool, decision.tier, decision.chosen, decision.candidates) = (nil, nil, nil, [])
+        decision.customerTag = nil
         #expect(
             Text(JSON.encode([decision])).string
                 == #"[{"index":"5","at":"at","cause":"new","mode":"mode","method":"turn","#

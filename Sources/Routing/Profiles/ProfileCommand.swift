@@ -1,0 +1,98 @@
+import Wire
+
+/// The commands of customer profiles.
+public enum ProfileCommand: Hashable, Sendable {
+    /// Replaces a project's fields and tags.
+    case setSchema(ProjectID, by: AgentID?, CustomerSchema)
+    /// Changes a customer's profile. Without an agent, the project's bot program does.
+    case change(Chat, by: AgentID?, ProfileChange)
+    /// Moves a profile out of a completed session, so that retention can delete that session.
+    case detach(SessionID)
+}
+
+extension Command {
+    /// A command of customer profiles.
+    public static func profile(_ command: ProfileCommand) -> Command { Command(command) }
+
+    /// The command, if it is of that family.
+    var asProfile: ProfileCommand? {
+        if case .family(let command) = self { command.base as? ProfileCommand } else { nil }
+    }
+}
+
+extension ProfileCommand {
+    /// The evicted sessions that the command needs.
+    func evictedSessions(in state: RoutingState) -> [SessionID] {
+        switch self {
+        case .setSchema: []
+        case .change(let chat, _, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
+        case .detach(let id): [id].filter(state.isEvicted)
+        }
+    }
+}
+
+extension ProfileCommand: CommandFamily {
+    var traits: CommandTraits {
+        switch self {
+        case .setSchema(let id, let by, _):
+            CommandTraits(
+                .fourth, by: by, audit: (.changedCustomerSchema, .project(id)),
+                on: .setting(Setting(.customerSchema, of: id)))
+        case .change(_, let by, _): CommandTraits(.fourth, by: by)
+        case .detach: CommandTraits(.fourth, isIdempotent: true)
+        }
+    }
+
+    var forJournal: Command {
+        switch self {
+        case .setSchema(let id, let by, let schema):
+            guard schema.refusal == nil else { return .advance }
+            return .profile(.setSchema(id, by: by, schema.forJournal))
+        case .change(let chat, let by, var change):
+            change.hadValues = change.hadValues || change.values.contains { !$0.text.isEmpty }
+            change.values = []
+            return change == ProfileChange() ? .advance : .profile(.change(chat, by: by, change))
+        case .detach: return Command(self)
+        }
+    }
+
+    var customerTraces: [CustomerTrace] {
+        switch self {
+        case .change(let chat, _, _): [.customer(chat)]
+        case .setSchema, .detach: []
+        }
+    }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .setSchema(let id, let by, let schema): state.setCustomerSchema(id, by: by, schema)
+        case .change(let chat, let by, let change): state.changeProfile(chat, by: by, change)
+        case .detach(let id): state.detachProfile(from: id)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case setSchema = 212
+        case change = 213
+        case detach = 214
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .setSchema(let id, let by, let schema): put(.setSchema, id, by, schema, into: &writer)
+        case .change(let chat, let by, let change):
+            put(.change, chat.project, chat.user, by, change, into: &writer)
+        case .detach(let id): put(.detach, id, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .setSchema: self = .setSchema(try r.take(), by: try r.take(), try r.take())
+        case .change:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .change(chat, by: try r.take(), try r.take())
+        case .detach: self = .detach(try r.take())
+        }
+    }
+}
