@@ -2548,6 +2548,206 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/menu:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getMenu
+      tags: [administration]
+      summary: Retrieve the menu
+      description: >-
+        Returns the draft with its problems, and the latest published version. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The project's menu.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuState'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/menu/draft:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    put:
+      operationId: saveMenuDraft
+      tags: [administration]
+      summary: Replace the menu's draft
+      description: >-
+        The draft may be incomplete, and customers do not see it until it is published. A value that is malformed or
+        over its limit fails with 422 and a `field` such as `steps[2].buttons[0].label`. Requires the `manage`
+        permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Menu'}}}
+      responses:
+        '200':
+          description: The menu with the new draft.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuState'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/menu/check:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: checkMenu
+      tags: [administration]
+      summary: List the problems of a menu
+      description: >-
+        Checks a menu without saving it. Fails with 422 if it is malformed or over a limit. In a dry run, it fails with
+        `menu_incomplete` for a blocking problem that does not depend on the project. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Menu'}}}
+      responses:
+        '200':
+          description: The menu's problems.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuCheck'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/menu/publish:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: publishMenu
+      tags: [administration]
+      summary: Publish the menu's draft
+      description: >-
+        Makes the draft a new version and switches the menu on. Conversations in progress stay in their version. The 8
+        latest older versions are kept for them, and conversations in any other reach a person. Fails with
+        `menu_incomplete` if the draft has a blocking problem, and with `bot_conflict` while the project's bot program
+        is enabled. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200':
+          description: The menu with the new version.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuState'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/menu/unpublish:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: unpublishMenu
+      tags: [administration]
+      summary: Switch the menu off
+      description: >-
+        Hands the conversations in the menu to a person, and removes the bot's commands. The draft and the latest
+        version are kept. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200':
+          description: The menu, switched off.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuState'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/menu/report:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getMenuReport
+      tags: [administration]
+      summary: Count the conversations at each step
+      description: >-
+        Counts the conversations that entered the menu in the time range, in any version. A conversation counts once for
+        each step that it reached, and anew if it enters the menu again after a handover or an end. Erased customers
+        still count, but sessions that retention has deleted do not. Requires the `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The start of the time range, inclusive, as an RFC 3339 timestamp. Defaults to 7 days before `to`.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to the present.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The counts by step.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MenuReport'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/moderation:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -2757,7 +2957,7 @@ paths:
       operationId: deleteStoredFile
       tags: [administration]
       summary: Delete a stored file
-      description: Fails with 409 while a canned reply has the file. Requires the `manage` permission.
+      description: Fails with 409 while a canned reply or a menu has the file. Requires the `manage` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3331,9 +3531,9 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        outgoing webhook or link, and fails as that request would. The request may refer to planned objects that do not
-        exist yet. The IDs of each kind of planned object count up from 9000000000000001. An API token needs the `read`
-        or the `manage` scope.
+        menu draft, outgoing webhook or link, and fails as that request would. The request may refer to planned objects
+        that do not exist yet. The IDs of each kind of planned object count up from 9000000000000001. An API token needs
+        the `read` or the `manage` scope.
       parameters:
         - {name: method, in: query, required: true, description: The request's method., schema: {type: string, enum: [POST, PUT]}}
         - {name: path, in: query, required: true, description: The request's path., schema: {type: string}}
@@ -4651,7 +4851,8 @@ components:
       description: >-
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
-        `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`).
+        `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
+        `bot_conflict`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -4679,8 +4880,8 @@ components:
     Invalid:
       description: >-
         A field or parameter is invalid (`invalid`, `private_address`), the request must be confirmed
-        (`needs_confirmation`, `confirm_text`), a moderation rule blocks the text (`text_blocked`), or the file exceeds
-        Telegram's 20 MB download limit (`file_too_large`).
+        (`needs_confirmation`, `confirm_text`), a moderation rule blocks the text (`text_blocked`), a menu cannot be
+        published (`menu_incomplete`), or the file exceeds Telegram's 20 MB download limit (`file_too_large`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     UpgradeRequired:
       description: The request is not a supported WebSocket handshake (`upgrade_required`).
@@ -4741,6 +4942,7 @@ components:
             - already_exists
             - archived
             - behind
+            - bot_conflict
             - cancelled
             - code_required
             - confirm_text
@@ -4762,6 +4964,7 @@ components:
             - journal_begins_later
             - journal_fails
             - malformed
+            - menu_incomplete
             - method_not_allowed
             - needs_confirmation
             - needs_level
@@ -6105,6 +6308,166 @@ components:
             - `confirm`: An agent's message is sent only with `confirm` set. The console hides a customer's message
               until the agent reveals it.
             - `block`: The message is discarded, and only the match is recorded.
+    LocalizedText:
+      description: >-
+        A text, or a `default` text with versions for up to 20 languages, such as `{"default": "Hi", "zh": "你好"}`. A
+        session in `pt-br` gets the version `pt-br`, otherwise `pt`, otherwise the default.
+      type: [string, object]
+      additionalProperties: {type: string}
+    MenuTarget:
+      description: The `id` of a step. In a draft it may be unset, which a request can also say with null or `""`.
+      type: [string, 'null']
+      maxLength: 32
+    Menu:
+      description: >-
+        The steps that customers go through before they reach a person. The lengths of texts are in characters and apply
+        to each language. Texts have the placeholders of automatic messages. All texts together are limited to 256 KiB.
+      type: object
+      required: [steps]
+      properties:
+        start:
+          $ref: '#/components/schemas/MenuTarget'
+          description: The first step of a new conversation. If it is null, only commands and links start the menu.
+        timeoutSeconds:
+          description: How long a customer who has written something can be silent before they reach a person.
+          type: integer
+          minimum: 1
+          maximum: 3600
+          default: 300
+        back:
+          $ref: '#/components/schemas/LocalizedText'
+          description: The label of the Back button, at most 64 characters. If it is empty, a built-in label is used.
+        commands:
+          description: Bot commands that start at a step. They are registered with `setMyCommands`.
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [command]
+            properties:
+              command: {type: string, pattern: '^[a-z0-9_]{1,32}$', description: The name without its slash.}
+              description:
+                $ref: '#/components/schemas/LocalizedText'
+                description: Shown in Telegram's list of commands, at most 256 characters.
+              step: {$ref: '#/components/schemas/MenuTarget'}
+        links:
+          description: Magic links that start at a step of their own.
+          type: array
+          maxItems: 100
+          items:
+            type: object
+            required: [linkId]
+            properties:
+              linkId: {$ref: '#/components/schemas/ID'}
+              step: {$ref: '#/components/schemas/MenuTarget'}
+        steps:
+          description: The shortest way from a start to any step can have at most 10 steps.
+          type: array
+          maxItems: 100
+          items: {$ref: '#/components/schemas/MenuStep'}
+    MenuStep:
+      description: A message and what follows it. A step has only the fields of its own type, and unset ones are omitted.
+      type: object
+      required: [id, type]
+      properties:
+        id: {type: string, pattern: '^[A-Za-z0-9_-]{1,32}$', description: Unique in the menu. The report counts by it.}
+        type: {type: string, enum: [buttons, question, handover, end]}
+        text:
+          $ref: '#/components/schemas/LocalizedText'
+          description: At most 4,096 characters, or 1,024 with a picture. A `handover` step needs none.
+        picture: {type: [string, 'null'], description: 'The ID of a JPEG, PNG or WebP file that is stored in the project.'}
+        buttons:
+          description: For `buttons`. Back is added if there is a step to go back to.
+          type: array
+          maxItems: 10
+          items:
+            type: object
+            properties:
+              label:
+                $ref: '#/components/schemas/LocalizedText'
+                description: At most 64 characters.
+              step: {$ref: '#/components/schemas/MenuTarget'}
+              url: {type: string, maxLength: 1024, description: 'An `https`, `http` or `tg` URL, instead of `step`.'}
+        answer:
+          description: >-
+            For `question`, what it accepts. `phone` accepts only the customer's own contact. A second invalid answer
+            reaches a person.
+          type: string
+          enum: [text, number, email, phone]
+          default: text
+        field:
+          description: >-
+            For `question`, the key of the customer field that stores the answer. A text field takes any answer, and a
+            number field takes a `number`.
+          type: string
+        next:
+          $ref: '#/components/schemas/MenuTarget'
+          description: For `question`, the step after a valid answer.
+        retry:
+          $ref: '#/components/schemas/LocalizedText'
+          description: For `question`, the message after an invalid answer. Without it, the question is repeated.
+        contactLabel:
+          $ref: '#/components/schemas/LocalizedText'
+          description: For a `phone` question, the label of the contact button, at most 64 characters.
+        poolId: {type: [string, 'null'], description: 'For `handover`, the ID of the pool to route the session in.'}
+        tags: {type: array, items: {type: string}, description: 'For `handover`, session tags to add.'}
+        language: {type: string, description: 'For `handover`, the language to route by, such as `pt-br`.'}
+        whenClosed:
+          $ref: '#/components/schemas/MenuTarget'
+          description: >-
+            For `handover`, the step to take instead outside business hours. If that leads back to this step, the
+            conversation is handed over.
+    MenuProblem:
+      type: object
+      required: [code, step, field, blocking, text]
+      properties:
+        code:
+          type: string
+          enum: [noStart, missingText, deadEnd, unknownStep, noWayOut, tooDeep, unreachable, unknownField, fieldType,
+                 unknownPool, unknownTag, unknownLink, unknownPicture, noHours]
+        step: {type: [string, 'null'], description: 'The `id` of the step, or null for a problem of the starts.'}
+        field: {type: string, description: 'The path in the menu, such as `steps[2].buttons[0].step`.'}
+        blocking: {type: boolean, description: Whether it prevents publishing. All do but `unreachable` and `noHours`.}
+        text: {type: string, description: An explanation in English.}
+    MenuCheck:
+      type: object
+      required: [problems]
+      properties:
+        problems: {type: array, items: {$ref: '#/components/schemas/MenuProblem'}}
+    MenuState:
+      type: object
+      required: [draft, published, version, enabled, hasChanges, problems]
+      properties:
+        etag: {$ref: '#/components/schemas/ETag'}
+        draft:
+          oneOf: [{$ref: '#/components/schemas/Menu'}, {type: 'null'}]
+        published:
+          description: The latest version, even while the menu is switched off.
+          oneOf: [{$ref: '#/components/schemas/Menu'}, {type: 'null'}]
+        version: {type: integer, minimum: 0, description: 'The number of the latest version, or 0 if there is none.'}
+        enabled: {type: boolean, description: Whether customers get the menu.}
+        hasChanges: {type: boolean, description: Whether the draft differs from the latest version.}
+        problems: {type: array, description: The problems of the draft., items: {$ref: '#/components/schemas/MenuProblem'}}
+    MenuReport:
+      type: object
+      required: [from, to, conversations, steps]
+      properties:
+        from: {$ref: '#/components/schemas/Time'}
+        to: {$ref: '#/components/schemas/Time'}
+        conversations: {type: integer, description: The conversations that entered the menu.}
+        steps:
+          description: The steps that were reached, including removed ones, the most frequent first.
+          type: array
+          items:
+            type: object
+            required: [step, reached, continued, handedOver, ended, left]
+            properties:
+              step: {type: string, description: The step's `id`.}
+              reached: {type: integer, description: 'The sum of the other counts, plus the conversations still at the step.'}
+              continued: {type: integer, description: Conversations whose last step is another one.}
+              handedOver: {type: integer, description: 'Conversations that reached a person from here, for any cause.'}
+              ended: {type: integer, description: Conversations that this `end` step completed.}
+              left: {type: integer, description: 'Conversations that ended here otherwise, usually because the customer fell silent.'}
     ModerationChange:
       type: object
       required: [rules]

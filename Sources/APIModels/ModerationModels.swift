@@ -77,7 +77,7 @@ extension API {
     }
 
     /// The case with this word.
-    private static func choice<Case>(
+    static func choice<Case>(
         _ word: String, _ field: String, _ cases: [Case], _ name: (Case) -> String
     ) throws(Problem) -> Case {
         guard let found = cases.first(where: { name($0) == word }) else {

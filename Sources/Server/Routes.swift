@@ -43,6 +43,7 @@ extension APIServer {
         addMentionRoutes(&routes)
         addSnoozeRoutes(&routes)
         addModerationRoutes(&routes)
+        addMenuRoutes(&routes)
         addSearchRoutes(&routes)
         addAdminRoutes(&routes)
         addPoolRoutes(&routes)

@@ -40,6 +40,14 @@ extension Menu {
 
     /// A value that not even a draft may have.
     public struct Violation: Error, Hashable, Sendable {
+        /// The kinds of checks.
+        public enum Kind: Hashable, Sendable {
+            /// Named like the rules of the API's errors.
+            case conflict, count, format, length, range, unique
+        }
+
+        /// The check that failed.
+        public var kind: Kind
         /// Its path in the API's JSON, such as `steps[2].buttons[0].label`.
         public var field: String
         /// What it must be, as the rest of a sentence that begins with the field.
@@ -75,11 +83,12 @@ extension Menu {
             try require(steps.count, atMost: Limits.steps, "steps")
             for (number, step) in steps.enumerated() {
                 try check(step, "steps[\(number)]")
-                try require(index(of: step.id) == number, "steps[\(number)].id", "must be unique")
+                try require(
+                    index(of: step.id) == number, "steps[\(number)].id", "must be unique", .unique)
             }
             try require(
                 encodedAlone().count <= Limits.bytes, "steps",
-                "must have at most \(Limits.bytes >> 10) KiB of text together")
+                "must have at most \(Limits.bytes >> 10) KiB of text together", .length)
             return nil
         } catch {
             return error
@@ -90,7 +99,7 @@ extension Menu {
         try require(target: start, "start")
         try require(
             Limits.timeoutSeconds.contains(timeoutSeconds), "timeoutSeconds",
-            "must be between \(Limits.timeoutSeconds.lowerBound) and \(Limits.idleSeconds)")
+            "must be between \(Limits.timeoutSeconds.lowerBound) and \(Limits.idleSeconds)", .range)
         try require(back, atMost: Limits.label, "back")
         try require(commands.count, atMost: Limits.commands, "commands")
         for (number, entry) in commands.enumerated() {
@@ -100,7 +109,7 @@ extension Menu {
                 "must be 1 to \(Limits.id) lower-case Latin letters, digits or underscores")
             try require(
                 commands.firstIndex { $0.command == entry.command } == number, "\(path).command",
-                "must be unique")
+                "must be unique", .unique)
             try require(entry.description, atMost: Limits.description, "\(path).description")
             try require(target: entry.step, "\(path).step")
         }
@@ -108,7 +117,7 @@ extension Menu {
         for (number, entry) in links.enumerated() {
             try require(
                 links.firstIndex { $0.link == entry.link } == number, "links[\(number)].linkId",
-                "must be unique")
+                "must be unique", .unique)
             try require(target: entry.step, "links[\(number)].step")
         }
     }
@@ -125,7 +134,8 @@ extension Menu {
                 try require(button.label, atMost: Limits.label, "\(path).label")
                 try require(target: button.step, "\(path).step")
                 guard !button.url.isEmpty else { continue }
-                try require(button.step.isEmpty, "\(path).url", "cannot be combined with a step")
+                try require(
+                    button.step.isEmpty, "\(path).url", "cannot be combined with a step", .conflict)
                 try require(
                     Self.isURL(button.url), "\(path).url",
                     "must be an https, http or tg URL of at most \(Limits.url) bytes")
@@ -151,8 +161,10 @@ extension Menu {
 
     private static let idRule = "must be 1 to \(Limits.id) Latin letters, digits, _ or -"
 
-    private func require(_ holds: Bool, _ field: String, _ rule: String) throws(Violation) {
-        guard holds else { throw Violation(field: field, rule: rule) }
+    private func require(
+        _ holds: Bool, _ field: String, _ rule: String, _ kind: Violation.Kind = .format
+    ) throws(Violation) {
+        guard holds else { throw Violation(kind: kind, field: field, rule: rule) }
     }
 
     private func require(target id: Text, _ field: String) throws(Violation) {
@@ -160,13 +172,13 @@ extension Menu {
     }
 
     private func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
-        try require(count <= limit, field, "must have at most \(limit) entries")
+        try require(count <= limit, field, "must have at most \(limit) entries", .count)
     }
 
     private func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
         try require(
             text.texts.allSatisfy { $0.utf8.count { $0 & 0xc0 != 0x80 } <= limit }, field,
-            "must have at most \(limit) characters")
+            "must have at most \(limit) characters", .length)
         try require(
             text.isValid(maxBytes: 4 * limit), field,
             "must have at most \(Localized.maxVersions) versions, each with its own language tag")

@@ -18,6 +18,7 @@ extension APIServer {
         "PUT /api/v1/links/*", "POST /api/v1/projects/*/archive", "POST /api/v1/projects/*/restore",
         "POST /api/v1/links/*/archive", "POST /api/v1/links/*/restore",
         "PUT /api/v1/projects/*/customer-schema",
+        "PUT /api/v1/projects/*/menu/draft", "POST /api/v1/projects/*/menu/check",
     ]
     /// The most placeholder projects, pools or outgoing webhooks.
     private static let maxPlanned = 100

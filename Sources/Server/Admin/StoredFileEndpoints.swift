@@ -127,6 +127,6 @@ extension Problem {
         detail: "A stored file can be at most \(StoredFile.Limits.fileBytes >> 20) MB.",
         hint: "Make it smaller, or put a link to it in the text.")
     fileprivate static let fileInUse = Problem(
-        409, "wrong_state", "File in use", detail: "A canned reply has this file.",
-        hint: "Remove the file from the canned reply first.")
+        409, "wrong_state", "File in use", detail: "A canned reply or a menu has this file.",
+        hint: "Remove the file from the canned reply or the menu first.")
 }

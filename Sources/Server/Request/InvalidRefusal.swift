@@ -26,6 +26,10 @@ enum InvalidRefusal {
             409, "not_archived", "Not archived",
             detail: "Only an archived project, link or agent can be deleted.",
             hint: "Archive it first."),
+        MenuCommand.conflict.string: Problem(
+            409, "bot_conflict", "Menu and bot program",
+            detail: "A project can have a published menu or a bot program, but not both.",
+            hint: "Unpublish the menu or switch the bot program off first."),
     ]
 
     /// Reasons that lie in the request.

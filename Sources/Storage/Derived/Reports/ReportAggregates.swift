@@ -3,5 +3,6 @@ extension ReportFile {
     static let kinds: [any ReportAggregate.Type] = [
         StatisticsTables.self, LinkTables.self, AssignmentTable.self, RetentionTables.self,
         RatingTables.self,
+        MenuTables.self,
     ]
 }

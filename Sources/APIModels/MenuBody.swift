@@ -1,0 +1,244 @@
+import Base
+import Routing
+import Wire
+
+extension API {
+    /// A menu in requests and responses. A request may omit a value, or send null or "" for it.
+    package struct MenuBody: Codable, Sendable {
+        struct Command: Codable {
+            var command: String
+            var description: LocalizedText?
+            var step: String?
+        }
+
+        struct Link: Codable {
+            var linkId: String
+            var step: String?
+        }
+
+        struct Button: Codable {
+            var label: LocalizedText?
+            var step: String?
+            var url: String?
+        }
+
+        /// Has the fields of every type of step, but reads and writes only those of its own.
+        struct Step {
+            var id: String
+            var type: String
+            var text: LocalizedText?
+            var picture: String?
+            var buttons: [Button]?
+            var answer, field, next: String?
+            var retry, contactLabel: LocalizedText?
+            var poolId, language, whenClosed: String?
+            var tags: [String]?
+        }
+
+        private enum CodingKeys: CodingKey {
+            case start, timeoutSeconds, back, commands, links, steps
+        }
+
+        var start: String?
+        var timeoutSeconds: Int?
+        var back: LocalizedText?
+        var commands: [Command]?
+        var links: [Link]?
+        var steps: [Step]
+
+        init(_ menu: Menu) {
+            start = menu.start.ifSet
+            timeoutSeconds = menu.timeoutSeconds
+            back = LocalizedText(menu.back)
+            commands = menu.commands.map {
+                Command(
+                    command: $0.command.string, description: LocalizedText($0.description),
+                    step: $0.step.ifSet)
+            }
+            links = menu.links.map { Link(linkId: "\($0.link)", step: $0.step.ifSet) }
+            steps = menu.steps.map(Step.init)
+        }
+
+        package func encode(to encoder: any Encoder) throws {
+            var fields = encoder.container(keyedBy: CodingKeys.self)
+            try fields.encode(start, forKey: .start)
+            try fields.encode(timeoutSeconds, forKey: .timeoutSeconds)
+            try fields.encode(back, forKey: .back)
+            try fields.encode(commands, forKey: .commands)
+            try fields.encode(links, forKey: .links)
+            try fields.encode(steps, forKey: .steps)
+        }
+
+        /// The menu, which is well-formed and within the limits but may be incomplete.
+        package func menu() throws(Problem) -> Menu {
+            var menu = Menu(start: Text(start ?? ""), back: try back.checked("back"))
+            menu.timeoutSeconds = timeoutSeconds ?? menu.timeoutSeconds
+            for (place, entry) in (commands ?? []).enumerated() {
+                menu.commands.append(
+                    Menu.Shortcut(
+                        command: Text(entry.command),
+                        description: try entry.description.checked(
+                            "commands[\(place)].description"), step: Text(entry.step ?? "")))
+            }
+            for (place, entry) in (links ?? []).enumerated() {
+                menu.links.append(
+                    Menu.LinkStart(
+                        link: try identifier(entry.linkId, "links[\(place)].linkId"),
+                        step: Text(entry.step ?? "")))
+            }
+            for (place, step) in steps.enumerated() {
+                menu.steps.append(try step.checked("steps[\(place)]"))
+            }
+            if let violation = menu.violation {
+                throw .invalidField(violation.field, violation.kind.rule, violation.rule + ".")
+            }
+            return menu
+        }
+    }
+}
+
+extension API.MenuBody.Step: Codable {
+    private enum CodingKeys: CodingKey {
+        case id, type, text, picture, buttons, answer, field, next, retry, contactLabel
+        case poolId, tags, language, whenClosed
+    }
+
+    init(_ step: Menu.Step) {
+        self.init(
+            id: step.id.string, type: step.action.kind.word, text: API.LocalizedText(step.text),
+            picture: step.picture.map { "\($0)" })
+        switch step.action {
+        case .buttons(let list):
+            buttons = list.map {
+                .init(label: API.LocalizedText($0.label), step: $0.step.ifSet, url: $0.url.ifSet)
+            }
+        case .question(let question):
+            (answer, field) = (question.answer.word, question.field.ifSet)
+            (next, retry) = (question.next.ifSet, question.retry.ifSet)
+            contactLabel = question.contactLabel.ifSet
+        case .handover(let to):
+            (poolId, tags) = (
+                to.pool.map { "\($0)" }, to.tags.isEmpty ? nil : to.tags.map(\.string)
+            )
+            (language, whenClosed) = (to.language.ifSet, to.whenClosed.ifSet)
+        case .end: break
+        }
+    }
+
+    /// The fields of other types are not read, so the response names them as unknown.
+    init(from decoder: any Decoder) throws {
+        let fields = try decoder.container(keyedBy: CodingKeys.self)
+        func read<Value: Decodable>(_ key: CodingKeys) throws -> Value? {
+            try fields.decodeIfPresent(Value.self, forKey: key)
+        }
+        let word = try fields.decode(String.self, forKey: .type)
+        self.init(
+            id: try fields.decode(String.self, forKey: .id), type: word, text: try read(.text),
+            picture: try read(.picture))
+        switch Menu.Kind.allCases.first(where: { $0.word == word }) {
+        case .buttons: buttons = try read(.buttons)
+        case .question:
+            (answer, field, next) = (try read(.answer), try read(.field), try read(.next))
+            (retry, contactLabel) = (try read(.retry), try read(.contactLabel))
+        case .handover:
+            (poolId, tags) = (try read(.poolId), try read(.tags))
+            (language, whenClosed) = (try read(.language), try read(.whenClosed))
+        case .end, nil: break
+        }
+    }
+
+    func encode(to encoder: any Encoder) throws {
+        var fields = encoder.container(keyedBy: CodingKeys.self)
+        try fields.encode(id, forKey: .id)
+        try fields.encode(type, forKey: .type)
+        try fields.encode(text, forKey: .text)
+        try fields.encode(picture, forKey: .picture)
+        try fields.encodeIfPresent(buttons, forKey: .buttons)
+        try fields.encodeIfPresent(answer, forKey: .answer)
+        try fields.encodeIfPresent(field, forKey: .field)
+        try fields.encodeIfPresent(next, forKey: .next)
+        try fields.encodeIfPresent(retry, forKey: .retry)
+        try fields.encodeIfPresent(contactLabel, forKey: .contactLabel)
+        try fields.encodeIfPresent(poolId, forKey: .poolId)
+        try fields.encodeIfPresent(tags, forKey: .tags)
+        try fields.encodeIfPresent(language, forKey: .language)
+        try fields.encodeIfPresent(whenClosed, forKey: .whenClosed)
+    }
+
+    fileprivate func checked(_ path: String) throws(Problem) -> Menu.Step {
+        Menu.Step(
+            id: Text(id), text: try text.checked("\(path).text"),
+            picture: try optionalIdentifier(picture, "\(path).picture"), action: try action(path))
+    }
+
+    private func action(_ path: String) throws(Problem) -> Menu.Action {
+        switch try API.choice(type, "\(path).type", Menu.Kind.allCases, \.word) {
+        case .buttons:
+            var checked: [Menu.Button] = []
+            for (place, button) in (buttons ?? []).enumerated() {
+                checked.append(
+                    Menu.Button(
+                        try button.label.checked("\(path).buttons[\(place)].label"),
+                        step: Text(button.step ?? ""), url: Text(button.url?.unpadded ?? "")))
+            }
+            return .buttons(checked)
+        case .question:
+            return .question(
+                Menu.Question(
+                    try API.choice(
+                        answer ?? "text", "\(path).answer", Menu.Answer.allCases, \.word),
+                    field: Text(field ?? ""), next: Text(next ?? ""),
+                    retry: try retry.checked("\(path).retry"),
+                    contactLabel: try contactLabel.checked("\(path).contactLabel")))
+        case .handover:
+            return .handover(
+                Menu.Destination(
+                    pool: try optionalIdentifier(poolId, "\(path).poolId"),
+                    tags: (tags ?? []).map { Text($0) }, language: Text(language ?? "").lowercased,
+                    whenClosed: Text(whenClosed ?? "")))
+        case .end: return .end
+        }
+    }
+}
+
+private func identifier<ID: Identifier>(_ text: String, _ field: String) throws(Problem) -> ID {
+    guard let number = Int64(text), number > 0 else {
+        throw .invalidField(field, .format, "must be an ID.")
+    }
+    return ID(number)
+}
+
+private func optionalIdentifier<ID: Identifier>(_ text: String?, _ field: String) throws(Problem)
+    -> ID?
+{
+    guard let text, !text.isEmpty else { return nil }
+    return try identifier(text, field) as ID
+}
+
+extension API.LocalizedText? {
+    /// `Menu.violation` checks the lengths, in characters.
+    fileprivate func checked(_ field: String) throws(Problem) -> Localized {
+        try self?.localized(field, maxBytes: .max) ?? ""
+    }
+}
+
+extension Text {
+    fileprivate var ifSet: String? { isEmpty ? nil : string }
+}
+
+extension Localized {
+    fileprivate var ifSet: API.LocalizedText? { self == "" ? nil : API.LocalizedText(self) }
+}
+
+extension Menu.Violation.Kind {
+    fileprivate var rule: Problem.Rule {
+        switch self {
+        case .conflict: .conflict
+        case .count: .count
+        case .format: .format
+        case .length: .length
+        case .range: .range
+        case .unique: .unique
+        }
+    }
+}
