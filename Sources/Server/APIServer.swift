@@ -36,6 +36,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     var activeProjects: Set<ProjectID> = []
     /// Whether a project has a bot program; dropped when the project changes.
     var projectsHaveProgram: [ProjectID: Bool] = [:]
+    var projectsHaveMenu: [ProjectID: Bool] = [:]
     let programPolls: ProgramPolls
     /// The `pendingSync` of projects whose new secret the cluster cannot register itself.
     var unconfirmedSyncs: [ProjectID: UInt64] = [:]
@@ -100,6 +101,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
         webhookSecrets[id] = nil
         activeProjects.remove(id)
         projectsHaveProgram[id] = nil
+        projectsHaveMenu[id] = nil
         moderators[id] = nil
         programGate.forgetTokens()
     }

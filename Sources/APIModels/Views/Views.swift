@@ -71,7 +71,7 @@ extension RoutingState {
             tags: deskBook(of: project.id).tags.map(\.string),
             replyTargetRevision: replyTargetRevision(of: project.id),
             customerSchemaRevision: customerSchemaRevision(of: project.id),
-            hasBot: project.settings.botProgram.enabled ? true : nil)
+            hasBot: hasBot(project.id) ? true : nil)
     }
 
     /// A session as lists show it to an agent.

@@ -33,7 +33,7 @@ struct ProjectWatch {
             tags = state.deskBook(of: project.id).tags
             replyTargetRevision = state.replyTargetRevision(of: project.id)
             customerSchemaRevision = state.customerSchemaRevision(of: project.id)
-            hasBot = project.settings.botProgram.enabled
+            hasBot = state.hasBot(project.id)
             for member in project.members { permissions[member.agent] = member.permissions }
         }
 

@@ -168,7 +168,7 @@ extension API.Numbers {
         all = Figures(
             numbers.all, sessions: numbers.all.opened, openNow: open, past: past,
             hasTargets: hasTargets)
-        if numbers.hasBot || project.settings.botProgram.enabled { all.bot = numbers.all.bot }
+        if numbers.hasBot || state.hasBot(project.id) { all.bot = numbers.all.bot }
         before = Before(
             inTime: numbers.before.inTime, judged: numbers.before.judged,
             successRate: numbers.before.value.map(API.Numbers.rounded), gaps: gapsBefore)

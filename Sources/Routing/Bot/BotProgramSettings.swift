@@ -97,18 +97,23 @@ extension ProjectSettings {
         }
     }
 
-    /// Matches `/agent` and `/Agent@this_bot more words`, but not a command for another bot.
     private func isHandoverCommand(_ message: InboundMessage) -> Bool {
+        guard let command = command(in: message) else { return false }
+        return botProgram.handoverCommands.contains { $0.lowercased == command }
+    }
+
+    /// `/agent` for both `/agent` and `/Agent@this_bot more words`; nil for a command that is meant
+    /// for another bot, and for any other message.
+    func command(in message: InboundMessage) -> Text? {
         let text = message.text.utf8
-        guard text.first == UInt8(ascii: "/"), message.kind == "text" else { return false }
+        guard text.first == UInt8(ascii: "/"), message.kind == "text" else { return nil }
         let name = text.dropFirst().prefix(while: \.isOfCommand)
         let rest = text[name.endIndex...]
         if rest.first == UInt8(ascii: "@") {
             let addressee = Text(Array(rest.dropFirst().prefix(while: \.isOfCommand)))
-            guard addressee.lowercased == botUsername.lowercased else { return false }
+            guard addressee.lowercased == botUsername.lowercased else { return nil }
         }
-        let command = Text(Array(text[..<name.endIndex])).lowercased
-        return botProgram.handoverCommands.contains { $0.lowercased == command }
+        return Text(Array(text[..<name.endIndex])).lowercased
     }
 }
 

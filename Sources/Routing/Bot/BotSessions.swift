@@ -64,11 +64,13 @@ extension RoutingState {
             $0.open.insert(session.id)
             $0.byActivity.insert(session.queuePlace)
         }
+        listInMenu(session)
         scheduleBot(slot)
     }
 
     /// Takes a session from the bot; the caller says what becomes of it.
-    mutating func unlistWithBot(_ session: Session, in slot: Int) {
+    mutating func unlistWithBot(_ session: inout Session, in slot: Int) {
+        setMenuPlace(nil, of: &session)
         changeBotSessions(of: session.project) {
             $0.open.remove(session.id)
             $0.byActivity.remove(session.queuePlace)
@@ -90,7 +92,8 @@ extension RoutingState {
         let id = rooms[slot].project.id
         let seconds =
             rooms[slot].project.settings.botProgram.enabled
-            ? rooms[slot].project.settings.botProgram.idleSeconds : 0
+            ? rooms[slot].project.settings.botProgram.idleSeconds
+            : hasMenu(id) ? Menu.Limits.idleSeconds : 0
         let first = botSessions[id]?.byActivity.first
         expiries.set(.bot(id), first?.since.adding(milliseconds: Int64(seconds) * 1000))
     }
@@ -98,12 +101,17 @@ extension RoutingState {
     /// The first bot session of a project is due.
     mutating func endIdle(_ project: ProjectID) {
         let slot = roomSlots[project]!
-        guard
-            rooms[slot].project.settings.botProgram.enabled
-                || lifecycle(of: .project(project)) != .active
-        else { return draft.withoutBot.note(slot) }
+        guard hasBot(project) || lifecycle(of: .project(project)) != .active else {
+            return draft.withoutBot.note(slot)
+        }
         var session = sessions[botSessions[project]!.byActivity.first!.session]!
-        complete(&session, by: nil, in: slot)
+        if session.menuPlace?.due == nil {
+            complete(&session, by: nil, in: slot)
+        } else {
+            // A customer who has asked something reaches a person, however late.
+            limitMenuDue(of: &session, to: now.time)
+            draft.menusDue.note(slot)
+        }
         store(session)
     }
 
@@ -114,6 +122,8 @@ extension RoutingState {
         for place in all.ascending(after: present, limit: all.count) {
             var session = sessions[place.session]!
             noteActivity(in: &session, slot)
+            let timeout = menus[session.project]?.published?.timeoutSeconds ?? 0
+            limitMenuDue(of: &session, to: now.time.adding(milliseconds: Int64(timeout) * 1000))
             sessions.put(session)
             // Not `store`, whose search for duplicates would take quadratic time.
             draft.sessions.append(session.id)

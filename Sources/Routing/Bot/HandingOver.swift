@@ -23,7 +23,7 @@ extension RoutingState {
             return .refused(.notFound)
         }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
-        guard rooms[slot].project.settings.botProgram.enabled else { return .refused(.wrongState) }
+        guard hasBot(chat.project) else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
@@ -44,28 +44,33 @@ extension RoutingState {
             session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
             session.unreachable = nil
         }
+        route(&session, as: request, in: slot)
+        store(session)
+        return .done(id: session.id.rawValue)
+    }
+
+    /// Routes a session of the bot with the pool, language and tags of a valid request.
+    mutating func route(_ session: inout Session, as request: HandoverRequest, in slot: Int) {
         if let pool = request.pool {
             (session.pool, session.prefer, session.routingTag) = (pool, MemberRule(), nil)
         }
         if !request.language.isEmpty { session.fixedLanguage = request.language }
         let added = addTags(request.tags, to: session)
         route(&session, Handover(request.cause, tags: added, note: request.note), in: slot)
-        store(session)
-        return .done(id: session.id.rawValue)
     }
 
     /// Takes a session from the bot, and assigns or queues it like a new one.
     mutating func route(_ session: inout Session, _ handover: Handover, in slot: Int) {
-        let isFirst = session.isBotOnly && session.earlierOwner == nil
+        // A menu takes the place of the welcome.
+        let isFirst = session.isBotOnly && session.earlierOwner == nil && !hasMenu(session.project)
         beginHandover(&session, handover.cause, in: slot)
         let decision = arrive(
             &session, cause: .handover, lastOwner: session.lastOwner ?? session.earlierOwner,
             in: slot)
         record(.handover(handover), decision, in: &session)
         switch handover.cause {
-        case .command, .button, .program, .unreachable: greet(&session, isNew: isFirst, decision)
-        // The menu has taken the place of the welcome.
-        case .menu, .freeText, .invalidAnswer: greet(&session, isNew: false, decision)
+        case .command, .button, .program, .unreachable, .menu, .freeText, .invalidAnswer:
+            greet(&session, isNew: isFirst, decision)
         // One entry hands over many.
         case .disabled, .timeout, .undelivered:
             let waits = decision.chosen == nil || decision.way == .offline
@@ -87,7 +92,7 @@ extension RoutingState {
     private mutating func beginHandover(
         _ session: inout Session, _ cause: HandoverCause, by agent: AgentID? = nil, in slot: Int
     ) {
-        if session.state == .bot { unlistWithBot(session, in: slot) }
+        if session.state == .bot { unlistWithBot(&session, in: slot) }
         rooms[slot].sessions.insert(session.id)
         session.isBotOnly = false
         session.place = now.time
@@ -146,7 +151,7 @@ extension RoutingState {
             return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
         }
         let slot = roomSlots[session.project]!
-        guard rooms[slot].project.settings.botProgram.enabled, !session.isOutOfReach else {
+        guard hasBot(session.project), !session.isOutOfReach else {
             return .refused(.wrongState)
         }
         if session.state == .assigned { release(&session) } else { dequeue(&session, in: slot) }
@@ -157,6 +162,7 @@ extension RoutingState {
         giveToBot(&session, in: slot)
         record(.returnedToBot(by: agent), in: &session)
         tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
+        resumeMenu(&session, in: slot)
         store(session)
         return .done(id: id.rawValue)
     }

@@ -65,7 +65,7 @@ extension RoutingState {
     {
         guard !rooms[slot].barred.contains(user) else { return .outdated }
         switch press.feature {
-        case .menu: return .outdated
+        case .menu: return pressMenuButton(press.numbers, from: user, in: slot)
         case .rating: return rate(press.numbers, from: user, in: slot)
         }
     }

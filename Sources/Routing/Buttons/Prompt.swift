@@ -9,11 +9,14 @@ struct Prompt {
     var picture: StoredFileID?
     /// The feature to notify when the delivery ends.
     var feature: ButtonPress.Feature?
+    /// Whether its last message takes the entry's last outbox ID. A replay of the journal, whose
+    /// texts are shorter, then gives that message the same ID and sees its delivery.
+    var endsEntry = false
 }
 
 extension RoutingState {
     /// Replaces a text whose placeholders left nothing, because buttons need a message.
-    private static let blankPrompt: Text = "…"
+    static let blankPrompt: Text = "…"
 
     /// How many outbox IDs this entry has used.
     var usedParts: Int64 {
@@ -45,7 +48,9 @@ extension RoutingState {
         guard !parts.isEmpty, parts.count <= freeParts, !outgoing.isFull(chat) else { return nil }
         var last: OutboxID?
         for (place, part) in parts.enumerated() {
-            var message = newMessage(part, number: usedParts, by: .automatic, in: session)
+            let endsEntry = prompt.endsEntry && place == parts.count - 1
+            let number = endsEntry ? OutboxMessage.partsPerReply - 1 : usedParts
+            var message = newMessage(part, number: number, by: .automatic, in: session)
             if place == 0 { message.picture = prompt.picture }
             if place == parts.count - 1 {
                 (message.keyboard, message.feature) = (prompt.keyboard, prompt.feature)
@@ -61,7 +66,7 @@ extension RoutingState {
     /// uncertain one can still become `sent`.
     mutating func promptSettled(_ message: OutboxMessage, of feature: ButtonPress.Feature) {
         switch feature {
-        case .menu: break
+        case .menu: menuPromptSettled(message)
         case .rating: ratingPromptSettled(message)
         }
     }

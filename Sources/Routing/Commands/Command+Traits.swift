@@ -118,7 +118,7 @@ extension CommandTraits {
 
 extension InboundUpdate {
     fileprivate var level: FeatureLevel {
-        if extras?.ownPhoneNumber != nil { return .fourth }
+        if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }
         return tellsOfClick || verdict != nil ? .second : .first
     }

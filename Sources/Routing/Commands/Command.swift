@@ -253,6 +253,8 @@ public struct InboundUpdate: Hashable, Sendable {
     public var content: Content
     /// What the project's rules say of the text of a message or an edit.
     public var verdict: Verdict?
+    /// What a message means to the project's menu (level 4); nil if it has none.
+    public var reading: MenuReading?
     /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
     /// way into the log and the state, and each copy of its texts by themselves would cost more.
     public enum Content: Hashable, Sendable {

@@ -1,9 +1,16 @@
 import Wire
 
 extension InboundUpdate: Coded {
+    /// A `reading` follows, and then the content's own tag.
+    private static let readingTag: UInt8 = 14
+
     func encode(into writer: inout ByteWriter) {
         writer.put(project)
         writer.zigzag(updateID)
+        if let reading {
+            writer.u8(Self.readingTag)
+            writer.put(reading)
+        }
         var extras = MessageExtras()
         switch content {
         case .message(let message):
@@ -44,7 +51,12 @@ extension InboundUpdate: Coded {
         let project: ProjectID = try reader.take()
         let updateID = try reader.zigzag()
         let start = reader.offset
-        let tag = try reader.u8()
+        var tag = try reader.u8()
+        var reading: MenuReading?
+        if tag == Self.readingTag {
+            reading = try MenuReading(from: &reader)
+            tag = try reader.u8()
+        }
         let content: Content
         switch tag {
         case 1, 6: content = .message(try reader.take())
@@ -70,6 +82,7 @@ extension InboundUpdate: Coded {
         default: throw reader.unknown(tag, at: start)
         }
         self.init(project: project, updateID: updateID, content: content)
+        self.reading = reading
         switch tag {
         case 6, 7: verdict = try Verdict(from: &reader)
         case 8...13: verdict = try reader.take()

@@ -59,7 +59,7 @@ extension Menu.Action: Coded {
         switch self {
         case .buttons(let buttons): writer.put(buttons)
         case .question(let question):
-            writer.put(question.answer)
+            question.answer.encode(into: &writer)
             writer.put(question.field)
             writer.put(question.next)
             writer.put(question.retry)

@@ -26,6 +26,12 @@ extension RoutingState {
         say(texts.flatMap { automatic($0, for: session) }, in: &session)
     }
 
+    /// A new session begins in a menu, which takes the place of the welcome.
+    mutating func sayPrivacyNotice(in session: inout Session) {
+        guard let book = records.books[session.project] else { return }
+        say(automatic(book.privacyNotice, for: session), in: &session)
+    }
+
     /// The backlog is gone: who came during it and still waits is told so, the oldest sessions
     /// first. What is more than one entry's messages is for the next.
     mutating func tellUntold() {

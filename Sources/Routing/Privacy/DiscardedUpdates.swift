@@ -31,7 +31,7 @@ extension RoutingState {
     public func storedPart(of update: InboundUpdate) -> InboundUpdate {
         var stored = update
         if discards(update) {
-            (stored.content, stored.verdict) = (.unsupported(kind: ""), nil)
+            (stored.content, stored.verdict, stored.reading) = (.unsupported(kind: ""), nil, nil)
         } else if update.verdict?.action == .block, let user = update.chat?.user {
             stored.content = .message(InboundMessage(user: user, name: "", messageID: 0, text: ""))
         }

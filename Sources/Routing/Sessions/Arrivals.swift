@@ -27,7 +27,7 @@ extension RoutingState {
             }
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
-                isPayment: isPayment)
+                isPayment: isPayment, reading: update.reading)
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
@@ -54,6 +54,8 @@ extension RoutingState {
         let update: Int64
         /// Whether it reports a payment to a bot program, which the flood limit does not count.
         let isPayment: Bool
+        /// What it means to the project's menu.
+        let reading: MenuReading?
         /// The link that it came by.
         var touch: Touch?
     }
@@ -82,6 +84,9 @@ extension RoutingState {
             if rooms[slot].project.settings.botProgram.enabled {
                 return openForBot(arrival, chat, after: nil, in: slot)
             }
+            if let start = menuStart(for: arrival, in: chat.project, isNew: true) {
+                return openInMenu(arrival, at: start, chat, after: nil, in: slot)
+            }
             return open(arrival, chat, after: nil, in: slot)
         }
         if !arrival.isPayment, isFlooding(&session, arrival.message.extras, in: slot) { return id }
@@ -102,16 +107,22 @@ extension RoutingState {
             tellIfClosed(&session)
         case .bot:
             joinBot(arrival, &session, in: slot)
-            if !rooms[slot].project.settings.botProgram.enabled {
+            if hasMenu(chat.project) {
+                continueMenu(arrival, &session, in: slot)
+            } else if rooms[slot].project.settings.botProgram.enabled {
+                setMenuPlace(nil, of: &session)
+            } else {
                 route(&session, Handover(.disabled), in: slot)
             }
         case .completed:
             if rooms[slot].project.settings.botProgram.enabled {
                 return openForBot(arrival, chat, after: session, in: slot)
             }
-            guard !session.isBotOnly, mayReopen(session, arrival.touch, in: slot) else {
-                return open(arrival, chat, after: session, in: slot)
+            let isNew = session.isBotOnly || !mayReopen(session, arrival.touch, in: slot)
+            if let start = menuStart(for: arrival, in: chat.project, isNew: isNew) {
+                return openInMenu(arrival, at: start, chat, after: session, in: slot)
             }
+            if isNew { return open(arrival, chat, after: session, in: slot) }
             unlistCompleted(session, in: slot)
             withholdBacklog(chat)
             session.place = now.time

@@ -164,7 +164,7 @@ extension RoutingState {
         case .assigned: release(&session)
         case .unassigned: dequeue(&session, in: slot)
         case .bot:
-            unlistWithBot(session, in: slot)
+            unlistWithBot(&session, in: slot)
             if !session.isBotOnly { rooms[slot].sessions.insert(session.id) }
         case .completed: preconditionFailure("the session is completed already")
         }

@@ -92,6 +92,7 @@ extension Session {
         static let withheldThrough = Extras(rawValue: 1024)
         static let profile = Extras(rawValue: 1 << 11)
         static let routingTag = Extras(rawValue: 1 << 12)
+        static let menu = Extras(rawValue: 1 << 13)
         static let rating = Extras(rawValue: 1 << 15)
         static let previousAgent = Extras(rawValue: 1 << 20)
     }
@@ -111,6 +112,7 @@ extension Session {
         if withheldThrough != 0 { extras.insert(.withheldThrough) }
         if hasProfile { extras.insert(.profile) }
         if routingTag != nil { extras.insert(.routingTag) }
+        if case .some = menuProgress { extras.insert(.menu) }
         if hasRating { extras.insert(.rating) }
         if previousAgent != nil { extras.insert(.previousAgent) }
         return extras
@@ -130,6 +132,7 @@ extension Session {
         if withheldThrough != 0 { writer.put(withheldThrough) }
         if hasProfile { writer.text(Text(packedProfile)) }
         if let routingTag { writer.put(routingTag) }
+        if let menuProgress { writer.put(menuProgress) }
         if hasRating { writer.put(rating) }
         if let previousAgent { writer.put(previousAgent) }
     }
@@ -149,6 +152,7 @@ extension Session {
         if found.contains(.withheldThrough) { withheldThrough = try reader.zigzag() }
         if found.contains(.profile) { packedProfile = try reader.text().utf8 }
         if found.contains(.routingTag) { routingTag = try UInt32(from: &reader) }
+        if found.contains(.menu) { menuProgress = try MenuProgress(from: &reader) }
         if found.contains(.rating) { rating = try reader.take() }
         if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
         isBotOnly = found.contains(.botOnly)

@@ -159,6 +159,8 @@ public struct Session: Hashable, Sendable {
     var withheldThrough: Int64 = 0
     /// Whether it began with the bot and has never been handed to a person.
     public internal(set) var isBotOnly = false
+    /// Its way through the project's menu.
+    var menuProgress: MenuProgress?
     /// The encoded `profile`, which most messages only copy; empty if there is none.
     var packedProfile: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.

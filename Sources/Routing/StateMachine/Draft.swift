@@ -20,6 +20,8 @@ struct Draft: Sendable {
     var woken: [(session: SessionID, version: UInt64)] = []
     /// Projects whose bots were switched off and still have sessions.
     var withoutBot: [Int] = []
+    /// Projects with conversations in menus that are due to reach a person.
+    var menusDue: [Int] = []
     /// Rooms with a `GoneWatch` whose candidates may have changed.
     var candidates: [Int] = []
     var links: [Int] = []
@@ -29,6 +31,8 @@ struct Draft: Sendable {
     var replyChanges: [ReplyChange] = []
     /// In a what-if, which has no outbox, the recorded results of those changes.
     var replayedAnswers: [AnswerTurn] = []
+    /// Likewise, the recorded deliveries of a menu's messages.
+    var replayedPrompts: [MenuTurns.Delivery] = []
     var waits: [ProjectID] = []
     var scalars: [Scalar] = []
     /// Hooks whose rows change, and those for which something waits since.

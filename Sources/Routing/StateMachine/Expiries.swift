@@ -58,6 +58,7 @@ extension RoutingState {
         case .replyTarget(let project): endTarget(project)
         case .snooze(let session): endSnooze(of: session)
         case .bot(let project): endIdle(project)
+        case .menu(let project): draft.menusDue.note(roomSlots[project]!)
         }
     }
 }

@@ -5,6 +5,7 @@ extension RoutingState {
         precondition(draft.hooks.isEmpty && draft.hooked.isEmpty && draft.deliveries == 0)
         checkHooks()
         checkPrograms()
+        checkMenus()
         checkStoredFiles()
         checkLifecycles()
         checkRetention()

@@ -106,12 +106,14 @@ public struct RoutingState: Sendable {
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
         if !draft.woken.isEmpty { rerouteWoken() }
+        if !draft.menusDue.isEmpty { handOverFromMenus() }
         if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
         let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
         let outcome = isReady ? performAudited(command) : .refused(.evicted)
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
+        if !draft.replayedPrompts.isEmpty { replayMenuDeliveries() }
         settle(&budget)
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
@@ -306,6 +308,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case replyTarget(ProjectID)
     case snooze(SessionID)
     case bot(ProjectID)
+    case menu(ProjectID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

@@ -205,7 +205,9 @@ extension InboundUpdate {
             // They join a history, which no decision looks at, and count apart from messages.
             case .edit, .callback, .unsupported: .unsupported(kind: "")
             }
-        return InboundUpdate(project: project, updateID: updateID, content: kept)
+        var update = InboundUpdate(project: project, updateID: updateID, content: kept)
+        update.reading = reading?.forJournal
+        return update
     }
 }
 

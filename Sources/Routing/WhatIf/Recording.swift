@@ -11,10 +11,11 @@ struct Recording: Sendable {
         case fixed(Chat, by: AgentID)
         /// A customer turned out to be out of reach.
         case unreachable(Chat, Unreachable)
-        /// A customer's message that went to the bot.
+        /// A customer's message or press that went to the bot.
         case forBot(Chat)
-        /// A comment on a rating, which must not open a session under any rules.
-        case comment(InboundUpdate)
+        /// A comment on a rating, or the press of an old menu button, which must not affect a
+        /// session under any rules.
+        case ignored(InboundUpdate)
         /// Refused: it changed nothing.
         case refused
     }
@@ -35,6 +36,7 @@ struct Recording: Sendable {
     private var owners: Owners
     /// The answers that were lost or restored, by log index.
     private(set) var answers = AnswerTurns()
+    private(set) var menus = MenuTurns()
     /// What the last entry did.
     private(set) var applied = Applied()
 
@@ -53,6 +55,7 @@ struct Recording: Sendable {
         let comment = entry.command.journalUpdate.flatMap {
             state.isRatingComment($0, at: entry.time) ? $0 : nil
         }
+        menus.note(before: entry, in: state)
         applied.removeAll()
         let outcome = state.apply(
             entry.command, at: entry.index, time: entry.time, into: &applied)
@@ -63,11 +66,18 @@ struct Recording: Sendable {
                 postponed[entry.index, default: []].append(session.chat)
             }
             answers.note(session, after: entry)
+            menus.note(session, after: entry)
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
-        if let comment { return notes[entry.index] = .comment(comment) }
+        if let comment { return notes[entry.index] = .ignored(comment) }
+        if entry.command.menuPress != nil, outcome != .done(id: PressResult.accepted.rawValue),
+            let update = entry.command.journalUpdate
+        {
+            return notes[entry.index] = .ignored(update)
+        }
         if let chat = entry.command.messageChat, outcome.isDone {
-            if entry.command.asBot != nil, !state.isWithPerson(chat) {
+            let hasBot = entry.command.asBot != nil || state.hasMenu(chat.project)
+            if hasBot, !state.isWithPerson(chat) {
                 notes[entry.index] = .forBot(chat)
             } else {
                 paces[chat, default: Pace()].messages += 1
@@ -161,7 +171,7 @@ extension Command {
         case .returnToBot, nil: break
         }
         guard case .update(let update) = self, case .message(let message) = update.content else {
-            return nil
+            return menuPress?.chat
         }
         return Chat(project: update.project, user: message.user)
     }

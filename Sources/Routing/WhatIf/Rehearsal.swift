@@ -67,6 +67,8 @@ struct Rehearsal: Sendable {
         entries += 1
         for chat in recording.postponed[entry.index] ?? [] { postpone(chat, at: entry.time) }
         state.draft.replayedAnswers = recording.answers.turns[entry.index] ?? []
+        state.draft.replayedPrompts = recording.menus.deliveries[entry.index] ?? []
+        let command = recording.menus.command(of: entry, in: state)
         switch recording.notes[entry.index] {
         case .deed(let chat):
             guard let due = dueOf[chat], due.place == entry.place else {
@@ -79,15 +81,15 @@ struct Rehearsal: Sendable {
             lose(chat, why)
         // If an agent is slower here, the message must not keep that agent's session open.
         case .forBot(let chat):
-            apply(state.isWithPerson(chat) ? .advance : entry.command, at: entry.place)
+            apply(state.isWithPerson(chat) ? .advance : command, at: entry.place)
         // Its update ID must count as seen, in case Telegram repeats it.
-        case .comment(var update):
+        case .ignored(var update):
             update.content = .unsupported(kind: "")
             apply(.bot(.receive(update, asks: nil)), at: entry.place)
         case .refused: apply(.advance, at: entry.place)
         case nil:
             let outcome = apply(
-                changes.leaving(entry.command, of: tally.project), at: entry.place)
+                changes.leaving(command, of: tally.project), at: entry.place)
             guard let chat = entry.command.messageChat, outcome.isDone else { return }
             paces[chat, default: Pace()].messages += 1
             paces[chat]!.note(entry.time)

@@ -67,6 +67,7 @@ extension APIServer {
         if mayModerate(project), let text = inbound.content.text {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
+        if hasMenu(project) { inbound.reading = state.menuReading(of: inbound) }
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
         let (id, isTruncated) = (update.id, update.isTruncated)
@@ -132,6 +133,14 @@ extension APIServer {
             }
             node.submit(.update(state.storedPart(of: update)), completion: completion)
         }
+    }
+
+    /// Cached, because every update asks.
+    private func hasMenu(_ project: ProjectID) -> Bool {
+        if let known = projectsHaveMenu[project] { return known }
+        let hasMenu = state.hasMenu(project)
+        projectsHaveMenu[project] = hasMenu
+        return hasMenu
     }
 
     private func isActive(_ project: ProjectID) -> Bool {

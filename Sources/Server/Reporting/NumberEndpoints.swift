@@ -57,7 +57,7 @@ extension APIServer {
         let name = API.Named(id: "\(project.id)", name: project.settings.name.string)
         let coverage = CoverageQuery(.sessions, of: project, in: state, at: query.now)
         let hasTarget = project.settings.replyTargetMilliseconds != nil
-        let hasBot = project.settings.botProgram.enabled
+        let hasBot = state.hasBot(project.id)
         readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
             let periods = interval.periods(of: query.span, in: zone)
             let gaps = try coverage.gaps(of: periods, in: store)

@@ -1,0 +1,133 @@
+import Wire
+
+/// Where a conversation in the state `bot` is in a menu.
+public struct MenuPlace: Hashable, Sendable {
+    /// What is known of the delivery of the step's message.
+    public enum Delivery: UInt8, Hashable, Sendable {
+        /// It is on its way or has arrived.
+        case normal = 0
+        /// It may not have arrived.
+        case uncertain = 1
+        /// It cannot be delivered.
+        case failed = 2
+    }
+
+    /// The published version in which the conversation began.
+    public let version: Int64
+    /// The positions in `Menu.steps` from the first step to the current one, without repetitions.
+    public internal(set) var path: [UInt32] = []
+    /// The log index at which the customer came to the step. Its buttons carry this number, so a
+    /// press matches one visit only.
+    public internal(set) var prompt: Int64 = 0
+    /// The message that the customer is to answer.
+    var message: OutboxID?
+    /// Its delivery.
+    public internal(set) var delivery = Delivery.normal
+    /// How often the step's message was repeated because its delivery was uncertain.
+    var repeats: UInt8 = 0
+    /// Whether the step's question has had an invalid answer.
+    var hadInvalidAnswer = false
+    /// Whether the customer has written something that a person could answer.
+    public internal(set) var hasAsked = false
+    /// The album of the customer's last message; its other parts are not further messages.
+    var album: Text = ""
+    /// When the conversation goes to a person unless the customer does something.
+    public internal(set) var due: LogTime?
+    /// The press that led to the step.
+    var press: MenuPress?
+
+    /// How often an uncertain message is repeated.
+    static let mostRepeats: UInt8 = 2
+}
+
+/// An accepted press, by which a double tap is recognised.
+struct MenuPress: Hashable, Sendable {
+    var prompt: Int64
+    /// The button's position, counted from 1; 0 is Back.
+    var choice: Int64
+    var at: LogTime
+
+    static let back: Int64 = 0
+    /// For how long the same press counts as a double tap, and not as an old button.
+    static let doubleTapMilliseconds: Int64 = 10_000
+}
+
+/// What a session's row has of a menu. Boxed, so that other sessions pay for one word only.
+indirect enum MenuProgress: Hashable, Sendable {
+    case at(MenuPlace)
+    /// The press with which the conversation left the menu.
+    case left(MenuPress)
+
+    var forJournal: MenuProgress {
+        guard case .at(var place) = self else { return self }
+        place.album = place.album.masked
+        return .at(place)
+    }
+}
+
+extension Session {
+    /// Where the conversation is in a menu; nil outside menus.
+    public var menuPlace: MenuPlace? {
+        if case .at(let place) = menuProgress { place } else { nil }
+    }
+
+    var lastMenuPress: MenuPress? {
+        switch menuProgress {
+        case .at(let place): place.press
+        case .left(let press): press
+        case nil: nil
+        }
+    }
+}
+
+extension MenuProgress: Coded {
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .at(let place):
+            writer.put(true)
+            writer.put(place)
+        case .left(let press):
+            writer.put(false)
+            writer.put(press)
+        }
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self = try r.bool() ? .at(try r.take()) : .left(try r.take())
+    }
+}
+
+extension MenuPlace: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(version)
+        writer.put(path)
+        writer.put(prompt)
+        writer.put(message)
+        writer.put(delivery)
+        writer.put(repeats)
+        writer.put(hadInvalidAnswer)
+        writer.put(hasAsked)
+        writer.put(album)
+        writer.put(due)
+        writer.put(press)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(
+            version: try r.take(), path: try r.take(), prompt: try r.take(), message: try r.take(),
+            delivery: try r.takeCase(), repeats: try r.take(), hadInvalidAnswer: try r.take(),
+            hasAsked: try r.take(), album: try r.take(), due: try r.take(), press: try r.take())
+    }
+}
+
+extension MenuPress: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(prompt)
+        writer.put(choice)
+        writer.put(at)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(prompt: try r.take(), choice: try r.take(), at: try r.take())
+    }
+}

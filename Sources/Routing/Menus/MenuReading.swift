@@ -1,0 +1,87 @@
+import Wire
+
+/// What a customer's message can mean to a menu. The ingress decides this, because the routing
+/// journal keeps no text to decide it from.
+public struct MenuReading: Hashable, Sendable {
+    /// The menu's command that the message begins with; empty if there is none.
+    public var command: Text
+    /// The types of questions that the message answers.
+    public var answers: [Menu.Answer]
+
+    /// A reading of these parts.
+    public init(command: Text = "", answers: [Menu.Answer] = []) {
+        (self.command, self.answers) = (command, answers)
+    }
+
+    var forJournal: MenuReading { MenuReading(command: command.masked, answers: answers) }
+}
+
+extension MenuReading: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(command)
+        writer.put(answers)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(command: try r.take(), answers: try r.take())
+    }
+}
+
+extension Menu.Answer: Coded {
+    func encode(into writer: inout ByteWriter) { writer.u8(rawValue) }
+    init(from reader: inout ByteReader) throws(WireError) { self = try reader.takeCase() }
+}
+
+extension RoutingState {
+    /// The value for `InboundUpdate.reading`; nil unless it is a message to a project with a menu.
+    public func menuReading(of update: InboundUpdate) -> MenuReading? {
+        guard case .message(let message) = update.content, update.verdict?.action != .block,
+            let menu = activeMenu(of: update.project),
+            let settings = project(update.project)?.settings
+        else { return nil }
+        guard let name = settings.command(in: message) else {
+            return MenuReading(
+                answers: Menu.Answer.allCases.filter { $0.value(in: message) != nil })
+        }
+        let command = Text(Array(name.utf8.dropFirst()))
+        return MenuReading(command: menu.commands.contains { $0.command == command } ? command : "")
+    }
+}
+
+extension Menu.Answer {
+    /// The longest address that SMTP allows.
+    private static let emailBytes = 254
+
+    /// The answer as the profile stores it; nil if the message is not an answer of this type.
+    func value(in message: InboundMessage) -> Text? {
+        let text = message.kind == "text" ? message.text.withoutSurroundingSpace : ""
+        switch self {
+        case .text: return text.isEmpty ? nil : text
+        case .number: return CustomerField.decimal(text)
+        case .email: return Self.isEmail(text) ? text : nil
+        case .phone:
+            guard let number = message.extras.ownPhoneNumber, !number.isEmpty else { return nil }
+            let plus = UInt8(ascii: "+")
+            return number.utf8.first == plus ? number : Text([plus] + number.utf8)
+        }
+    }
+
+    /// One `@` between a name and a domain with a dot. Letters of any script are allowed.
+    private static func isEmail(_ text: Text) -> Bool {
+        guard text.utf8.count <= emailBytes,
+            text.utf8.allSatisfy({ $0 > 0x20 && $0 != 0x7f && !"\"(),:;<>[\\]".utf8.contains($0) })
+        else { return false }
+        let parts = text.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+        guard parts.count == 2, !parts[0].isEmpty else { return false }
+        let labels = parts[1].split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        return labels.count >= 2 && !labels.contains(where: \.isEmpty)
+    }
+}
+
+extension Text {
+    fileprivate var withoutSurroundingSpace: Text {
+        var bytes = utf8.drop { $0 <= 0x20 }
+        while let last = bytes.last, last <= 0x20 { bytes.removeLast() }
+        return Text(Array(bytes))
+    }
+}

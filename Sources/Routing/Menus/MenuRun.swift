@@ -1,0 +1,164 @@
+import Wire
+
+/// A conversation's way through its version of a menu, while one entry moves it.
+struct MenuRun {
+    let menu: Menu
+    var place: MenuPlace
+    let slot: Int
+
+    private static let backLabel = Localized("‹ Back", [.init("zh", "‹ 返回")])
+    private static let contactLabel = Localized(
+        "Share my phone number", [.init("zh", "分享我的手机号")])
+
+    /// The current step.
+    var step: Menu.Step { menu.steps[Int(place.path.last!)] }
+
+    /// The step to which Back leads.
+    private var previous: Menu.Step? {
+        place.path.dropLast().map { menu.steps[Int($0)] }.last { $0.action.kind.awaitsCustomer }
+    }
+
+    /// The step and the default label of a button; nil if the current step has no such button.
+    func target(of choice: Int64) -> (step: Text, label: Text)? {
+        guard case .buttons(let buttons) = step.action else { return nil }
+        if choice == MenuPress.back { return previous.map { ($0.id, "") } }
+        guard choice <= buttons.count, buttons[Int(choice) - 1].url.isEmpty else { return nil }
+        return (buttons[Int(choice) - 1].step, buttons[Int(choice) - 1].label.standard)
+    }
+
+    /// The controls of the current step's message.
+    func keyboard(in language: Text) -> Keyboard? {
+        func button(_ label: Text, _ choice: Int64) -> [BotMessage.Button] {
+            [BotMessage.Button(text: label, data: ButtonPress(.menu, [place.prompt, choice]).data)]
+        }
+        switch step.action {
+        case .buttons(let buttons):
+            var rows = buttons.enumerated().map { number, each in
+                let label = each.label.text(for: language, or: Localized(each.label.standard))
+                return each.url.isEmpty
+                    ? button(label, Int64(number + 1))
+                    : [BotMessage.Button(text: label, url: each.url)]
+            }
+            if previous != nil {
+                rows.append(
+                    button(menu.back.text(for: language, or: Self.backLabel), MenuPress.back))
+            }
+            return .inline(rows)
+        case .question(let question) where question.answer == .phone:
+            return .requestContact(
+                label: question.contactLabel.text(for: language, or: Self.contactLabel))
+        case .question, .handover, .end:
+            return previous?.action.question?.answer == .phone ? .remove : nil
+        }
+    }
+}
+
+// How a conversation takes a step.
+extension RoutingState {
+    /// Moves a session to a step of a published menu, and carries the step out.
+    mutating func enter(
+        _ id: Text, via: MenuVisit.Via, text: Text = "", field: Text = "", _ run: inout MenuRun,
+        _ session: inout Session
+    ) {
+        let position = UInt32(run.menu.index(of: id)!)
+        let earlier = run.place.path.firstIndex(of: position)
+        run.place.path = run.place.path.prefix(earlier ?? .max) + [position]
+        (run.place.prompt, run.place.repeats, run.place.hadInvalidAnswer) = (now.index, 0, false)
+        let step = run.step
+        record(
+            .menu(MenuVisit(step: id, kind: step.action.kind, via: via, text: text, field: field)),
+            in: &session)
+        switch step.action {
+        case .buttons, .question: ask(&run, &session)
+        case .handover(let to):
+            // A path takes each branch once, so that it ends with a person even at night.
+            if !to.whenClosed.isEmpty, earlier == nil,
+                openTimes(of: session.project)?.isOpen(at: now.time) == false
+            {
+                return enter(to.whenClosed, via: .closed, &run, &session)
+            }
+            leave(run, &session)
+            let request = HandoverRequest(
+                .menu, pool: to.pool.flatMap { poolRooms[$0] == run.slot ? $0 : nil },
+                tags: to.tags.filter(deskBook(of: session.project).tags.contains),
+                language: to.language)
+            route(&session, as: request, in: run.slot)
+        case .end:
+            leave(run, &session)
+            complete(&session, by: nil, in: run.slot)
+        }
+    }
+
+    /// Sends the current step's message and waits for the customer.
+    mutating func ask(_ run: inout MenuRun, _ session: inout Session, isRetry: Bool = false) {
+        var prompt = prompt(of: run, for: session)
+        if isRetry, let retry = run.step.action.question?.retry {
+            prompt.text = retry.text(for: session.spokenLanguage, or: Localized(prompt.text))
+            prompt.picture = nil
+        }
+        if automatic(prompt.text, for: session).isEmpty { prompt.text = Self.blankPrompt }
+        (prompt.feature, prompt.endsEntry) = (.menu, true)
+        run.place.message = say(prompt, in: &session)
+        run.place.delivery = .normal
+        let timeout = Int64(run.menu.timeoutSeconds) * 1000
+        run.place.due = run.place.hasAsked ? now.time.adding(milliseconds: timeout) : nil
+        setMenuPlace(run.place, of: &session)
+        if run.place.message == nil { noteMenuDelivery(.failed, in: &session) }
+    }
+
+    /// Sends the message of the last step.
+    private mutating func leave(_ run: MenuRun, _ session: inout Session) {
+        say(prompt(of: run, for: session), in: &session)
+        setMenuPlace(nil, of: &session)
+        session.menuProgress = run.place.press.map { .left($0) }
+    }
+
+    private func prompt(of run: MenuRun, for session: Session) -> Prompt {
+        let (step, language) = (run.step, session.spokenLanguage)
+        return Prompt(
+            text: step.text.text(for: language, or: Localized(step.text.standard)),
+            keyboard: run.keyboard(in: language), picture: step.picture)
+    }
+
+    /// The delivery of a message that a customer is to answer has ended.
+    mutating func menuPromptSettled(_ message: OutboxMessage) {
+        let delivery: MenuPlace.Delivery
+        switch message.state {
+        case .uncertain: delivery = .uncertain
+        case .failed, .withdrawn: delivery = .failed
+        case .queued, .sending, .sent: return
+        }
+        guard var session = sessions[message.session], session.menuPlace?.message == message.id
+        else { return }
+        noteMenuDelivery(delivery, in: &session)
+        store(session)
+    }
+
+    /// A failed message hands the conversation over in a later entry, because the same failure may
+    /// show that the customer has blocked the bot, which ends the conversation.
+    mutating func noteMenuDelivery(_ delivery: MenuPlace.Delivery, in session: inout Session) {
+        guard var place = session.menuPlace, place.delivery != .failed else { return }
+        place.delivery = delivery
+        if delivery == .failed { place.due = now.time.adding(milliseconds: 1) }
+        setMenuPlace(place, of: &session)
+    }
+}
+
+extension Menu.Kind {
+    /// Whether a conversation stays at such a step.
+    var awaitsCustomer: Bool { self == .buttons || self == .question }
+}
+
+extension Menu.Action {
+    var question: Menu.Question? {
+        if case .question(let question) = self { question } else { nil }
+    }
+}
+
+extension Localized {
+    /// The text for a language, or the fallback's if Telegram would show nothing of it.
+    fileprivate func text(for language: Text, or fallback: Localized) -> Text {
+        let own = text(for: language)
+        return own.messageParts.isEmpty ? fallback.text(for: language) : own
+    }
+}
