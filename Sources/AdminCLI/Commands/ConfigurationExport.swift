@@ -21,6 +21,9 @@ struct ConfigurationExport {
     private(set) var linkIDs: [String: String] = [:]
     /// By bot and address.
     private(set) var hookIDs: [String: [String: String]] = [:]
+    /// By bot.
+    private(set) var menus: [String: MenuExport] = [:]
+    private var linkCodes: [String: String] = [:]
     private var logins: [String: String] = [:]
     private var bots: [String: String] = [:]
     private var deletedProjects: Set<String> = []
@@ -42,11 +45,13 @@ struct ConfigurationExport {
             projectIDs[bot] = project["id"]?.string
             bots[project["id"]?.string ?? ""] = bot
         }
-        for project in found { projects.append(try exported(project, client)) }
-        for link in try client.items("/api/v1/links?status=all") where !link.isDeleted {
+        let allLinks = try client.items("/api/v1/links?status=all").filter { !$0.isDeleted }
+        for link in allLinks {
             linkIDs[link["code"]?.string ?? ""] = link["id"]?.string
-            links.append(exported(link))
+            linkCodes[link["id"]?.string ?? ""] = link["code"]?.string
         }
+        for project in found { projects.append(try exported(project, client)) }
+        links = allLinks.map { exported($0) }
     }
 
     /// The document.
@@ -99,6 +104,10 @@ struct ConfigurationExport {
             members.append(.init("customerSchema", try exportedCustomerSchema(of: id, client)))
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             // A node of an earlier release has no customer schemas.
+        }
+        menus[bot] = try MenuExport(of: id, client)
+        if let menu = menus[bot]?.document(pools: poolNames, links: linkCodes) {
+            members.append(.init("menu", menu))
         }
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)

@@ -8,13 +8,13 @@ import Wire
 /// different, leaves alone what the document does not name. Done twice it does nothing the second
 /// time. A dry run has the node try each of the same requests.
 final class ConfigurationImport {
-    private typealias Item = ImportDocument.Item
+    typealias Item = ImportDocument.Item
 
-    private let document: ImportDocument
+    let document: ImportDocument
     private let client: AdminClient
     /// What there is, read anew after each step that makes something.
-    private var current: ConfigurationExport
-    private let isDryRun: Bool
+    private(set) var current: ConfigurationExport
+    let isDryRun: Bool
     /// The account as which it runs.
     private let own: String?
     /// What was done, or would be, as lines for people.
@@ -72,6 +72,9 @@ final class ConfigurationImport {
         try apply(projects, applyParts)
         if !isDryRun { current = try ConfigurationExport(client) }
         try apply(links, applyLink)
+        let withMenus = projects.filter { $0["menu"] != nil }
+        if !isDryRun, !withMenus.isEmpty { current = try ConfigurationExport(client) }
+        for project in withMenus { try applyMenu(of: project) }
         for project in document.root.list("projects") {
             let bot = project.text("botUsername")
             let found = current.projects.first { $0["botUsername"]?.string == bot }
@@ -289,7 +292,7 @@ final class ConfigurationImport {
     }
 
     /// The error for a name that is neither in the cluster nor in the document.
-    private func unknown(_ text: String, _ item: Item, among valid: [String]) -> AdminFailure {
+    func unknown(_ text: String, _ item: Item, among valid: [String]) -> AdminFailure {
         let suggestion = Spelling.suggestion(for: item.value.string ?? "", among: valid)
         return document.failure(at: item.path, text + suggestion)
     }
@@ -305,7 +308,7 @@ final class ConfigurationImport {
         return .text(Text(trial.agent(login.string)))
     }
 
-    private func projectID(_ bot: String, _ item: Item) throws -> String {
+    func projectID(_ bot: String, _ item: Item) throws -> String {
         if let id = current.projectIDs[bot] { return id }
         guard plannedBots.contains(bot) else {
             throw unknown(
@@ -342,7 +345,7 @@ final class ConfigurationImport {
     }
 
     /// A field of a link or of a link's rule, with an ID for the name of a project or pool.
-    private func destination(_ name: String, _ field: Item, bot: String) throws -> JSONValue {
+    func destination(_ name: String, _ field: Item, bot: String) throws -> JSONValue {
         if name == "project" { return .text(Text(try projectID(bot, field))) }
         guard name == "pool", field.value != "" else { return field.value }
         let pool = field.value.string ?? ""
@@ -360,20 +363,20 @@ final class ConfigurationImport {
 
     // MARK: Steps
 
-    private func note(_ kind: String, _ name: String, _ what: String) {
+    func note(_ kind: String, _ name: String, _ what: String) {
         report.append("\(kind) \(name): \(what)")
     }
 
     /// Sends a change. In a dry run the node only tries it, and the result is null.
     @discardableResult
-    private func send(_ method: HTTPMethod, _ path: String, _ body: JSONValue) throws -> JSONValue {
+    func send(_ method: HTTPMethod, _ path: String, _ body: JSONValue) throws -> JSONValue {
         guard isDryRun else { return try client.send(method, path, body) }
         defer { trial = DryRunRequest() }
         return try client.send(.post, trial.target(method, path), body)
     }
 
     /// Makes or tries a change, and reports it once the cluster has taken it.
-    private func step(
+    func step(
         _ kind: String, _ name: String, _ what: String, _ item: Item, _ change: () throws -> Void
     ) throws {
         do {

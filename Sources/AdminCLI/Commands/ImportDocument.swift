@@ -30,7 +30,7 @@ struct ImportDocument {
 
     /// The fields of a project that have operations of their own.
     static let parts = [
-        "members", "pools", "desk", "moderation", "customerSchema", "hooks", "archived",
+        "members", "pools", "desk", "moderation", "customerSchema", "menu", "hooks", "archived",
     ]
 
     private let file: JSONFile
@@ -92,6 +92,13 @@ struct ImportDocument {
         try checkList("pools", of: project, namedBy: "name")
         try checkList("hooks", of: project, namedBy: "url", isUnique: false)
         for pool in project.list("pools") { try checkRule(pool["only"]) }
+        if let menus = project["menu"] {
+            try checkFields(of: menus, among: ["published", "draft"])
+            for menu in [menus["published"], menus["draft"]].compactMap({ $0 }) {
+                try checkList("steps", of: menu, namedBy: "id")
+                try checkList("links", of: menu, namedBy: "link")
+            }
+        }
         if let schema = project["customerSchema"] {
             try checkFields(of: schema, among: ["fields", "tags"])
             try checkList("tags", of: schema, namedBy: "name")
