@@ -91,6 +91,8 @@ package enum API {
             var customerSchemaRevision: String?
             /// True while new conversations go to a bot.
             var hasBot: Bool?
+            /// True while customers are asked for ratings.
+            var hasRatings: Bool?
         }
     }
     /// A customer.

@@ -73,6 +73,7 @@ struct FinalCheck {
 
     /// Every acknowledged update is in exactly one session, every other in at most one.
     private func checkMessages(_ history: [HistoryItem]) throws {
+        try history.checkRatings()
         var seen: [Int64: Int] = [:]
         for item in history {
             if case .inbound(let message) = item.what { seen[message.messageID, default: 0] += 1 }

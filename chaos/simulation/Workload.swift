@@ -51,6 +51,8 @@ final class Workload {
     private var unlimited = 0
     private var hasMembers = false
     var twoFactor = TwoFactorRecord()
+    /// The comment prompts that may have followed a rating, oldest first.
+    var commentPrompts: [(chat: Chat, messageID: Int64)] = []
     /// Requests with keys.
     let keyed: KeyedRequests
     private let agentCount: Int
@@ -73,7 +75,8 @@ final class Workload {
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
-        case 0..<36: try message(project)
+        case 0..<33: try message(project)
+        case 33..<36: try actForRatings(project)
         case 36..<38: try evict(project)
         case 38..<40: try snoozeOrMention()
         case 40..<45: try read()
@@ -445,7 +448,7 @@ final class Workload {
         return picked
     }
 
-    private func send() throws {
+    func send() throws {
         guard let view else { return }
         let status = cluster.members[view.node]?.process?.status
         guard let status, status.role == .leader, view.state.epoch == status.term.rawValue else {

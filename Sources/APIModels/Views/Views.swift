@@ -71,7 +71,8 @@ extension RoutingState {
             tags: deskBook(of: project.id).tags.map(\.string),
             replyTargetRevision: replyTargetRevision(of: project.id),
             customerSchemaRevision: customerSchemaRevision(of: project.id),
-            hasBot: hasBot(project.id) ? true : nil)
+            hasBot: hasBot(project.id) ? true : nil,
+            hasRatings: project.settings.ratings.enabled ? true : nil)
     }
 
     /// A session as lists show it to an agent.

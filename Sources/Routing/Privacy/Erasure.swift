@@ -179,7 +179,7 @@ extension RoutingState {
         if !session.isErased { erasures.list[place].sessions += 1 }
         erasures.sessions.remove(session.id, of: session.chat)
         setRatingDue(nil, of: &session)
-        session.rating = SessionRating(wasAsked: session.rating.wasAsked)
+        session.rating = SessionRating(questions: session.rating.questions)
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
         removeMentions(in: session.id)

@@ -75,7 +75,7 @@ extension RatingItem: Coded {
 struct RatingRequest: Hashable, Sendable {
     /// The rated session.
     let session: SessionID
-    /// Counts the customer's questions, and tells the buttons of one session's questions apart.
+    /// Which of that session's questions it is, from 1.
     let number: Int64
     let agent: AgentID
     let askedAt: LogTime
@@ -139,8 +139,8 @@ struct SessionRating: Hashable, Sendable {
     var repliedBy: AgentID?
     /// When to ask, if the session is still completed then.
     var dueAt: LogTime?
-    /// Whether the session's history has a question.
-    var wasAsked = false
+    /// How many questions the session's history has.
+    var questions: Int64 = 0
     /// Only valid in the customer's latest session.
     var request: RatingRequest?
 }
@@ -149,13 +149,13 @@ extension SessionRating: Coded {
     func encode(into writer: inout ByteWriter) {
         writer.put(repliedBy)
         writer.put(dueAt)
-        writer.put(wasAsked)
+        writer.put(questions)
         writer.put(request)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         self.init(
-            repliedBy: try reader.take(), dueAt: try reader.take(), wasAsked: try reader.take(),
+            repliedBy: try reader.take(), dueAt: try reader.take(), questions: try reader.take(),
             request: try reader.take())
     }
 }
@@ -170,5 +170,5 @@ extension Session {
     var hasRating: Bool { if case .none = ratingBox { false } else { true } }
 
     /// Whether the session's history has a question for a rating.
-    public var wasAskedForRating: Bool { hasRating && rating.wasAsked }
+    public var wasAskedForRating: Bool { hasRating && rating.questions > 0 }
 }

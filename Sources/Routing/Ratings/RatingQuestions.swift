@@ -13,7 +13,7 @@ extension RoutingState {
     mutating func scheduleRating(of session: inout Session, in slot: Int) {
         guard rooms[slot].project.settings.ratings.enabled else { return }
         // The reply may be from before ratings were switched on.
-        if session.rating.repliedBy == nil, !session.rating.wasAsked, session.isAnswered {
+        if session.rating.repliedBy == nil, !session.wasAskedForRating, session.isAnswered {
             session.rating.repliedBy = session.lastOwner
         }
         guard session.rating.repliedBy != nil else { return }
@@ -68,7 +68,7 @@ extension RoutingState {
 
     private mutating func askForRating(in session: inout Session) {
         guard let agent = session.rating.repliedBy else { return }
-        let number = (session.rating.request?.number ?? 0) + 1
+        let number = session.rating.questions + 1
         let buttons = RatingLimits.scores.map { score in
             let press = ButtonPress(.rating, [session.id.rawValue, number, Int64(score)])
             return BotMessage.Button(text: Text("\(score) ★"), data: press.data)
@@ -78,7 +78,7 @@ extension RoutingState {
             feature: .rating)
         guard say(question, in: &session) != nil else { return }
         session.rating = SessionRating(
-            wasAsked: true,
+            questions: number,
             request: RatingRequest(
                 session: session.id, number: number, agent: agent, askedAt: now.time))
         let link = session.customersLastTouch?.link

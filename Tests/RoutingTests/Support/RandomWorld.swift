@@ -17,10 +17,13 @@ struct RandomWorld {
     var archives = false
     /// Whether most projects have a bot. It needs the newest level.
     let hasBots: Bool
+    /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
+    let hasRatings: Bool
 
     /// Every other world is at the newest level, the others at the first.
     init(seed: UInt64, hasBots: Bool = false) {
         self.hasBots = hasBots && seed.isMultiple(of: 2)
+        hasRatings = seed % 6 == 4
         dice = Dice(seed: seed)
         if seed.isMultiple(of: 2) { commit(.raiseLevel(to: .newest)) }
         for number in 0..<dice.roll(1...6) {
@@ -82,6 +85,7 @@ struct RandomWorld {
 
     private mutating func randomCommand() -> Command {
         if hasBots, dice.once(in: 6) { return handingOver() }
+        if hasRatings, dice.once(in: 4) { return rating() }
         return switch dice.roll(1...56) {
         case 1...14: inbound()
         case 56: configure()
@@ -162,6 +166,7 @@ struct RandomWorld {
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }
         }
         if hasBots { settings.botProgram = randomBotProgram() }
+        if hasRatings { settings.ratings = randomRatings() }
         settings.reopenMilliseconds = dice.pick([0, 100_000, 86_400_000])
         return settings
     }
