@@ -1504,6 +1504,7 @@ paths:
         With `text`, returns matching messages, team notes and customers together with their sessions. A message also
         matches by its file's name. A customer matches by name, username or Telegram ID, once for each session. If
         `text` is a session's ID, with or without `#`, that session is the first result. Private notes are not searched.
+        Customers whose profile has the words in a tag or value come before messages, each with their latest session.
         Without `text`, returns the sessions that match the filters. Results include only sessions that are visible to
         the caller.
       parameters:
@@ -2858,6 +2859,203 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/customers:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listCustomers
+      tags: [administration]
+      summary: List customers
+      description: >-
+        Returns every customer who has a session or a profile in the project. Requires the `manage` permission.
+      parameters:
+        - name: filter
+          in: query
+          description: A `CustomerFilter` as JSON. An unknown field in it is an error.
+          schema: {type: string}
+        - name: segment
+          in: query
+          description: Use this segment's filter instead. Fails with 409 `segment_outdated` while it has a `problem`.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: text
+          in: query
+          description: Words in the name, username, Telegram ID, tags or values, matched as in a search. Up to 200 bytes.
+          schema: {type: string, maxLength: 200}
+        - name: order
+          in: query
+          description: >-
+            `activity` puts the most recently active customer first, so a customer who writes can be missed while
+            paging. `id` ascends by Telegram ID and misses nobody.
+          schema: {type: string, enum: [activity, id], default: activity}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - {$ref: '#/components/parameters/Cursor'}
+        - name: format
+          in: query
+          description: >-
+            `csv` returns all matching customers by Telegram ID, with a column `fields.KEY` for each field, and ignores
+            `order`, `limit` and `cursor`. It writes an audit entry first, so it needs a quorum and feature level 4.
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of customers.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/CustomerList'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/segments:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listSegments
+      tags: [administration]
+      summary: List segments
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Things'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The project's segments, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Segments'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createSegment
+      tags: [administration]
+      summary: Create a segment
+      description: Saves a filter of customers. A project can have 100. Requires the `manage` permission and feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewSegment'}}}
+      responses:
+        '201':
+          description: The new segment.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Segment'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/segments/{segment}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: segment
+        in: path
+        required: true
+        description: The ID of the segment.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    get:
+      operationId: getSegment
+      tags: [administration]
+      summary: Retrieve a segment
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The segment.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Segment'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateSegment
+      tags: [administration]
+      summary: Update a segment
+      description: Omitted fields keep their values. `filter` is replaced as a whole. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SegmentChange'}}}
+      responses:
+        '200':
+          description: The updated segment.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Segment'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeSegment
+      tags: [administration]
+      summary: Delete a segment
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The segment was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/files:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3531,9 +3729,9 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        menu draft, outgoing webhook or link, and fails as that request would. The request may refer to planned objects
-        that do not exist yet. The IDs of each kind of planned object count up from 9000000000000001. An API token needs
-        the `read` or the `manage` scope.
+        menu draft, segment, outgoing webhook or link, and fails as that request would. A segment's tags, fields and link
+        are not looked up. The request may refer to planned objects that do not exist yet. The IDs of each kind of planned
+        object count up from 9000000000000001. An API token needs the `read` or the `manage` scope.
       parameters:
         - {name: method, in: query, required: true, description: The request's method., schema: {type: string, enum: [POST, PUT]}}
         - {name: path, in: query, required: true, description: The request's path., schema: {type: string}}
@@ -4852,7 +5050,7 @@ components:
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
-        `bot_conflict`).
+        `bot_conflict`, `segment_outdated`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -4988,6 +5186,7 @@ components:
             - refused
             - repairing
             - reports_building
+            - segment_outdated
             - search_fails
             - secret_unreadable
             - storage
@@ -6238,6 +6437,104 @@ components:
           type: string
           format: date-time
           description: When the file is deleted unless it is used first. Absent while it is in use.
+    CustomerFilter:
+      type: object
+      description: Selects the customers for whom every given part holds.
+      properties:
+        tags:
+          type: array
+          maxItems: 10
+          items: {type: string, minLength: 1, maxLength: 64}
+          description: The customer has all of these tags.
+        withoutTags:
+          type: array
+          maxItems: 10
+          items: {type: string, minLength: 1, maxLength: 64}
+          description: The customer has none of these tags.
+        fields:
+          type: array
+          maxItems: 10
+          items:
+            type: object
+            required: [key, op]
+            properties:
+              key: {type: string}
+              op:
+                type: string
+                enum: [is, isNot, contains, atLeast, atMost, isSet, isNotSet]
+                description: >-
+                  `isNot` includes customers without a value. `contains` is for text and link fields and ignores case.
+                  `atLeast` and `atMost` are for numbers and dates.
+              value:
+                type: [string, number, boolean]
+                description: As in a profile, up to 200 bytes. `isSet` and `isNotSet` take none.
+        language: {type: string, maxLength: 35, description: The language of the latest session. `pt` includes `pt-br`.}
+        link: {$ref: '#/components/schemas/ID', description: The first magic link that brought the customer.}
+        activeWithinDays: {type: integer, minimum: 1, maximum: 3660, description: The last message is at most this old.}
+        inactiveForDays: {type: integer, minimum: 1, maximum: 3660, description: 'The last message is older, or there is none.'}
+    CustomerList:
+      type: object
+      required: [index, items, next, total]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        next: {$ref: '#/components/schemas/Next'}
+        total: {type: [integer, 'null'], description: The number of matching customers. Null in a request with a cursor.}
+        items:
+          type: array
+          items:
+            type: object
+            required: [telegramId, name, username, language, link, lastActiveAt, session, tags, fields]
+            properties:
+              telegramId: {type: string}
+              name: {type: string, description: Empty if the customer has never written.}
+              username: {type: string}
+              language: {type: string}
+              link:
+                oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]
+                description: The first magic link that brought the customer.
+              lastActiveAt:
+                type: [string, 'null']
+                format: date-time
+                description: The time of the last stored message from or to the customer.
+              session: {$ref: '#/components/schemas/ID', description: The customer's latest session.}
+              tags: {type: array, items: {type: string}}
+              fields: {type: object, additionalProperties: {type: [string, number, boolean]}}
+    SegmentChange:
+      type: object
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: Unique in the project. Up to 100 bytes.}
+        filter: {$ref: '#/components/schemas/CustomerFilter'}
+    NewSegment:
+      type: object
+      required: [name, filter]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: Unique in the project. Up to 100 bytes.}
+        filter: {$ref: '#/components/schemas/CustomerFilter'}
+    Segment:
+      type: object
+      required: [id, name, filter, problem]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        filter: {$ref: '#/components/schemas/CustomerFilter'}
+        etag: {type: string, description: The version for `If-Match`.}
+        problem:
+          type: [object, 'null']
+          description: >-
+            The first part of the filter that uses a removed tag, field, choice or link, or that does not fit a field's
+            new type. The segment cannot be used until the filter or the project is changed. Renaming a tag is no problem.
+          required: [field, kind, name]
+          properties:
+            field: {type: string, description: 'The path of the part, such as `filter.tags[0]`.'}
+            kind: {type: string, enum: [tag, field, link]}
+            name: {type: string, description: "The tag's name, the field's key or the link's ID."}
+    Segments:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/Segment'}}
+        next: {$ref: '#/components/schemas/Next'}
     StoredFiles:
       type: object
       required: [index, items, next]
@@ -6268,13 +6565,13 @@ components:
                 $ref: '#/components/schemas/HistoryItem'
                 description: >-
                   The matching history item, or the session's first customer message if the customer matched. Present
-                  only in a text search, and not if `match` is `id`.
+                  only in a text search, and not if `match` is `id` or `profile`.
               match:
                 type: string
-                enum: [text, customer, id]
+                enum: [text, customer, profile, id]
                 description: >-
-                  Whether the words were found in the item or in the customer, or are the session's ID. Present only in
-                  a text search.
+                  Whether the words were found in the item, in the customer or in their profile, or are the session's ID.
+                  Present only in a text search.
         next: {$ref: '#/components/schemas/Next'}
         searchIndex:
           type: string
@@ -7769,6 +8066,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
+            createdSegment, changedSegment, removedSegment, exportedCustomers,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedModeration, createdHook, changedHook, removedHook,

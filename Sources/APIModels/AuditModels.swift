@@ -93,6 +93,7 @@ extension API.AuditView.Subject {
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
             .changedCustomerSchema,
+            .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
             kind = "project"
@@ -145,6 +146,10 @@ extension AuditLine.Act {
         case .changedMenuDraft: "changedMenuDraft"
         case .publishedMenu: "publishedMenu"
         case .unpublishedMenu: "unpublishedMenu"
+        case .createdSegment: "createdSegment"
+        case .changedSegment: "changedSegment"
+        case .removedSegment: "removedSegment"
+        case .exportedCustomers: "exportedCustomers"
         case .storedFile: "storedFile"
         case .deletedFile: "deletedFile"
         case .createdProject: "createdProject"

@@ -61,6 +61,8 @@ extension APIServer {
         addClusterRoutes(&routes)
         addCustomerRoutes(&routes)
         addProfileRoutes(&routes)
+        addCustomerListRoutes(&routes)
+        addSegmentRoutes(&routes)
         addExportRoutes(&routes)
         addTokenRoutes(&routes)
         addHookRoutes(&routes)

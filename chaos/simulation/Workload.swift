@@ -483,6 +483,9 @@ final class Workload {
     /// Somebody writes about a session, or the desk's texts change.
     private func paperwork(_ project: ProjectID) throws {
         if let view, senderLevel >= .fourth, cluster.chance.happens(permille: 300) {
+            if cluster.chance.happens(permille: 250) {
+                return try submit(segmenting(in: project, view.state))
+            }
             return try submit(storing(in: project, view.state))
         }
         guard let (session, owner) = owned() else {

@@ -285,7 +285,7 @@ package struct CheckupWords {
 
 extension RoutingState {
     /// A link by id and name.
-    func named(_ id: LinkID) -> API.Named {
+    package func named(_ id: LinkID) -> API.Named {
         API.Named(id: "\(id)", name: link(id)?.settings.name.string ?? "link \(id)")
     }
 }

@@ -24,6 +24,8 @@ struct ConfigurationExport {
     /// By bot.
     private(set) var menus: [String: MenuExport] = [:]
     private var linkCodes: [String: String] = [:]
+    /// By bot and name.
+    private(set) var segmentIDs: [String: [Text: String]] = [:]
     private var logins: [String: String] = [:]
     private var bots: [String: String] = [:]
     private var deletedProjects: Set<String> = []
@@ -109,6 +111,8 @@ struct ConfigurationExport {
         if let menu = menus[bot]?.document(pools: poolNames, links: linkCodes) {
             members.append(.init("menu", menu))
         }
+        let segments = try exportedSegments(of: id, bot, client)
+        if !segments.isEmpty { members.append(.init("segments", .array(segments))) }
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
     }
@@ -124,6 +128,28 @@ struct ConfigurationExport {
             ])
         }
         return .object([schema.member("fields"), .init("tags", .array(tags))])
+    }
+
+    /// Segments with the codes of their links. One that no longer fits its project is marked.
+    private mutating func exportedSegments(
+        of project: String, _ bot: String, _ client: AdminClient
+    ) throws -> [JSONValue] {
+        let segments: [JSONValue]
+        do {
+            segments = try client.items("/api/v1/projects/\(project)/segments")
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            return []  // A node of an earlier release has no segments.
+        }
+        return segments.map { segment in
+            segmentIDs[bot, default: [:]][segment["name"]?.text ?? ""] = segment["id"]?.string
+            let filter = (segment["filter"]?.members ?? []).map { part in
+                guard part.name == "link" else { return part }
+                return .init("link", .text(Text(linkCodes[part.value.string ?? ""] ?? "")))
+            }
+            let mark: [JSONValue.Member] =
+                segment["problem"]?.members == nil ? [] : [.init("outdated", true)]
+            return .object([segment.member("name"), .init("filter", .object(filter))] + mark)
+        }
     }
 
     /// Stored files are not exported, and their IDs mean nothing in another cluster. An import

@@ -73,8 +73,12 @@ final class ConfigurationImport {
         if !isDryRun { current = try ConfigurationExport(client) }
         try apply(links, applyLink)
         let withMenus = projects.filter { $0["menu"] != nil }
-        if !isDryRun, !withMenus.isEmpty { current = try ConfigurationExport(client) }
+        let segmented = projects.filter { !$0.list("segments").isEmpty }
+        if !isDryRun, !(withMenus + segmented).isEmpty { current = try ConfigurationExport(client) }
         for project in withMenus { try applyMenu(of: project) }
+        for project in segmented {
+            for segment in project.list("segments") { try applySegment(segment, of: project) }
+        }
         for project in document.root.list("projects") {
             let bot = project.text("botUsername")
             let found = current.projects.first { $0["botUsername"]?.string == bot }
@@ -239,6 +243,43 @@ final class ConfigurationImport {
         }
     }
 
+    private func applySegment(_ wanted: Item, of project: Item) throws {
+        let (bot, name) = (project.text("botUsername"), wanted.text("name"))
+        let kind = "segment of \(bot)"
+        guard wanted.value["outdated"] != true else {
+            return note(kind, name, "skipped: it uses a tag, field or link that was removed")
+        }
+        let known = current.projects.first { $0["botUsername"]?.string == bot }
+        let found = known?["segments"]?.elements?.first { $0["name"]?.text == Text(name) }
+        // A filter is replaced as a whole, so a part that the document lacks is a difference too.
+        if let found, found.says(wanted.value), wanted.value.says(found) { return }
+        try step(kind, name, found == nil ? "created" : "changed", wanted) {
+            var body = [wanted.value.member("name")]
+            if let filter = wanted["filter"] {
+                if isDryRun { try checkNames(in: filter, of: project, known) }
+                let parts = try replacing(in: filter) { $0 == "link" ? try link($1) : $1.value }
+                body.append(.init("filter", parts))
+            }
+            let path = "/api/v1/projects/\(try projectID(bot, wanted))/segments"
+            let id = current.segmentIDs[bot]?[Text(name)]
+            try send(id == nil ? .post : .put, id.map { "\(path)/\($0)" } ?? path, .object(body))
+        }
+    }
+
+    /// In a dry run the node cannot check a filter's tags and fields, which may only be planned.
+    private func checkNames(in filter: Item, of project: Item, _ known: JSONValue?) throws {
+        func check(_ items: [Item], among list: String, _ field: String) throws {
+            let all = project["customerSchema"]?[list]?.value ?? known?["customerSchema"]?[list]
+            let names = (all?.elements ?? []).compactMap { $0[field] }
+            guard let item = items.first(where: { !names.contains($0.value) }) else { return }
+            throw unknown(
+                "the project's customer \(list) do not include \(TextTable.cell(item.value))", item,
+                among: names.compactMap(\.string))
+        }
+        try check(filter.list("tags") + filter.list("withoutTags"), among: "tags", "name")
+        try check(filter.list("fields").compactMap { $0["key"] }, among: "fields", "key")
+    }
+
     private func applyLink(_ item: Item) throws {
         let code = item.text("code")
         let found = current.links.first { $0["code"]?.string == code }
@@ -316,6 +357,19 @@ final class ConfigurationImport {
                 among: Array(plannedBots.union(current.projectIDs.keys)))
         }
         return trial.project(bot)
+    }
+
+    /// The ID of the link with a code; null for one that a dry run only planned.
+    private func link(_ item: Item) throws -> JSONValue {
+        let code = item.value.string ?? ""
+        if let id = current.linkIDs[code] { return .text(Text(id)) }
+        let planned = document.root.list("links").map { $0.text("code") }
+        guard isDryRun, planned.contains(code) else {
+            throw unknown(
+                "link \(TextTable.cell(item.value)) not found", item,
+                among: planned + current.linkIDs.keys)
+        }
+        return .null
     }
 
     private func member(_ item: Item, of project: JSONValue?) throws -> JSONValue {

@@ -30,7 +30,8 @@ struct ImportDocument {
 
     /// The fields of a project that have operations of their own.
     static let parts = [
-        "members", "pools", "desk", "moderation", "customerSchema", "menu", "hooks", "archived",
+        "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
+        "archived",
     ]
 
     private let file: JSONFile
@@ -91,6 +92,12 @@ struct ImportDocument {
         try checkList("members", of: project, namedBy: "login")
         try checkList("pools", of: project, namedBy: "name")
         try checkList("hooks", of: project, namedBy: "url", isUnique: false)
+        try checkList("segments", of: project, namedBy: "name")
+        for segment in project.list("segments") {
+            try checkFields(of: segment, among: ["name", "filter", "outdated"])
+            guard let filter = segment["filter"], filter.value.members == nil else { continue }
+            throw failure(at: filter.path, "must be an object")
+        }
         for pool in project.list("pools") { try checkRule(pool["only"]) }
         if let menus = project["menu"] {
             try checkFields(of: menus, among: ["published", "draft"])

@@ -45,6 +45,8 @@ struct Audited {
     var act: AuditLine.Act
     /// Without a number where the command makes it.
     var subject: AuditSubject
+    /// What the entry records of a command that leaves the configuration as it is.
+    var details: [AuditFact] = []
 }
 
 extension Command {
@@ -77,7 +79,7 @@ extension RoutingState {
         guard case .done(let id) = outcome else { return outcome }
         noteChange(by: command)
         let subject = audited.subject.made(id)
-        let after = facts(of: subject, changedBy: audited.act)
+        let after = facts(of: subject, changedBy: audited.act) + audited.details
         let changes = AuditLine.changes(from: before, to: after, at: level)
         guard !changes.isEmpty else { return outcome }
         project = project ?? self.project(of: subject)

@@ -65,6 +65,12 @@ extension RoutingState {
             for file in storedFiles(of: id) { facts.add(Text("file \(file.id)"), file.name) }
         case .project(let id?) where act == .changedCustomerSchema:
             add(customerSchema(of: id), to: &facts)
+        case .project(let id?)
+        where [.createdSegment, .changedSegment, .removedSegment].contains(act):
+            for segment in segments(of: id) {
+                facts.add(Text("segment \(segment.name)"), segment.filter.summary)
+            }
+        case .project where act == .exportedCustomers: break
         case .project(let id):
             id.flatMap { project($0) }.map { project in
                 if act.changesSettings { add(project.settings, to: &facts) }

@@ -27,6 +27,14 @@ public struct AuditLine: Hashable, Sendable {
         case storedFile = 241
         /// A file was deleted from a project's store.
         case deletedFile = 242
+        /// A filter of customers was saved.
+        case createdSegment = 105
+        /// A segment was changed.
+        case changedSegment = 106
+        /// A segment was deleted.
+        case removedSegment = 107
+        /// A list of customers was downloaded.
+        case exportedCustomers = 108
         /// A new project.
         case createdProject = 4
         /// A project's settings were changed.

@@ -45,6 +45,7 @@ public struct FamilyCommand: Hashable, Sendable {
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,
+        SegmentCommand.self,
         SnoozeCommand.self,
         TotalsCommand.self,
     ]

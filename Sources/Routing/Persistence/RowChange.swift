@@ -141,6 +141,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case hookContent = 159
     /// The fields and tags of customer profiles: (project).
     case customerSchema = 160
+    /// Saved filters of customers: (segment).
+    case segment = 164
     /// The draft of a menu, and which version is published: (project).
     case menu = 168
     /// The published menus that are in use: (project, version).

@@ -223,6 +223,11 @@ extension RowTable {
                 let (project, id) = (ProjectID(row.major), StoredFileID(row.minor))
                 state.load(try StoredFile(id: id, project: project, value: row.value))
             }
+        case .segment:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                let id = SegmentID(row.major)
+                state.records.segments[id] = try Segment(id: id, value: row.value)
+            }
         case .fileChunk: .onDisk(.majorAndMinor, customerData: false)
         case .keptTotals: .onDisk(.majorAndMinor, customerData: false)
         case .retentionLedger:

@@ -25,6 +25,9 @@ public struct CustomerProfile: Hashable, Sendable {
     /// A profile without tags or values.
     public init() {}
 
+    /// A profile of these parts, both in ascending order.
+    public init(tags: [UInt32], values: [Value]) { (self.tags, self.values) = (tags, values) }
+
     /// Whether it has neither tags nor values.
     public var isEmpty: Bool { tags.isEmpty && values.isEmpty }
 

@@ -161,6 +161,7 @@ struct DeskRecords: Equatable, Sendable {
     var mentions = UnreadMentions()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
+    var segments: [SegmentID: Segment] = [:]
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

@@ -25,6 +25,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case menu = 12
         /// The fields and tags of a project's customers.
         case customerSchema = 16
+        /// A saved filter of customers.
+        case segment = 17
     }
     /// Which sort.
     public let kind: Kind
@@ -126,6 +128,7 @@ extension RoutingState {
             switch setting.kind {
             case .pool: pool(PoolID(setting.number)) == nil
             case .hook: hook(HookID(setting.number)) == nil
+            case .segment: records.segments[SegmentID(setting.number)] == nil
             default: false  // Nothing else is ever removed.
             }
         settingVersions[setting] = isGone ? nil : now.index

@@ -16,6 +16,7 @@ extension APIServer {
         "PUT /api/v1/projects/*/moderation", "POST /api/v1/projects/*/pools", "PUT /api/v1/pools/*",
         "POST /api/v1/projects/*/hooks", "PUT /api/v1/hooks/*", "POST /api/v1/links",
         "PUT /api/v1/links/*", "POST /api/v1/projects/*/archive", "POST /api/v1/projects/*/restore",
+        "POST /api/v1/projects/*/segments", "PUT /api/v1/projects/*/segments/*",
         "POST /api/v1/links/*/archive", "POST /api/v1/links/*/restore",
         "PUT /api/v1/projects/*/customer-schema",
         "PUT /api/v1/projects/*/menu/draft", "POST /api/v1/projects/*/menu/check",

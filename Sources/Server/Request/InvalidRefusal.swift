@@ -92,6 +92,9 @@ enum InvalidRefusal {
             field: "handOver", hint: "Choose another active agent who has the Reply permission."),
         "own account": .invalid(
             "You cannot archive your own account.", .state, hint: "Ask another administrator."),
+        "segments": .invalid(
+            "A project can have at most \(Segment.limit) segments.", .limit,
+            hint: "Delete an unused segment."),
         "pools": .invalid(
             "The project has reached its limit of pools.", .limit, hint: "Remove an unused pool."),
         "the number of tokens": .invalid(

@@ -64,7 +64,7 @@ extension APIServer {
         stores.indexer.resume()
         var search = TextSearch(text: Text(text), filter: filter, limit: limit, call: call)
         guard before == .max, let id = Self.sessionID(typed: text) else {
-            return find(search, before: before)
+            return findProfiles(search, before: before)
         }
         call.borrow([id]) { [self] in
             if named(id, search) != nil {
@@ -72,7 +72,7 @@ extension APIServer {
                 (search.named, search.last) = (id, .max - 1)
                 search.limit -= 1
             }
-            find(search, before: before)
+            findProfiles(search, before: before)
         }
     }
 
@@ -138,6 +138,8 @@ extension APIServer {
         let call: APICall
         /// The session whose ID is the text.
         var named: SessionID?
+        /// The latest sessions of customers whose profiles have the text.
+        var profiles: [SessionID] = []
         var found: [SearchHit] = []
         /// How many visible texts were looked at, and the last of them.
         var examined = 0
@@ -145,6 +147,56 @@ extension APIServer {
         /// How many texts the next step reads.
         var rows = SearchLimits.hits
         var index: UInt64 = 0
+    }
+
+    /// Profiles come before texts: the cursor after one is its session's ID plus this number, which
+    /// no text's ID reaches.
+    private static let profileCursors: Int64 = 1 << 62
+
+    /// Reads the profiles in reports.db, and then the texts. Like search.db, that file is read as
+    /// it is, without waiting for its indexer.
+    private func findProfiles(_ search: TextSearch, before: Int64) {
+        let agent = search.call.caller.agent
+        let projects = state.projects(seenBy: agent).filter {
+            search.filter.project ?? $0 == $0 && !state.customerSchema(of: $0).isEmpty
+        }
+        guard before > Self.profileCursors, !projects.isEmpty else {
+            return find(search, before: before)
+        }
+        let queries = projects.map {
+            CustomerQuery(of: $0, state.customerSchema(of: $0), text: search.text, at: logTime)
+        }
+        // A customer's latest session may be the bot's, or only hold the profile.
+        let visible = [
+            state.sessions(seenBy: agent, in: projects),
+            state.botSessions(seenBy: agent, in: projects, open: true, completed: true),
+        ]
+        let (store, end) = (stores.reports, SessionID(before - Self.profileCursors))
+        stores.reportIndexer.poke()
+        search.call.offLoop(in: workers.reports) { () -> [SessionID] in
+            let found = queries.flatMap { query in
+                // The indexer reports and repairs a faulty file. Texts can be found meanwhile.
+                (try? query.sessionsByProfile(in: store, before: end, limit: SearchLimits.hits) {
+                    id in visible.contains { $0.contains(id) }
+                }) ?? []
+            }
+            return Array(found.sorted(by: >).prefix(SearchLimits.hits))
+        } completion: { [self] ids in
+            search.call.borrow(ids) { [self] in take(profiles: ids, search) }
+        }
+    }
+
+    private func take(profiles ids: [SessionID], _ search: TextSearch) {
+        var search = search
+        for id in ids {
+            guard search.limit > 0 else { return respond(search, next: search.last) }
+            search.last = Self.profileCursors + id.rawValue
+            guard id != search.named, named(id, search)?.hasProfile == true else { continue }
+            search.profiles.append(id)
+            search.limit -= 1
+        }
+        guard ids.count < SearchLimits.hits else { return respond(search, next: search.last) }
+        find(search, before: .max)
     }
 
     /// One reading of search.db.
@@ -239,6 +291,8 @@ extension APIServer {
             var found = rows.filter { isFound($0.hit, search) }.compactMap { row in
                 state.session(row.hit.session).map { (session: $0, row: Optional(row)) }
             }
+            let profiles = search.profiles.compactMap { named($0, search) }.filter(\.hasProfile)
+            found.insert(contentsOf: profiles.map { ($0, nil) }, at: 0)
             if let session = search.named.flatMap({ named($0, search) }) {
                 found.insert((session, nil), at: 0)
             }
@@ -249,7 +303,8 @@ extension APIServer {
                 API.Found(
                     session: state.view(found.session, for: call.caller.agent, at: logTime),
                     item: found.row.map { state.view($0.item, ordinal: $0.hit.ordinal) },
-                    match: found.row.map { $0.hit.isCustomer ? .customer : .text } ?? .id)
+                    match: found.row.map { $0.hit.isCustomer ? .customer : .text }
+                        ?? (found.session.id == search.named ? .id : .profile))
             }
         }
     }

@@ -11,7 +11,7 @@ extension API {
         /// Where the words were found; absent when none were looked for.
         var match: Match?
 
-        enum Match: String, Encodable { case text, customer, id }
+        enum Match: String, Encodable { case text, customer, profile, id }
     }
 
     /// A page of what was found.

@@ -186,6 +186,17 @@ final class Database: @unchecked Sendable {
         return try statement.step() ? statement.integer(0) : 0
     }
 
+    /// Visits the rows of such a query for as long as `visit` returns true. Errors quote its name.
+    func query(_ sql: String, named name: String, _ visit: (Statement) -> Bool) throws(StorageError)
+    {
+        var handle: OpaquePointer?
+        try check(sqlite3_prepare_v2(self.handle, sql, -1, &handle, nil), name)
+        guard let handle else { return }
+        defer { sqlite3_finalize(handle) }
+        let statement = Statement(handle, of: self, named: name)
+        while try statement.step(), visit(statement) {}
+    }
+
     /// Runs statements without results.
     func execute(_ sql: String) throws(StorageError) {
         try check(sqlite3_exec(handle, sql, nil, nil, nil), sql)

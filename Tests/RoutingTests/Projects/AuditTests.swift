@@ -241,6 +241,7 @@ import Wire
         }
         let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
         let tested = AuditLine.Act.ofLifecycle.union([
+            .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
         ]).union(
             Self.kinds.map(\.act))

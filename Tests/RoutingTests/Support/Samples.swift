@@ -113,10 +113,23 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, botCalls, handovers, programUpdates, snoozesAndMentions, sends,
+            retention, security, botCalls, handovers, programUpdates, snoozesAndMentions, segments,
+            sends,
             zonesAndBots,
         ]
         return parts.flatMap { $0 }
+    }
+
+    private static var segments: [Command] {
+        var filter = CustomerFilter()
+        (filter.tags, filter.fields) = ([.init("t")], [.init("k", .atLeast, "5")])
+        (filter.language, filter.link, filter.activeWithinDays) = ("de", LinkID(3), 7)
+        let (id, project) = (SegmentID(9), ProjectID(8))
+        return [
+            .segments(.save(id, in: project, by: AgentID(2), name: "a", filter)),
+            .segments(.remove(id, of: project, by: nil)),
+            .segments(.recordExport(of: project, by: AgentID(2), customers: 3, segment: "a")),
+        ]
     }
 
     private static var botCalls: [Command] {

@@ -150,7 +150,8 @@ function grouped({ found: all, words }) {
     for (const found of all) {
         const each = session(found.session.id) ?? found.session;
         if (state.gone.has(each.id) || (isErased(each) && !isErased(found.session))) continue;
-        const group = found.item || found.match === 'customer' ? found.match : 'session';
+        const isCustomer = found.match === 'customer' || found.match === 'profile';
+        const group = isCustomer ? 'customer' : found.item ? found.match : 'session';
         const key = group === 'customer' ? `customer ${each.project} ${each.customer.id}`
             : `${group} ${each.id} ${found.item?.ordinal}`;
         const isOpen = each.id === state.route.id;
@@ -171,6 +172,7 @@ function result({ found: { match, item }, each, words, isOpen }) {
     const identity = [username && `@${username}`, t('search.customerID', { id })];
     const text = message ? summary(message, words) : {
         customer: identity.filter(Boolean).join(' · '), id: t('search.sessionID', { id: each.id }),
+        profile: t('search.inProfile'),
     }[match] ?? each.lastMessage?.text ?? '';
     // An agent's edit is shown in the message that it changed.
     const ordinal = message?.kind === 'revised' ? message.of : message?.ordinal;

@@ -4,5 +4,6 @@ extension ReportFile {
         StatisticsTables.self, LinkTables.self, AssignmentTable.self, RetentionTables.self,
         RatingTables.self,
         MenuTables.self,
+        CustomerTables.self,
     ]
 }

@@ -52,15 +52,19 @@ enum PhoneNumbers {
 
     /// FTS5 terms, of which one matches any spelling of the number.
     static func terms(for number: Number) -> [String] {
-        guard number.digits.count <= maxDigits else { return [] }
-        func term(dropping count: Int) -> String {
-            "\"\(String(decoding: word(number.digits.dropFirst(count)), as: UTF8.self))\""
+        spellings(of: number).map {
+            "\"\(String(decoding: $0.word, as: UTF8.self))\"" + ($0.isPrefix ? "*" : "")
         }
+    }
+
+    /// The indexed words, or beginnings of words, that the spellings of a number have.
+    static func spellings(of number: Number) -> [(word: [UInt8], isPrefix: Bool)] {
+        guard number.digits.count <= maxDigits else { return [] }
         let hasCountryCode = number.isInternational || number.digits.count >= internationalDigits
         let codeLengths = (1...maxCountryCodeDigits).filter {
             hasCountryCode && number.digits.count - $0 >= minDigits
         }
-        return [term(dropping: 0) + "*"] + codeLengths.map(term)
+        return ([0] + codeLengths).map { (word(number.digits.dropFirst($0)), $0 == 0) }
     }
 
     /// Whether a byte is an ASCII digit.

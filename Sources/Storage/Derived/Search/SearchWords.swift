@@ -15,7 +15,7 @@ struct SearchWords {
 
     /// Starts an indexed Telegram ID, which must not match as a prefix of an order number.
     private static let idMarker = "¤"
-    private static let space = UInt8(ascii: " ")
+    static let space = UInt8(ascii: " ")
 
     private var folding = SearchFolding()
 
@@ -92,7 +92,7 @@ struct SearchWords {
 
     private static func any(_ terms: [String]) -> String { "(\(terms.joined(separator: " OR ")))" }
 
-    private static func pairs(_ run: [Unicode.Scalar], withLast: Bool) -> String {
+    static func pairs(_ run: [Unicode.Scalar], withLast: Bool) -> String {
         var words = zip(run, run.dropFirst()).map { "\($0)\($1)" }
         if withLast, let last = run.last { words.append("\(last)") }
         return words.joined(separator: " ")
@@ -105,12 +105,12 @@ struct SearchWords {
     }
 
     /// Whether a range is not part of a longer word.
-    private static func isSeparate(_ range: Range<Int>, in text: [UInt8]) -> Bool {
+    static func isSeparate(_ range: Range<Int>, in text: [UInt8]) -> Bool {
         !text[..<range.lowerBound].suffix(1).contains(where: isWordByte)
             && !text[range.upperBound...].prefix(1).contains(where: isWordByte)
     }
 
-    private static func isWordByte(_ byte: UInt8) -> Bool {
+    static func isWordByte(_ byte: UInt8) -> Bool {
         byte >= 0x80 || PhoneNumbers.isDigit(byte) || (0x61...0x7a).contains(byte)
     }
 }

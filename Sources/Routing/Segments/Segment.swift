@@ -1,0 +1,87 @@
+import Wire
+
+/// Identifies a segment.
+public struct SegmentID: Identifier {
+    /// The log index that created it.
+    public let rawValue: Int64
+    /// The segment with this number.
+    @inlinable public init(_ rawValue: Int64) { self.rawValue = rawValue }
+}
+
+extension SegmentID: Coded {}
+
+/// A named filter of a project's customers. Its members are computed whenever it is used.
+public struct Segment: Hashable, Sendable {
+    /// Segments of one project.
+    public static let limit = 100
+    /// The length of a name.
+    public static let nameBytes = 1...100
+
+    /// The segment's ID.
+    public let id: SegmentID
+    /// The project whose customers it selects.
+    public let project: ProjectID
+    /// Unique in the project.
+    public let name: Text
+    /// As it was saved. Pass it through `RoutingState.resolve` before use.
+    public let filter: CustomerFilter
+}
+
+extension Segment {
+    fileprivate func encoded() -> [UInt8] {
+        var writer = ByteWriter()
+        writer.put(project)
+        writer.put(name)
+        writer.put(filter)
+        return writer.bytes
+    }
+
+    init(id: SegmentID, value: [UInt8]) throws(WireError) {
+        var reader = ByteReader(value)
+        self.init(
+            id: id, project: try reader.take(), name: try reader.take(), filter: try reader.take())
+        try reader.expectEnd()
+    }
+}
+
+extension RoutingState {
+    /// A project's segments, oldest first.
+    public func segments(of project: ProjectID) -> [Segment] {
+        records.segments.values.filter { $0.project == project }.sorted { $0.id < $1.id }
+    }
+
+    /// A segment of a project.
+    public func segment(_ id: SegmentID, of project: ProjectID) -> Segment? {
+        records.segments[id].flatMap { $0.project == project ? $0 : nil }
+    }
+
+    /// Creates a segment, or replaces the one with `id`. A filter that does not fit the project is
+    /// stored too, since any later change of the schema can have the same result.
+    mutating func saveSegment(
+        _ id: SegmentID?, in project: ProjectID, by: AgentID?, name: Text, _ filter: CustomerFilter
+    ) -> Outcome {
+        guard let state = lifecycle(of: .project(project)) else { return .refused(.notFound) }
+        guard isManager(by, of: project) else { return .refused(.forbidden) }
+        guard state != .deleted else { return .refused(.invalid("deleted")) }
+        if let id, segment(id, of: project) == nil { return .refused(.notFound) }
+        guard Segment.nameBytes.contains(name.utf8.count) else { return .refused(.invalid("name")) }
+        guard filter.isWithinLimits else { return .refused(.invalid("filter")) }
+        let others = segments(of: project).filter { $0.id != id }
+        guard !others.contains(where: { $0.name == name }) else { return .refused(.alreadyExists) }
+        guard others.count < Segment.limit else { return .refused(.invalid("segments")) }
+        let segment = Segment(
+            id: id ?? SegmentID(now.index), project: project, name: name,
+            filter: resolve(filter, in: project).filter)
+        records.segments[segment.id] = segment
+        draft.applied.write(.segment, segment.id.rawValue, as: segment.encoded())
+        return .done(id: segment.id.rawValue)
+    }
+
+    mutating func removeSegment(_ id: SegmentID, of project: ProjectID, by: AgentID?) -> Outcome {
+        guard isManager(by, of: project) else { return .refused(.forbidden) }
+        guard segment(id, of: project) != nil else { return .refused(.notFound) }
+        records.segments[id] = nil
+        draft.applied.write(.segment, id.rawValue, as: nil)
+        return .done(id: id.rawValue)
+    }
+}

@@ -1,0 +1,96 @@
+import Routing
+import Wire
+
+/// The customers of a project that pass a filter and contain some words.
+public struct CustomerQuery: Sendable {
+    /// An order of customers, with the place after which a page begins.
+    public enum Order: Hashable, Sendable {
+        /// Most recently active first. A customer who writes moves to the front.
+        case activity(before: Int64 = .max, session: Int64 = .max)
+        /// Ascending by Telegram ID. Paging visits no customer twice and skips none.
+        case id(after: Int64 = 0)
+
+        /// The same order, continued after a customer.
+        public func continued(after record: CustomerRecord) -> Order {
+            switch self {
+            case .activity: .activity(before: record.activeAt, session: record.session.rawValue)
+            case .id: .id(after: record.user.rawValue)
+            }
+        }
+    }
+
+    private let project: ProjectID
+    private let schema: CustomerSchema
+    private let filter: CustomerFilter
+    private let text: Text
+    private let now: LogTime
+
+    /// `filter` must be resolved, without a mismatch, in the state that `schema` is from.
+    public init(
+        of project: ProjectID, _ schema: CustomerSchema, filter: CustomerFilter = CustomerFilter(),
+        text: Text = "", at now: LogTime
+    ) {
+        (self.project, self.schema, self.filter) = (project, schema, filter)
+        (self.text, self.now) = (text, now)
+    }
+
+    /// The number of customers.
+    public func count(in store: ReportStore) throws(StorageError) -> Int64 {
+        // This index visits the table's pages roughly in order.
+        let source = source(index: "customers_by_activity", conditions)
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.count(from: source)
+        }
+    }
+
+    /// A page of customers.
+    public func records(
+        in store: ReportStore, _ order: Order, limit: Int
+    ) throws(StorageError) -> [CustomerRecord] {
+        let source =
+            switch order {
+            case .activity(let at, let session):
+                source(
+                    index: "customers_by_activity",
+                    conditions + ["active <= \(at)", "(active < \(at) OR session < \(session))"])
+                    + " ORDER BY active DESC, session DESC"
+            case .id(let user):
+                source(index: "customers_by_user", conditions + ["user > \(user)"])
+                    + " ORDER BY user"
+            }
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.records(from: "\(source) LIMIT \(limit)")
+        }
+    }
+
+    /// The latest sessions of the customers who have one of the words in their profile, and the
+    /// others there or in their name. Newest first.
+    public func sessionsByProfile(
+        in store: ReportStore, before: SessionID, limit: Int, where isWanted: (SessionID) -> Bool
+    ) throws(StorageError) -> [SessionID] {
+        let inProfile = CustomerSQL.any(terms.map(\.inProfile))
+        let source = source(
+            index: "customers_with_profile",
+            ["profiled", "session < \(before.rawValue)", inProfile] + conditions)
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.sessions(
+                from: "\(source) ORDER BY session DESC", limit: limit, where: isWanted)
+        }
+    }
+
+    private func source(index: String, _ conditions: [String]) -> String {
+        "customers c INDEXED BY \(index) WHERE "
+            + (["project = \(project.rawValue)"] + conditions).joined(separator: " AND ")
+    }
+
+    private var terms: [CustomerSQL.Term] { CustomerSQL.terms(of: text, in: schema) }
+
+    private var conditions: [String] {
+        let all = CustomerSQL.conditions(of: filter, in: schema, at: now)
+        guard !text.isEmpty else { return all }
+        let terms = terms
+        // A text without searchable words finds nobody.
+        return terms.isEmpty
+            ? ["0"] : all + terms.map { CustomerSQL.any([$0.inName, $0.inProfile]) }
+    }
+}

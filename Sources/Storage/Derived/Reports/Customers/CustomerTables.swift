@@ -1,0 +1,172 @@
+import Routing
+import Wire
+
+/// A customer as their latest session describes them.
+public struct CustomerRecord: Hashable, Sendable {
+    /// The latest session.
+    public let session: SessionID
+    /// The customer's Telegram ID.
+    public let user: TelegramID
+    /// The time of the last message in milliseconds; 0 if there never was one.
+    public let activeAt: Int64
+    /// The first link that brought the customer.
+    public let link: LinkID?
+    /// The routing language, in lower case.
+    public let language: Text
+    /// Empty if only the API has set a profile.
+    public let name: Text
+    /// Without `@`; may be empty.
+    public let username: Text
+    /// Read it through the project's schema.
+    public fileprivate(set) var profile = CustomerProfile()
+}
+
+/// One row for each customer in reports.db, and one for each tag and value of their profile.
+///
+/// A customer's row follows their newest session. Retention deletes that session last and erasure
+/// reaches it first, so the row goes when that session is deleted or erased.
+struct CustomerTables: ReportAggregate {
+    static let version = 1
+    static let schema = [
+        "CREATE TABLE customers(session INTEGER PRIMARY KEY, user INTEGER, active INTEGER,"
+            + " link INTEGER, project INTEGER, profiled INTEGER, language TEXT, name TEXT,"
+            + " username TEXT, words TEXT)",
+        "CREATE UNIQUE INDEX customers_by_user ON customers(project, user)",
+        "CREATE INDEX customers_by_activity ON customers(project, active)",
+        "CREATE INDEX customers_with_profile ON customers(project) WHERE profiled",
+        // `number` is a field's number, or a tag's number negated.
+        "CREATE TABLE customer_values(session INTEGER, number INTEGER, value TEXT, words TEXT,"
+            + " PRIMARY KEY(session, number)) WITHOUT ROWID",
+    ]
+    private static let columns = "session, user, active, link, language, name, username"
+
+    private let database: Database
+    private let sql: StatementCache
+    private var words = SearchWords()
+
+    init(_ database: Database) { (self.database, sql) = (database, StatementCache(database)) }
+
+    var buffered: Int { 0 }
+
+    func flush() {}
+
+    mutating func take(_ change: ReportChange) throws(StorageError) {
+        guard case .session(let id, let session, _) = change else { return }
+        guard let session, !session.isErased else { return try remove(id) }
+        let known = try sql.one(
+            "SELECT \(Self.columns), profiled FROM customers WHERE project = ? AND user = ?",
+            [session.project.rawValue, session.user.rawValue]
+        ) { (record: CustomerRecord($0), hasProfile: $0.integer(7) != 0) }
+        guard var old = known?.record else { return try insert(session) }
+        guard old.session <= id else { return }
+        if known?.hasProfile == true { old.profile = try profile(of: old.session) }
+        let new = CustomerRecord(session)
+        // Most changes are messages, which leave the indexed words as they are.
+        guard new.differsOnlyInActivity(from: old) else {
+            try remove(old.session)
+            return try insert(session)
+        }
+        guard new.activeAt != old.activeAt else { return }
+        try sql.run(
+            "UPDATE customers SET active = ? WHERE session = ?", [new.activeAt, id.rawValue])
+    }
+
+    private func remove(_ id: SessionID) throws(StorageError) {
+        try sql.run("DELETE FROM customers WHERE session = ?", [id.rawValue])
+        guard database.changedRows > 0 else { return }
+        try sql.run("DELETE FROM customer_values WHERE session = ?", [id.rawValue])
+    }
+
+    private mutating func insert(_ session: Session) throws(StorageError) {
+        let (record, id) = (CustomerRecord(session), session.id.rawValue)
+        let names = record.name.joined(record.username).joined(Text("\(record.user)"))
+        // After a snapshot install, the same ID can be another customer's session.
+        try remove(session.id)
+        try sql.run(
+            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            [
+                id, record.user.rawValue, record.activeAt, record.link?.rawValue ?? 0,
+                session.project.rawValue, session.hasProfile ? 1 : 0,
+            ], [record.language, record.name, record.username, words.scannable(names)])
+        let insert = "INSERT INTO customer_values VALUES(?, ?, ?, ?)"
+        for tag in record.profile.tags { try sql.run(insert, [id, -Int64(tag)], ["", ""]) }
+        for value in record.profile.values {
+            try sql.run(
+                insert, [id, Int64(value.field)], [value.text, words.scannable(value.text)])
+        }
+    }
+
+    private func profile(of id: SessionID) throws(StorageError) -> CustomerProfile {
+        var (tags, values) = ([UInt32](), [CustomerProfile.Value]())
+        try sql.run(
+            "SELECT number, value FROM customer_values WHERE session = ? ORDER BY number",
+            [id.rawValue]
+        ) { row in
+            let number = UInt32(clamping: row.integer(0).magnitude)
+            if row.integer(0) < 0 { return tags.append(number) }
+            values.append(CustomerProfile.Value(field: number, text: Text(row.bytes(1))))
+        }
+        return CustomerProfile(tags: tags.reversed(), values: values)
+    }
+
+    // MARK: Reading. `source` is the SQL after FROM.
+
+    func records(from source: String) throws(StorageError) -> [CustomerRecord] {
+        var records: [CustomerRecord] = []
+        try database.query("SELECT \(Self.columns) FROM \(source)", named: "list customers") {
+            records.append(CustomerRecord($0))
+            return true
+        }
+        for place in records.indices {
+            records[place].profile = try profile(of: records[place].session)
+        }
+        return records
+    }
+
+    func count(from source: String) throws(StorageError) -> Int64 {
+        var count: Int64 = 0
+        try database.query("SELECT count(*) FROM \(source)", named: "count customers") {
+            count = $0.integer(0)
+            return false
+        }
+        return count
+    }
+
+    func sessions(
+        from source: String, limit: Int, where isWanted: (SessionID) -> Bool
+    ) throws(StorageError) -> [SessionID] {
+        var found: [SessionID] = []
+        try database.query("SELECT session FROM \(source)", named: "search profiles") {
+            let id = SessionID($0.integer(0))
+            if isWanted(id) { found.append(id) }
+            return found.count < limit
+        }
+        return found
+    }
+}
+
+extension CustomerRecord {
+    fileprivate init(_ session: Session) {
+        let last = session.last?.at ?? (session.isHolder ? nil : session.openedAt)
+        self.init(
+            session: session.id, user: session.user, activeAt: last?.milliseconds ?? 0,
+            link: session.customersFirstTouch?.link, language: session.spokenLanguage,
+            name: session.name, username: session.username)
+        guard session.hasProfile else { return }
+        let stored = session.profile
+        profile = CustomerProfile(tags: stored.tags, values: stored.values)
+    }
+
+    /// The current row of a statement that selects `CustomerTables.columns`.
+    fileprivate init(_ row: Statement) {
+        self.init(
+            session: SessionID(row.integer(0)), user: TelegramID(row.integer(1)),
+            activeAt: row.integer(2), link: row.integer(3) == 0 ? nil : LinkID(row.integer(3)),
+            language: Text(row.bytes(4)), name: Text(row.bytes(5)), username: Text(row.bytes(6)))
+    }
+
+    fileprivate func differsOnlyInActivity(from old: CustomerRecord) -> Bool {
+        (session, link, language, name, username, profile)
+            == (old.session, old.link, old.language, old.name, old.username, old.profile)
+    }
+}
