@@ -2049,6 +2049,126 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/projects/{id}/customers/{user}/profile:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: The customer's Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: getProfile
+      tags: [sessions]
+      summary: Retrieve a customer's profile
+      description: >-
+        Requires the `view` or `manage` permission, or that the caller sees one of the customer's last 20 sessions. An
+        unknown customer has an empty profile.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The profile.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Profile'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    patch:
+      operationId: updateProfile
+      tags: [sessions]
+      summary: Change a customer's profile
+      description: >-
+        Changes only the tags and fields that the body names, either all of them or none. Requires access to the profile
+        and the `reply` or `manage` permission. Only a manager can create the profile of a customer who has never
+        written; it is kept in a completed session without messages. An API token needs the `sessions` or `manage`
+        scope. Requires feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ProfileChange'}}}
+      responses:
+        '200':
+          description: The updated profile.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Profile'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/customer-schema:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getCustomerSchema
+      tags: [administration]
+      summary: Retrieve customer fields and tags
+      description: Requires any permission in the project.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The project's customer fields and tags.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerSchema'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateCustomerSchema
+      tags: [administration]
+      summary: Replace customer fields and tags
+      description: >-
+        A list that is absent stays as it is. Customers lose a removed tag, and the values of a field that is removed or
+        gets another key or type; adding it again does not bring them back. A value whose choice is removed is hidden.
+        Open sessions keep their pools and preferences. Requires the `manage` permission and feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/CustomerSchemaChange'}}}
+      responses:
+        '200':
+          description: The updated fields and tags.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CustomerSchema'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/erasures:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -5682,6 +5802,9 @@ components:
           description: The caller's permissions in the project.
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
+        customerSchemaRevision:
+          type: string
+          description: Present if the project has customer fields or tags. Reload them when the value changes.
         replyTargetRevision:
           type: string
           description: >-
@@ -5817,6 +5940,9 @@ components:
             customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
+        profileRevision:
+          type: string
+          description: The `revision` of the customer's profile. Present only in their latest session, if they have one.
         snoozedUntil: {type: string, format: date-time, description: Present while the session is snoozed.}
         wokeAt:
           type: string
@@ -6001,14 +6127,20 @@ components:
             - `mode`: The routing mode chose among the available agents.
             - `offline`: No eligible agent was online, and `assignOffline` applied.
             - `lastAgent`: The session returned to its previous agent.
+            - `previousAgent`: `preferPreviousAgent` chose the agent of the customer's previous session.
             - `manual`: A person chose the agent.
             - `none`, `queued`, `closed`: No agent was chosen, earlier sessions were waiting, or the project was outside
               business hours.
           type: string
-          enum: [mode, offline, lastAgent, manual, none, queued, closed]
+          enum: [mode, offline, lastAgent, previousAgent, manual, none, queued, closed]
         pool:
           $ref: '#/components/schemas/Named'
           description: The pool that restricted the decision. Absent if no pool applied.
+        customerTag:
+          type: string
+          description: >-
+            The customer tag that chose the pool or the preferred agents. Absent if none did, the tag was removed or the
+            customer was erased.
         tier:
           type: integer
           minimum: 0
@@ -6416,7 +6548,8 @@ components:
           maxLength: 4096
           description: >-
             A template of up to 4,096 bytes. The placeholders `{customer}`, `{agent}` and `{project}` are replaced with
-            the corresponding names. It can be empty only if the reply has files.
+            the corresponding names, and `{customer.KEY}` with a customer field. It can be empty only if the reply has
+            files.
         files:
           type: array
           maxItems: 10
@@ -6782,7 +6915,8 @@ components:
     DeskChange:
       description: >-
         The automatic messages (`welcome`, `privacyNotice`, `nobodyAvailable` and `outOfHours`) are limited to 4,096
-        bytes each. An empty message is not sent. Automatic messages support the placeholders `{customer}`, `{project}`
+        bytes each. An empty message is not sent. Automatic messages support the placeholders `{customer}`,
+        `{customer.KEY}` for a customer field, `{project}`
         and `{minutes}`, which is the expected wait. Lines that contain `{minutes}` are omitted while the expected wait
         is unknown.
       type: object
@@ -6871,6 +7005,11 @@ components:
             The number of seats. Seats go to active members with the `reply` permission, in list order, and only members
             with a seat can be assigned sessions. The default of 0 means no limit.
         claim: {$ref: '#/components/schemas/Claim'}
+        preferPreviousAgent:
+          type: boolean
+          description: >-
+            If true, a returning customer's new session goes to the agent of their previous one, provided that this agent
+            is eligible and no agent whom a link or customer tag prefers is. Defaults to false. Requires feature level 4.
         claimOnly:
           type: boolean
           description: >-
@@ -7369,6 +7508,7 @@ components:
         seats: {type: integer, description: Absent if there is no seat limit.}
         claim: {$ref: '#/components/schemas/Claim'}
         claimOnly: {type: boolean}
+        preferPreviousAgent: {type: boolean}
         openLimit: {type: integer}
         newPerMinute: {type: integer}
         hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}
@@ -7490,7 +7630,7 @@ components:
         The requests that an API token can make:
 
         - `read`: `GET` requests.
-        - `sessions`: Other requests under `/api/v1/sessions`, `/api/v1/outbox` and `/api/v1/me`.
+        - `sessions`: Other requests under `/api/v1/sessions`, `/api/v1/outbox` and `/api/v1/me`, and changes of profiles.
         - `manage`: All remaining requests. A token that acts for an administrator can create accounts and set other
           agents' passwords.
     NewToken:
@@ -7531,7 +7671,8 @@ components:
     HookEvent:
       type: string
       enum: [session.assigned, session.completed, session.overdue, link.clicked, session.opened, session.unassigned,
-        session.reopened, session.tagged, message.received, message.sent, message.failed, bot.handover, bot.resumed,
+        session.reopened, session.tagged, customer.updated,
+        message.received, message.sent, message.failed, bot.handover, bot.resumed,
         bot.completed]
       description: |
         An event type:
@@ -7550,6 +7691,8 @@ components:
           `session.assigned`.
         - `session.reopened`: The customer or an agent reopened a completed session.
         - `session.tagged`: A session's tags changed.
+        - `customer.updated`: A customer's profile changed. `session` is their latest session, `tags` has the customer's
+          tags, and `changedFields` the keys of the fields that changed.
         - `message.received`: A customer's message was stored. Edits, reactions, button presses and the messages of a
           customer whom the team has blocked do not trigger this event.
         - `message.sent`: Telegram accepted a message of an agent, the project or the bot program. Edits and deletions
@@ -7709,6 +7852,10 @@ components:
                 delivery: {type: string, enum: [failed, uncertain], description: Only in `message.failed`.}
                 failure: {type: string, description: As in the history item.}
                 failureCode: {type: string, description: As in the history item.}
+            changedFields: {type: array, items: {type: string}}
+            fields:
+              $ref: '#/components/schemas/ProfileFields'
+              description: For `customer.updated`, the customer's values at delivery. Requires `includeContent`.
             tags:
               type: object
               required: [added, removed, current]
@@ -8069,7 +8216,8 @@ components:
             createdSegment, changedSegment, removedSegment, exportedCustomers,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
-            revokedToken, raisedLevel, rotatedKey, changedWebhook, changedModeration, createdHook, changedHook, removedHook,
+            revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
+            changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]
         subject:
           description: The resource that was changed.
@@ -8149,6 +8297,76 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Erasure'}}
         next: {$ref: '#/components/schemas/Next'}
+    CustomerField:
+      type: object
+      required: [key, type]
+      properties:
+        key:
+          type: string
+          pattern: '^[A-Za-z][A-Za-z0-9_]{0,31}$'
+          description: The field's name in profiles and in the placeholder `{customer.KEY}`.
+        label: {type: string, minLength: 1, maxLength: 64, description: 'Up to 64 bytes. Defaults to the key.'}
+        type: {type: string, enum: [text, number, date, choice, boolean, link]}
+        choices:
+          type: array
+          maxItems: 100
+          items: {type: string, minLength: 1, maxLength: 64}
+          description: Required for the type `choice`, and empty for the others.
+    CustomerTag:
+      description: >-
+        A customer's first tag that has a `pool` or a `prefer` rule routes their sessions, unless a link or a handover
+        has set either. A tag cannot have both, and can prefer up to 100 agents by ID.
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 64, description: Up to 64 bytes.}
+        previousName: {type: string, description: 'Only in requests. Renames that tag, which its customers keep.'}
+        pool: {type: [string, 'null'], description: The ID of one of the project's pools.}
+        prefer: {$ref: '#/components/schemas/MemberRule'}
+    CustomerSchemaChange:
+      type: object
+      properties:
+        fields: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/CustomerField'}}
+        tags: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CustomerTag'}}
+    CustomerSchema:
+      type: object
+      required: [fields, tags]
+      properties:
+        fields: {type: array, items: {$ref: '#/components/schemas/CustomerField'}}
+        tags: {type: array, items: {$ref: '#/components/schemas/CustomerTag'}}
+        etag: {type: string, description: The value for `If-Match`.}
+    ProfileFields:
+      description: >-
+        Values by field key; unset fields are absent. A number has at most 15 digits, a date has the form `2026-12-25`,
+        and a link is an HTTP or HTTPS URL. In a placeholder, a boolean becomes `yes` or `no`.
+      type: object
+      additionalProperties: {type: [string, number, boolean]}
+    Profile:
+      type: object
+      required: [telegramId, tags, fields, updatedAt, revision]
+      properties:
+        telegramId: {$ref: '#/components/schemas/ID'}
+        tags: {type: array, items: {type: string}}
+        fields: {$ref: '#/components/schemas/ProfileFields'}
+        updatedAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        revision: {type: [string, 'null'], description: Changes with the profile. Null if the profile is empty.}
+    ProfileChange:
+      type: object
+      properties:
+        fields:
+          description: >-
+            Values by field key, as in `ProfileFields`. Null or a blank string clears a field, and a number can be sent
+            as a string. A value can have 1,024 bytes, and all values of a customer 8,192.
+          type: object
+          maxProperties: 50
+          additionalProperties: {type: [string, number, boolean, 'null']}
+        tags:
+          type: array
+          maxItems: 100
+          items: {type: string}
+          description: Replaces all tags. Cannot be combined with `addTags` or `removeTags`.
+        addTags: {type: array, maxItems: 100, items: {type: string}}
+        removeTags: {type: array, maxItems: 100, items: {type: string}}
     CustomerData:
       type: object
       required: [index, project, user, isBarred, whole, next, sessions]
@@ -8163,6 +8381,11 @@ components:
           description: >-
             The cursor of the next page, or null on the last page. If the last session on this page was truncated, the
             next page repeats that session with its remaining items.
+        profile: {$ref: '#/components/schemas/Profile', description: Absent if the customer has none.}
+        removedValues:
+          type: array
+          items: {type: string}
+          description: The values of removed fields and choices, which stay stored until the profile next changes.
         programUpdates:
           type: array
           items: {type: string}

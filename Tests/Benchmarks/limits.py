@@ -25,6 +25,7 @@ from limit_cases import (  # noqa: F401
     customer_list,
     intake,
     operations,
+    profiles,
     program_calls,
     reports,
     sessions,

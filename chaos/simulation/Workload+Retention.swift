@@ -23,6 +23,11 @@ extension Workload {
                 .retention(.purgeHistories([HistoryPurge(session, from: from, items: items)])))
         }
         let state = member.disk.lending(to: view.state, in: project)
+        if let id = state.sessionsToDetach(in: project, at: time).first(where: {
+            state.session($0)?.user == Self.forgettable
+        }) {
+            return try submit(.profile(.detach(id)))
+        }
         let expired = state.expiredSessions(in: project, at: time).sessions.filter { id in
             state.session(id).map { $0.user == Self.forgettable || $0.isErased } ?? false
         }

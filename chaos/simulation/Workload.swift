@@ -75,7 +75,8 @@ final class Workload {
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
-        case 0..<33: try message(project)
+        case 0..<31: try message(project)
+        case 31..<33: try editProfile(project)
         case 33..<36: try actForRatings(project)
         case 36..<38: try evict(project)
         case 38..<40: try snoozeOrMention()

@@ -126,6 +126,10 @@ class Api:
         answer = self.send("PUT", path, body)
         return answer.json() if answer.body else None
 
+    def patch(self, path, body):
+        """PATCHes JSON; gives the parsed answer."""
+        return self.send("PATCH", path, body).json()
+
     def sign_in(self, login, password):
         """Signs in and keeps the cookie; gives the agent."""
         answer = self.send("POST", "/api/v1/sign-in", {"login": login, "password": password})

@@ -47,6 +47,8 @@ def program_call(world: World, op: Operation) -> None:
         [200, 400])
     op.measure("over: 250,000 tags", lambda: call(
         "requestAgent", encode({"chat_id": user, "tags": ["a"] * 250_000})), [400])
+    op.measure("over: 250,000 customer tags", lambda: call(
+        "setCustomerProfile", encode({"chat_id": user, "tags": ["a"] * 250_000})), [400])
     file_id = json.loads(upload(19)[1])["result"]["document"]["file_id"]
     path = json.loads(call("getFile", encode({"file_id": file_id}))[1])["result"]["file_path"]
     op.measure("a download of 19 MiB",

@@ -109,6 +109,12 @@ def bot_message(customer, marker):
     desk.wait_known()
 
 
+def profile_field(customer, marker):
+    admin = customer.desk.admin
+    admin.put(f"{customer.project}/customer-schema", {"fields": [{"key": "crm", "type": "text"}]})
+    admin.patch(f"{customer.path}/profile", {"fields": {"crm": marker}})
+
+
 def transfer_remark(customer, marker):
     customer.agent("transfer", to=customer.desk.ids["Wei"], remark=marker, confirm=True,
                    version=customer.session()["version"])
@@ -165,6 +171,7 @@ STORED = {
     "agent's file": agent_file,
     "edited reply": edited_reply,
     "bot program's message": bot_message,
+    "profile field": profile_field,
     "private note": lambda c, m: c.agent("notes", text=m),
     "team note": lambda c, m: c.agent("remarks", text=m),
     "transfer remark": transfer_remark,

@@ -128,7 +128,7 @@ def operations():
     paths = yaml.safe_load(DESCRIPTION.read_text())["paths"]
     return [
         (method.upper(), path.removeprefix("/api/v1"))
-        for method in ("get", "put", "post", "delete") for path, item in paths.items()
+        for method in ("get", "put", "post", "patch", "delete") for path, item in paths.items()
         if method in item and path.removeprefix("/api/v1") not in NOT_COMPARED]
 
 

@@ -125,6 +125,12 @@ import Wire
             .setModeration(
                 $0.project, by: $0.chief, [ModerationRule("casino", .word, .both, .flag)])
         },
+        Kind(
+            act: .changedCustomerSchema, tag: nil,
+            fields: ["customerFields", "customerField plan", "customerTags", "customerTagPool VIP"]
+        ) {
+            .profile(.setSchema($0.project, by: $0.chief, .sample(pool: $0.pool)))
+        },
         Kind(act: .erasedCustomer, tag: nil, fields: ["customer"]) {
             .erasure(.eraseCustomer(TelegramID(5), of: $0.project, by: $0.chief))
         },

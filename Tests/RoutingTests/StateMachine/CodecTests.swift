@@ -145,6 +145,7 @@ extension Session {
         (session.lastKey, session.answer, session.laterWaitStart) = (nil, nil, nil)
         (session.targetTimer, session.editedAt, session.toldClosedAt) = (nil, nil, nil)
         (session.snooze, session.wokeAt) = (nil, nil)
+        (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
         return session
     }

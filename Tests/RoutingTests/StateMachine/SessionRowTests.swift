@@ -46,6 +46,7 @@ import Wire
         session.snooze = Snooze(since: time(12_000), until: time(13_000))
         session.wokeAt = time(14_000)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (AgentID(23), 24, true)
+        (session.profile.tags, session.routingTag, session.previousAgent) = ([25], 25, AgentID(26))
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session

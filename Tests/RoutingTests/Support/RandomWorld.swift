@@ -86,6 +86,7 @@ struct RandomWorld {
     private mutating func randomCommand() -> Command {
         if hasBots, dice.once(in: 6) { return handingOver() }
         if hasRatings, dice.once(in: 4) { return rating() }
+        if hasBots, dice.once(in: 8) { return profiling() }
         return switch dice.roll(1...56) {
         case 1...14: inbound()
         case 56: configure()
@@ -167,6 +168,7 @@ struct RandomWorld {
         }
         if hasBots { settings.botProgram = randomBotProgram() }
         if hasRatings { settings.ratings = randomRatings() }
+        if hasBots { settings.preferPreviousAgent = dice.once(in: 2) }
         settings.reopenMilliseconds = dice.pick([0, 100_000, 86_400_000])
         return settings
     }

@@ -113,7 +113,8 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, botCalls, handovers, programUpdates, snoozesAndMentions, segments,
+            retention, security, botCalls, handovers, profiles, programUpdates, snoozesAndMentions,
+            segments,
             sends,
             zonesAndBots,
         ]

@@ -1,0 +1,45 @@
+import Wire
+
+@testable import Routing
+
+extension CustomerSchema {
+    /// One choice field and one tag.
+    static func sample(pool: PoolID?) -> CustomerSchema {
+        CustomerSchema(
+            fields: [CustomerField(key: "plan", label: "P", kind: .choice, choices: ["a"])],
+            tags: [CustomerTag(name: "VIP", pool: pool)])
+    }
+}
+
+extension RandomWorld {
+    /// A project's customer schema or one customer's profile changes.
+    mutating func profiling() -> Command {
+        let project = dice.pick(projects)
+        let schema = world.state.customerSchema(of: project)
+        if schema.isEmpty || dice.once(in: 8) {
+            var wanted = CustomerSchema.sample(pool: world.state.pools(of: project).first?.id)
+            let prefer = MemberRule(agents: [dice.pick(agents)])
+            wanted.tags.append(CustomerTag(name: dice.pick(["new", "late"]), prefer: prefer))
+            return .profile(.setSchema(project, by: nil, wanted))
+        }
+        var change = ProfileChange()
+        change.replacesTags = dice.once(in: 3)
+        if !dice.once(in: 4) { change.addTags = [dice.pick(schema.tags).number] }
+        change.values = [.init(field: schema.fields[0].number, text: dice.pick(["", "a"]))]
+        let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
+        return .profile(.change(chat, by: nil, change))
+    }
+}
+
+extension Samples {
+    static var profiles: [Command] {
+        var change = ProfileChange()
+        (change.replacesTags, change.addTags, change.removeTags) = (true, [1], [2])
+        change.values = [.init(field: 3, text: "a")]
+        let chat = Chat(project: ProjectID(1), user: TelegramID(9))
+        return [
+            .profile(.setSchema(chat.project, by: AgentID(2), .sample(pool: PoolID(3)))),
+            .profile(.change(chat, by: AgentID(2), change)), .profile(.detach(SessionID(40))),
+        ]
+    }
+}
