@@ -71,6 +71,7 @@ final class ConfigurationImport {
         if !isDryRun { current = try ConfigurationExport(client) }
         try apply(projects, applyParts)
         if !isDryRun { current = try ConfigurationExport(client) }
+        for project in projects { try applyCustomerSchema(of: project) }
         try apply(links, applyLink)
         let withMenus = projects.filter { $0["menu"] != nil }
         let segmented = projects.filter { !$0.list("segments").isEmpty }
@@ -194,14 +195,20 @@ final class ConfigurationImport {
             guard found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
-        if let schema = wanted["customerSchema"],
-            !(found?["customerSchema"] ?? ["fields": [], "tags": []]).says(schema.value)
-        {
-            try step("customer fields and tags of", bot, "changed", schema) {
-                try send(.put, path("customer-schema"), try customerSchema(schema, of: bot))
-            }
-        }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
+    }
+
+    /// Its tags name pools, so it follows the project's other parts.
+    private func applyCustomerSchema(of project: Item) throws {
+        let bot = project.text("botUsername")
+        let found = current.projects.first { $0["botUsername"]?.string == bot }?["customerSchema"]
+        guard let schema = project["customerSchema"],
+            !(found ?? ["fields": [], "tags": []]).says(schema.value)
+        else { return }
+        try step("customer fields and tags of", bot, "changed", schema) {
+            let path = "/api/v1/projects/\(try projectID(bot, project))/customer-schema"
+            try send(.put, path, try customerSchema(schema, of: bot))
+        }
     }
 
     /// An exported canned reply without text has only files, so it can be kept but not created.

@@ -143,6 +143,7 @@ def test_export_and_import_carry_the_schema(desk, tmp_path):
     project["pools"][0]["name"] = project["customerSchema"]["tags"][0]["pool"] = "Copied"
     file = tmp_path / "configuration.json"
     file.write_text(json.dumps(document))
+    assert admin_json(desk.cluster, "import", file, "--dry-run")["dryRun"]
     admin_json(desk.cluster, "import", file)
     assert admin_json(desk.cluster, "export")["projects"][1] == project
 
