@@ -24,6 +24,7 @@ from limit_cases import (  # noqa: F401
     administration,
     customer_list,
     intake,
+    menus,
     operations,
     profiles,
     program_calls,
