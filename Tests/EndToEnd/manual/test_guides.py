@@ -126,6 +126,15 @@ def test_integrations(reader):
     assert log.read_bytes() == event, "the receiver handled a duplicate"
 
 
+def test_menus(reader):
+    Page(reader, "guides/integrations.md").run_through("api() {")
+    with reader.page("guides/menus.md") as page:
+        page.run_through("menu/publish")
+    reader.customer_writes(DANIEL, "Daniel", "/start")
+    reader.telegram.press(BOT, DANIEL, "Opening hours")
+    wait_until("the answer", lambda: "9 to 5" in reader.telegram.chat(BOT, DANIEL)[-1]["text"])
+
+
 def test_bot_program(reader):
     """The example program moves over and back while customers keep writing."""
     bot, token, telegram = "acme_shop_bot", "223456789:AAExampleTokenOfTheShop", reader.telegram
