@@ -10,8 +10,9 @@ import { csvAddress } from './zone.js';
 /**
  * `source` returns the current { path, query }, and `row` the cells of a record. Returns
  * { node, download, reload() }; `download` is the link to all records that match the query.
+ * `loaded` is called with each page.
  */
-export function pagedTable({ label, columns, row, whenEmpty, source, filename }) {
+export function pagedTable({ label, columns, row, whenEmpty, source, filename, loaded }) {
     const body = h('div');
     const more = h('button', { type: 'button', hidden: true, onclick: loadMore },
         t('common.loadMore'));
@@ -25,6 +26,7 @@ export function pagedTable({ label, columns, row, whenEmpty, source, filename })
         const { data } = await get(`${mine.path}?${query}`);
         if (mine !== list) return;
         mine.next = data.next;
+        loaded?.(data);
         const added = table(label, columns, data.items.map(row), whenEmpty);
         const shown = body.querySelector('tbody');
         if (shown) shown.append(...added.querySelectorAll('tbody > tr'));

@@ -20,6 +20,10 @@ export const PAGES = {
         group: 'team', icon: 'pulse', may: manager,
         load: async () => (await queued(() => import('./board/board.js'))).openBoard,
     },
+    customers: {
+        group: 'team', icon: 'person', may: manager,
+        load: async () => (await queued(() => import('./customers/customers.js'))).openCustomers,
+    },
     numbers: {
         group: 'team', icon: 'chart', may: manager,
         load: async () => (await queued(() => import('./reports/reports.js'))).openReports,

@@ -39,8 +39,10 @@ export function decisionCard(decision) {
     return h('div.decision',
         h('p.cause', causeText(decision)),
         has(method) && h('p', t(method, { mode: modeName(decision.mode) })),
+        decision.customerTag && h('p.hint', t('why.customerTag', { tag: decision.customerTag })),
         decision.pool && h('p.hint', t('why.pool', { pool: decision.pool.name })),
-        decision.tier !== undefined && h('p.hint', t('why.preference')),
+        decision.tier !== undefined
+            && h('p.hint', t(decision.customerTag ? 'why.tagPreference' : 'why.preference')),
         decision.override && h('p.hint', t('why.override')),
         candidates(decision.candidates ?? []),
         h('p.figures', h('time', {

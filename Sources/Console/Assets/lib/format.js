@@ -80,6 +80,18 @@ export function labelled({ name, status = 'active' }) {
     return status === 'active' ? name : t(`lifecycle.named.${status}`, { name });
 }
 
+let languages = null;
+
+/** "Brazilian Portuguese" for pt-br. An unknown tag stays as it is. */
+export function languageName(tag) {
+    languages ??= new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
+    try {
+        return languages.of(tag);
+    } catch {
+        return tag;
+    }
+}
+
 /** "1.4 MB". */
 export function sizeText(bytes) {
     if (bytes < 1024) return t('file.bytes', { count: bytes });

@@ -362,6 +362,7 @@ export function talk(id) {
             id, items: new Map(), next: null, isLoaded: false, isLoading: false, isGone: false,
             problem: null, decision: null, blockers: null, pending: [], draft: '', about: '',
             draftEntities: [], notes: [], files: [], stepsIn: false, replyTo: null,
+            profileEdits: new Map(),
         });
     }
     return state.talks.get(id);
@@ -372,7 +373,7 @@ export const aboutOf = (one) => [...one.notes, one.about].filter(Boolean).join('
 
 /** Whether nothing would be lost with a conversation that is not shown. */
 export const isIdle = (one) => !one.draft && !aboutOf(one) && !one.pending.length
-    && !one.files.length;
+    && !one.files.length && !one.profileEdits.size;
 
 /** Takes one item of a conversation as of a log index. */
 export function absorbItem(id, item, index) {

@@ -5,6 +5,7 @@ import { h, icon, set } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { decimal, digits } from '../../lib/typed.js';
+import { reorderable } from './reorder.js';
 import { checked, textError } from './validation.js';
 
 const UNITS = { seconds: 1, minutes: 60, hours: 3600, days: 86_400 };
@@ -92,9 +93,10 @@ export const iconButton = (name, label, onclick) => h('button.bare',
 
 /**
  * Rows that can be added and removed. `make` turns an entry into { node, value() }, and `fresh`
- * returns the entry of a new row. `add` and `remove` name the buttons.
+ * returns the entry of a new row. `add` and `remove` name the buttons. With `move`, the name of a
+ * handle, the rows can be reordered.
  */
-export function rowList(entries, { kind, make, fresh, add, remove, max }) {
+export function rowList(entries, { kind, make, fresh, add, remove, move, max }) {
     const list = h(`ul.ps-rows.ps-${kind}`);
     const values = new WeakMap();
     const button = h('button', {
@@ -114,6 +116,12 @@ export function rowList(entries, { kind, make, fresh, add, remove, max }) {
             button.focus();
             announceEdit(list);
         }));
+        if (move) {
+            const handle = iconButton('list', move);
+            handle.classList.add('ps-handle');
+            row.prepend(handle);
+            reorderable(row, handle, () => announceEdit(list));
+        }
         values.set(row, value);
         list.append(row);
         limit();

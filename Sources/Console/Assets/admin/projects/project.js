@@ -23,6 +23,7 @@ const TABS = {
     hours: async (view) => (await queued(() => import('./hours.js'))).hoursTab(view),
     automation: async (view) => (await queued(() => import('./automation.js'))).automationTab(view),
     messages: async (view) => (await queued(() => import('./messages.js'))).messagesTab(view),
+    customers: async (view) => (await queued(() => import('./customers.js'))).customersTab(view),
     moderation: async (view) => (await queued(() => import('./moderation.js'))).moderationTab(view),
     telegram: async (view) => (await queued(() => import('./telegram.js'))).telegramTab(view),
     bot: async (view) => (await queued(() => import('./program.js'))).programTab(view),

@@ -17,6 +17,7 @@ function build(fields, project) {
             fields.row('mode', choice(MODES, project.mode), isAutomatic),
             fields.row('balance', choice(BALANCES, project.balance),
                 () => isAutomatic() && fields.value('mode') === 'onlineFirst'),
+            fields.row('preferPreviousAgent', toggle(project.preferPreviousAgent), isAutomatic),
             fields.row('assignOffline', choice(OFFLINE, offline), isAutomatic),
             fields.row('offlineDelay', period(delay ?? 300, { max: 7 * DAY }),
                 () => isAutomatic() && fields.value('assignOffline') === 'after'),

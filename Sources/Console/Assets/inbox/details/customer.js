@@ -2,7 +2,7 @@
 
 import { get } from '../../lib/api.js';
 import { face, h } from '../../lib/dom.js';
-import { full, labelled } from '../../lib/format.js';
+import { full, labelled, languageName } from '../../lib/format.js';
 import { locale, t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
@@ -10,7 +10,6 @@ import { reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
 import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
 
-const LANGUAGES = new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
 const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
 
@@ -84,14 +83,6 @@ function sourceText(source) {
     const name = labelled(
         { name: source.name || t('panel.unnamedLink'), status: source.linkStatus });
     return source.status === 'shared' ? t('panel.sharedLink', { name }) : name;
-}
-
-function languageName(tag) {
-    try {
-        return LANGUAGES.of(tag);
-    } catch {
-        return tag;
-    }
 }
 
 function earlier(context) {

@@ -7,6 +7,7 @@ import { isErased, state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
 import { customerCards } from './customer.js';
 import { aboutRow } from './notes.js';
+import { profileRow } from './profilerow.js';
 import { waitingCard } from './waiting.js';
 
 /** Returns a function that draws a session, or null, into `body`. `redraw` asks for a call. */
@@ -16,16 +17,18 @@ export function openDetails(body, redraw) {
         if (shown?.id !== each?.id) {
             shown?.waiting.stop();
             reconcile(body, [], null);
+            shown?.fields.stop();
             body.scrollTop = 0;
             shown = each && {
                 id: each.id, customer: customerCards(redraw), waiting: waitingCard(body, redraw),
+                fields: profileRow(),
             };
         }
         if (!each) return;
         const one = talk(each.id);
         const { profile, earlier, privacy } = shown.customer(each);
         reconcile(body, [
-            shown.waiting.row(each), profile,
+            shown.waiting.row(each), profile, shown.fields.row(each),
             !one.isGone && !isErased(each) && aboutRow(each), earlier,
             one.decision && {
                 key: 'decision', part: () => decisionPart(each, one.decision, shown),
@@ -43,7 +46,8 @@ function decisionPart(each, decision, shown) {
         && (each.owner ?? chosen).id === chosen.id;
     const title = !isCurrent ? t('why.lastDecision') : chosen.id === state.me.agent.id
         ? t('why.titleYou') : t('why.title', { name: chosen.name });
-    const reason = decision.method === 'mode' ? modeName(decision.mode) : causeText(decision);
+    const reason = { mode: modeName(decision.mode), previousAgent: t('why.previousAgent') }[
+        decision.method] ?? causeText(decision);
     return h('section.card.why-card', h('details', {
         open: shown.isDecisionOpen,
         ontoggle: ({ target }) => { shown.isDecisionOpen = target.open; },

@@ -1,0 +1,161 @@
+// The Customers page. Its address holds the project, the segment, the filter and the search text.
+
+import { get } from '../../lib/api.js';
+import { field } from '../../lib/dialog.js';
+import { h, icon, loadStyles } from '../../lib/dom.js';
+import { loadTexts, t } from '../../lib/i18n.js';
+import { inform, trouble } from '../../lib/notice.js';
+import { listAll } from '../agents/accounts.js';
+import {
+    empty, managedProjects, pageHead, parameter, projectFilter, setParameters,
+} from '../page.js';
+import { filterEditor, filterStamp, parseFilter } from './filter.js';
+import { customerResults } from './results.js';
+import { segmentActions } from './segments.js';
+
+await Promise.all([loadTexts('customers'), loadStyles('/assets/admin/customers/customers.css')]);
+
+/** The pause after a keystroke before the list follows, in milliseconds. */
+const TYPING_PAUSE = 300;
+
+export async function openCustomers(page) {
+    const title = t('nav.page.customers');
+    if (!managedProjects().length) {
+        page.replaceChildren(pageHead(title, t('customers.intro')),
+            empty(t('customers.none'), t('customers.noneHint')));
+        return null;
+    }
+    const projects = projectFilter(() => reopen({ segment: '', filter: '' }));
+    const [actions, controls, content] = [h('div.actions'), h('div.customers-controls'), h('div')];
+    let stop = null;
+    let turn = 0;
+
+    async function reopen(parameters = {}) {
+        const mine = ++turn;
+        stop?.();
+        setParameters(parameters);
+        for (const part of [actions, controls]) part.replaceChildren();
+        content.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        try {
+            const project = await loadProject(projects.id());
+            if (mine !== turn || !page.isConnected) return;
+            stop = showCustomers(project, { actions, controls, content, reopen });
+        } catch (problem) {
+            if (mine === turn) content.replaceChildren(trouble(problem, () => reopen()));
+        }
+    }
+
+    projects.node.hidden = managedProjects().length < 2;
+    page.replaceChildren(pageHead(title, t('customers.intro'), actions),
+        h('div.filters', projects.node, controls), content);
+    await reopen();
+    return () => {
+        turn += 1;
+        stop?.();
+    };
+}
+
+async function loadProject(id) {
+    const [schema, segments, links] = await Promise.all([
+        get(`/projects/${id}/customer-schema`), listAll(`/projects/${id}/segments`),
+        listAll('/links', 'all'),
+    ]);
+    const leadsHere = (link) => [link, ...link.rules ?? []].some((each) => each.project === id);
+    return { id, schema: schema.data, segments, links: links.filter(leadsHere) };
+}
+
+/** Fills the page's parts for one project. Returns the function that stops it. */
+function showCustomers({ id, schema, links, segments }, { actions, controls, content, reopen }) {
+    const byID = new Map(segments.map((each) => [each.id, each]));
+    const results = customerResults(id, schema);
+    const editor = filterEditor(schema, links, edited);
+    const search = h('input', {
+        type: 'search', value: parameter('text') ?? '', maxlength: 200, dir: 'auto',
+        placeholder: t('customers.searchHint'), oninput: () => edited(true),
+    });
+    const chooser = h('select', { onchange: () => choose(chooser.value) });
+    const segment = () => byID.get(chooser.value);
+    const dialogs = segmentActions(`/projects/${id}/segments`, {
+        saved: (saved) => {
+            byID.set(saved.id, saved);
+            offer(saved.id);
+            if (chooser.isConnected) update();
+        },
+        removed: (removed) => {
+            byID.delete(removed.id);
+            offer('');
+            if (chooser.isConnected) choose('');
+        },
+        reload: () => reopen({ filter: '' }),
+    });
+    const withFilter = (open) => () => {
+        update();
+        if (!editor.focusFault()) open(editor.read().filter);
+    };
+    const button = (text, onclick) => h('button', { type: 'button', onclick }, text);
+    const buttons = {
+        update: button(t('customers.segment.update'),
+            withFilter((filter) => dialogs.update(segment(), filter))),
+        create: button(t('customers.segment.create'), withFilter(dialogs.create)),
+        revert: button(t('customers.segment.revert'), () => {
+            choose(chooser.value);
+            chooser.focus();
+        }),
+        rename: button(t('customers.segment.rename'), () => dialogs.rename(segment())),
+        remove: button(t('customers.segment.delete'), () => dialogs.remove(segment())),
+    };
+    let timer = null;
+    let shown = null;
+
+    function offer(chosen) {
+        const sorted = [...byID.values()].sort((a, b) => a.name.localeCompare(b.name));
+        chooser.replaceChildren(h('option', { value: '' }, t('customers.all')),
+            ...sorted.map((each) => h('option', { value: each.id },
+                each.problem ? t('customers.segment.outdated', each) : each.name)));
+        chooser.value = byID.has(chosen) ? chosen : '';
+    }
+
+    function choose(chosen) {
+        editor.fill(byID.get(chosen)?.filter ?? {});
+        setParameters({ filter: '' });
+        update();
+    }
+
+    function edited(isTyping) {
+        clearTimeout(timer);
+        if (isTyping) timer = setTimeout(update, TYPING_PAUSE);
+        else update();
+    }
+
+    function update() {
+        clearTimeout(timer);
+        const { filter, error } = editor.read();
+        const text = search.value.trim();
+        const isChanged = !error && filterStamp(filter) !== filterStamp(segment()?.filter ?? {});
+        buttons.create.hidden = !isChanged || !Object.keys(filter).length;
+        for (const each of [buttons.update, buttons.revert]) each.hidden = !segment() || !isChanged;
+        for (const each of [buttons.rename, buttons.remove]) each.hidden = !segment() || isChanged;
+        setParameters({ project: id, segment: chooser.value, text });
+        // With an error, the address keeps the last filter that had all of its conditions.
+        if (!error) setParameters({ filter: isChanged && JSON.stringify(filter) });
+        const wanted = JSON.stringify([error ?? filterStamp(filter), text]);
+        if (wanted === shown) return;
+        shown = wanted;
+        if (error) results.refuse(error);
+        else results.show(filter, text);
+    }
+
+    offer(parameter('segment'));
+    const given = parameter('filter') && parseFilter(parameter('filter'));
+    if (parameter('filter') && !given) inform(t('customers.badAddress'));
+    if (parameter('segment') && !segment()) inform(t('customers.segment.missing'));
+    editor.fill(given || segment()?.filter || {});
+    buttons.update.classList.add('primary');
+    actions.replaceChildren(h('a.button', { href: `#/admin/projects/${id}/customers` },
+        icon('tools'), t('customers.settings')), results.download);
+    controls.replaceChildren(field(t('customers.segment.label'), chooser),
+        field(t('customers.search'), search), h('div.customers-segment', Object.values(buttons)));
+    content.replaceChildren(editor.node, results.node);
+    update();
+    return () => clearTimeout(timer);
+}

@@ -1,0 +1,141 @@
+// One field of the profile card. It is saved on Enter and when it loses the focus. Until then, the
+// agent's text is an edit, which live updates never replace.
+
+import { h, icon, set } from '../../lib/dom.js';
+import { loadTexts, t } from '../../lib/i18n.js';
+import { alertOf, explain, warn } from '../../lib/notice.js';
+import { controlText, isWebURL, readValue, valueControl, valueText } from '../../lib/profiles.js';
+import { changed, state } from '../../state/store.js';
+
+await loadTexts('profile');
+
+/**
+ * `edits` maps keys to { text, base, isSaving, error, canRetry }, where `base` is the stored value
+ * when the edit began. `name` is the customer's. Returns { node, draw(value, isOff), leave() }.
+ */
+export function fieldRow(field, { edits, save, name }) {
+    const { key, label, type } = field;
+    const id = `profile-${key}`;
+    // Unlike an input, a text area wraps long values and keeps their line breaks.
+    const control = type !== 'text' ? valueControl(field, t('profile.unset')) : h('textarea', {
+        rows: 1, dir: 'auto', placeholder: t('profile.unset'), enterkeyhint: 'done',
+    });
+    const link = type === 'link' && h('a.bare', {
+        target: '_blank', rel: 'noopener noreferrer', title: t('profile.open', { label }),
+        'aria-label': t('profile.open', { label }),
+    }, icon('link'));
+    const note = h('div.profile-note', { id: `${id}-note`, role: 'status' });
+    const node = h('div.profile-field', h('label', { htmlFor: id, dir: 'auto' }, label),
+        h('div.profile-value', set(control, { id, 'aria-describedby': note.id }), link), note);
+    const notSaved = t('profile.notSaved', { label, name });
+    let stored = null;
+    let noteStamp = null;
+    /** A date input reports a change for each typed digit, and only one for its calendar. */
+    let isKeyDown = false;
+    control.value = edits.get(key)?.text ?? '';
+
+    function edited() {
+        const before = edits.get(key);
+        // An earlier value that is still being saved is no change by someone else.
+        const base = before ? before.base : stored;
+        edits.set(key, { text: control.value, base, sent: before?.sent });
+        changed();
+    }
+
+    function discard() {
+        edits.delete(key);
+        control.value = controlText(stored);
+        changed();
+    }
+
+    async function commit() {
+        const edit = edits.get(key);
+        if (!edit || edit.isSaving || !state.me) return;
+        const { value, error } = readValue(field, control);
+        Object.assign(edit, { error, canRetry: false });
+        changed();
+        if (error) {
+            if (!node.isConnected) warn(notSaved, error);
+            return;
+        }
+        if (value === stored && edit.sent === undefined) {
+            discard();
+            return;
+        }
+        Object.assign(edit, { isSaving: true, sent: value });
+        try {
+            await save({ fields: { [key]: value } }, `${label}: ${valueText(field, value)}`);
+            const newest = edits.get(key);
+            if (newest === edit) edits.delete(key);
+            else if (newest) newest.base = value;
+        } catch (problem) {
+            Object.assign(edit, { isSaving: false, error: explain(problem), canRetry: true });
+            if (state.me && !node.checkVisibility()) alertOf(problem, notSaved);
+        }
+        changed();
+    }
+
+    /** An edit that has failed stays as it is until the agent changes or repeats it. */
+    function leave() {
+        if (!edits.get(key)?.error) commit();
+    }
+
+    control.addEventListener('input', edited);
+    control.addEventListener('change', () => {
+        if (control.matches('select') || (type === 'date' && !isKeyDown)) commit();
+    });
+    control.addEventListener('keyup', () => { isKeyDown = false; });
+    control.addEventListener('keydown', (event) => {
+        isKeyDown = true;
+        if (event.key === 'Enter' && !event.shiftKey && !control.matches('select')) {
+            // On a date input, Enter also opens the calendar.
+            if (type !== 'date' || edits.has(key)) event.preventDefault();
+            commit();
+        } else if (event.key === 'Escape' && edits.has(key) && !edits.get(key).isSaving) {
+            event.stopPropagation();
+            discard();
+        }
+    });
+    // The panel moves its cards when one appears or goes, and then restores the focus.
+    control.addEventListener('blur', () => queueMicrotask(() => {
+        isKeyDown = false;
+        if (!node.isConnected) return;
+        if (!control.validity.valid && !edits.has(key)) edited();
+        if (document.activeElement !== control || !document.hasFocus()) leave();
+    }));
+
+    /** Pressing it leaves the focus in the control, because a blur would save the edit. */
+    const action = (text, onclick) => h('button.quiet', {
+        type: 'button', onclick, onmousedown: (event) => event.preventDefault(),
+    }, text);
+
+    function drawNote(edit) {
+        const isOvertaken = Boolean(edit) && !edit.isSaving && stored !== edit.base
+            && stored !== edit.sent;
+        const stamp = JSON.stringify([edit?.error, isOvertaken && [stored]]);
+        if (stamp === noteStamp) return;
+        noteStamp = stamp;
+        set(control, { 'aria-invalid': edit?.error ? 'true' : null });
+        note.replaceChildren(...[
+            edit?.error && h('p.said', edit.error),
+            isOvertaken && h('p.profile-overtaken', stored === null ? t('profile.clearedByOther')
+                : t('profile.changedByOther', { value: valueText(field, stored) })),
+            edit?.canRetry && action(t('common.retry'), commit),
+            (edit?.error || isOvertaken) && action(t('profile.discard'), discard),
+        ].filter(Boolean));
+    }
+
+    function draw(value, isOff) {
+        stored = value;
+        const edit = edits.get(key);
+        // A half-typed date has no value yet, and reports no input.
+        const isKept = Boolean(edit) || control.validity.badInput;
+        if (!isKept && control.value !== controlText(value)) control.value = controlText(value);
+        control.disabled = isOff;
+        control.classList.toggle('unset', !control.value);
+        if (link) set(link, { hidden: !isWebURL(value), href: isWebURL(value) && value });
+        drawNote(edit);
+    }
+
+    return { node, draw, leave };
+}
