@@ -35,19 +35,20 @@ function hours(value) {
 
 /** How to show the values of a field. The values of other fields are text that users wrote. */
 const FORMATS = new Map([
-    [word, ['isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
+    [word, ['preferPreviousAgent',
+        'isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
         'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
-    [agents, ['agent', 'members', 'only', 'prefer']],
+    [agents, ['agent', 'members', 'only', 'prefer', 'customerTagPrefer']],
     [hours, ['hours']],
     [flags(['read', 'sessions', 'manage']), ['scopes']],
     [flags(['assigned', 'completed', 'clicked', 'overdue', 'opened', 'unassigned', 'reopened',
         'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
-        'botCompleted']), ['events']],
+        'botCompleted', 'customerUpdated']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)), ['rule']],
     [(value) => LIST.format(value.split(' ')

@@ -7,7 +7,7 @@ import { choice, line, rowList } from './controls.js';
 import { placeholderOf } from './placeholders.js';
 import { checked, textError } from './validation.js';
 
-await Promise.all([loadTexts('projects'), loadTexts('schema')]);
+await loadTexts('schema');
 
 const TYPES = ['text', 'number', 'date', 'choice', 'boolean', 'link'];
 const MAX_FIELDS = 50;

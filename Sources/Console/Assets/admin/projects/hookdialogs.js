@@ -12,7 +12,8 @@ import { checked, reject } from './validation.js';
 const EVENTS = [
     'session.opened', 'session.assigned', 'session.unassigned', 'session.completed',
     'session.reopened', 'session.overdue', 'session.tagged', 'message.received', 'message.sent',
-    'message.failed', 'link.clicked', 'bot.handover', 'bot.resumed', 'bot.completed',
+    'message.failed', 'link.clicked', 'customer.updated',
+    'bot.handover', 'bot.resumed', 'bot.completed',
 ];
 /** A new webhook starts with the events that every feature level has. */
 const DEFAULT_EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];

@@ -5,6 +5,7 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { line, paragraph, rowList } from './controls.js';
 import { section, settingsForm } from './form.js';
+import { customerPlaceholders } from './placeholders.js';
 import { replyFiles } from './replyfiles.js';
 import { checked, textError } from './validation.js';
 
@@ -21,7 +22,7 @@ function uniqueName(value, label, all) {
     { dir: 'auto', 'aria-label': label, placeholder: label });
 }
 
-function build(fields, desk, project) {
+function build(fields, desk, project, schema) {
     const replies = rowList(desk.cannedReplies, {
         kind: 'replies', max: 100, fresh: () => ({ name: '', text: '' }),
         add: t('projects.messages.addReply'), remove: t('projects.messages.removeReply'),
@@ -47,13 +48,13 @@ function build(fields, desk, project) {
     const wait = desk.expectedWaitSeconds;
     return [
         section(t('projects.messages.automatic'),
-            t('projects.messages.automaticText', PLACEHOLDERS),
+            t('projects.messages.automaticText', PLACEHOLDERS), customerPlaceholders(schema),
             AUTOMATIC.map((name) => fields.row(name, paragraph(desk[name], TEXT_BYTES, false))),
             h('p.hint', wait === null ? t('projects.messages.noWait', PLACEHOLDERS)
                 : t('projects.messages.wait',
                     { ...PLACEHOLDERS, count: Math.max(1, Math.ceil(wait / 60)) }))),
         section(t('projects.messages.replies'), t('projects.messages.repliesText', PLACEHOLDERS),
-            fields.track('cannedReplies', replies)),
+            customerPlaceholders(schema), fields.track('cannedReplies', replies)),
         section(t('projects.messages.tags'), t('projects.messages.tagsText'),
             fields.track('tags', tags)),
     ];
@@ -61,9 +62,11 @@ function build(fields, desk, project) {
 
 export async function messagesTab({ project, reload }) {
     const path = `/projects/${project.id}/desk`;
-    let { data } = await get(path);
+    const [desk, schema] = await Promise.all(
+        [get(path), get(`/projects/${project.id}/customer-schema`)]);
+    let { data } = desk;
     return settingsForm({
-        build: (fields) => build(fields, data, project.id), reload,
+        build: (fields) => build(fields, data, project.id, schema.data), reload,
         save: async (changes) => {
             ({ data } = await put(path, changes, data.etag));
         },
