@@ -179,8 +179,8 @@ public struct HookDelivery: Hashable, Sendable {
         case returnedToBot = 13
         case botCompleted = 14
         case customerUpdated = 15
-        case rated = 17
-        case ratedPoor = 18
+        case rated = 16
+        case ratedPoor = 17
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

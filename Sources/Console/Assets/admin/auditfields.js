@@ -38,7 +38,8 @@ const FORMATS = new Map([
     [word, ['preferPreviousAgent',
         'isAdmin', 'isActive', 'enabled', 'claimOnly', 'intake', 'mode', 'balance', 'scope',
         'claim', 'open', 'addresses', 'holiday', 'closure', 'status', 'twoFactor',
-        'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover']],
+        'twoFactorRequired', 'includeContent', 'botProgram', 'duringHandover', 'ratings',
+        'askComment']],
     [seconds, ['assignOffline']],
     [moment, ['ends', 'expires']],
     [(value) => seconds(value === 'never' ? 'unlimited' : value), ['sessionRetentionSeconds']],
@@ -48,7 +49,7 @@ const FORMATS = new Map([
     [flags(['read', 'sessions', 'manage']), ['scopes']],
     [flags(['assigned', 'completed', 'clicked', 'overdue', 'opened', 'unassigned', 'reopened',
         'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
-        'botCompleted', 'customerUpdated']), ['events']],
+        'botCompleted', 'customerUpdated', 'rated', 'ratedPoor']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
     [(value) => LIST.format(value.split(', ').map(word)), ['rule']],
     [(value) => LIST.format(value.split(' ')

@@ -28,6 +28,13 @@ export const PAGES = {
         group: 'team', icon: 'chart', may: manager,
         load: async () => (await queued(() => import('./reports/reports.js'))).openReports,
     },
+    ratings: {
+        get group() {
+            return state.me.projects.some((each) => each.hasRatings && manages(each.id)) && 'team';
+        },
+        icon: 'star', may: manager,
+        load: async () => (await queued(() => import('./reports/ratings.js'))).openRatings,
+    },
     assignments: {
         group: 'team', icon: 'list', may: manager,
         load: async () => (await queued(() => import('./assignments.js'))).openAssignments,

@@ -5,7 +5,7 @@ import { h, loadStyles, reconcile } from '../lib/dom.js';
 import { labelled, since } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
-import { addressOf, loadMentions, markRead, unreadMentions } from '../state/mentions.js';
+import { addressOf, loadMentions, markRead, textOf, unreadMentions } from '../state/mentions.js';
 import { alertOf } from '../lib/notice.js';
 import { isWritable, state, watch } from '../state/store.js';
 
@@ -33,8 +33,9 @@ export async function showMentions() {
     function row({ each }) {
         return h('li', h('a', { href: addressOf(each), onclick: () => node.close() },
             h('span.top', h('strong', { dir: 'auto' }, each.customer), since(each.at)),
-            h('span.text', { dir: 'auto' }, inlineLines(each.text)),
-            h('span.hint', t('mentions.by', { agent: labelled(each.agent) }))));
+            h('span.text', { dir: 'auto' }, inlineLines(textOf(each))),
+            h('span.hint', t(each.rating ? 'mentions.ratingOf' : 'mentions.by',
+                { agent: labelled(each.agent) }))));
     }
 
     async function markAllRead() {

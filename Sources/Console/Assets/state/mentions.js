@@ -1,6 +1,7 @@
 // The agent's unread mentions. The account lists their IDs, and this module loads the notes.
 
 import { get, remove } from '../lib/api.js';
+import { t } from '../lib/i18n.js';
 import { notify } from './notifications.js';
 import { inTurn } from './sessions.js';
 import { changed, state, watch } from './store.js';
@@ -21,6 +22,9 @@ export const unreadMentions = () => unread.filter(({ id }) => ids().includes(id)
 /** The address of a mention's note. */
 export const addressOf = ({ session, ordinal }) => `#/mine/${session}?item=${ordinal}`;
 
+/** A mention's note, or the score of the poor rating that it reports. */
+export const textOf = ({ text, rating }) => (rating ? t('notify.poorScore', rating) : text);
+
 /** Loads the notes, and drops the mentions in sessions that the agent can no longer see. */
 export async function loadMentions() {
     const [agent, asked] = [state.me.agent.id, ids()];
@@ -34,9 +38,10 @@ export async function loadMentions() {
     for (const mention of unreadMentions().reverse()) {
         if (Number(mention.id) <= announced) continue;
         announced = Number(mention.id);
-        const { session: id, project, customer: name, agent: author, text } = mention;
-        notify('mentioned', {
-            id, project, customer: { name }, lastMessage: { text: `${author.name}:\n${text}` },
+        const { session: id, project, customer: name, agent: author, rating } = mention;
+        const text = `${author.name}:\n${textOf(mention)}`;
+        notify(rating ? 'ratedPoor' : 'mentioned', {
+            id, project, customer: { name }, lastMessage: { text },
             address: addressOf(mention),
         });
     }

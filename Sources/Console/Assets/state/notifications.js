@@ -17,7 +17,10 @@ const LAST_SOUND = 'notifications.lastSound';
 const READING = 'notifications.reading';
 
 /** The kinds of notification that share the preference and the sound of another event. */
-const SHARED = { edited: 'message', woke: 'message', mentioned: 'message', overdue: 'alerted' };
+const SHARED = {
+    edited: 'message', woke: 'message', mentioned: 'message', overdue: 'alerted',
+    ratedPoor: 'alerted',
+};
 /** The most missed reply targets that are remembered as announced. */
 const KEPT_MISSES = 5000;
 

@@ -27,6 +27,11 @@ export const COUNT = {
     text: number, axis: (largest) => ticks(largest, 1, number), column: (name) => name,
 };
 
+/** A rating from 1 to 5. */
+export const SCORE = {
+    text: (value) => number(tenths(value)), axis: () => ticks(5, 1, number), column: (name) => name,
+};
+
 export const SHARE = {
     text: percent,
     axis: () => [0, 0.25, 0.5, 0.75, 1].map((share) => [share, percent(share)]),

@@ -14,6 +14,7 @@ const EVENTS = [
     'session.reopened', 'session.overdue', 'session.tagged', 'message.received', 'message.sent',
     'message.failed', 'link.clicked', 'customer.updated',
     'bot.handover', 'bot.resumed', 'bot.completed',
+    'rating.received', 'rating.poor',
 ];
 /** A new webhook starts with the events that every feature level has. */
 const DEFAULT_EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
@@ -29,6 +30,8 @@ export function editHook(project, hook, refresh) {
     const chosen = hook?.events ?? DEFAULT_EVENTS;
     const boxes = EVENTS
         .filter((each) => !each.startsWith('bot.') || project.botProgram?.enabled
+            || chosen.includes(each))
+        .filter((each) => !each.startsWith('rating.') || project.ratings?.enabled
             || chosen.includes(each))
         .map((value) => h('input', { type: 'checkbox', value, checked: chosen.includes(value) }));
     const content = toggle(hook?.includeContent);

@@ -24,6 +24,7 @@ const TABS = {
     automation: async (view) => (await queued(() => import('./automation.js'))).automationTab(view),
     messages: async (view) => (await queued(() => import('./messages.js'))).messagesTab(view),
     customers: async (view) => (await queued(() => import('./customers.js'))).customersTab(view),
+    ratings: async (view) => (await queued(() => import('./ratings.js'))).ratingsTab(view),
     moderation: async (view) => (await queued(() => import('./moderation.js'))).moderationTab(view),
     telegram: async (view) => (await queued(() => import('./telegram.js'))).telegramTab(view),
     bot: async (view) => (await queued(() => import('./program.js'))).programTab(view),

@@ -35,6 +35,7 @@ const RENDERERS = {
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
     opened: line('inbox', (item) => item.source && 'openedByLink'),
+    rating,
     reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
     remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
@@ -101,6 +102,13 @@ function handover(row) {
         to && sentence('assigned', item, to),
     ];
     return eventLine(row, 'person', facts.filter(Boolean).join(' · '), note('p.remark')(row));
+}
+
+function rating(row) {
+    const { step, score, comment } = row.item.rating;
+    const text = comment && h('p.remark', { dir: 'auto' }, comment);
+    return eventLine(row, 'star', t(`event.rating.${step}`, { agent: actor(row.item), score }),
+        text && row.isHidden ? h('details', h('summary', t('message.hidden')), text) : text);
 }
 
 /** A customer's message after an edit. */
