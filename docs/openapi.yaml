@@ -4670,6 +4670,101 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/projects/{id}/ratings:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: reportRatings
+      tags: [administration]
+      summary: Retrieve the rating report
+      description: >-
+        Counts the questions for a rating that were asked in the time range, each with its last score. The range can be
+        up to 10,000 intervals long. The counts outlast erasure and retention. Requires the `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The start of the time range, inclusive, as an RFC 3339 timestamp. Defaults to 30 days before `to`.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to now.
+          schema: {type: string}
+        - name: interval
+          in: query
+          description: The length of a period.
+          schema: {type: string, enum: [hour, day], default: day}
+        - name: format
+          in: query
+          description: '`csv` returns a row for the total, and one for each agent, link and period.'
+          schema: {type: string, enum: [json, csv], default: json}
+        - {$ref: '#/components/parameters/Zone'}
+        - {$ref: '#/components/parameters/BOM'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The report.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RatingReport'}}
+            text/csv: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/ratings/comments:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listRatingComments
+      tags: [administration]
+      summary: List comments on ratings
+      description: >-
+        Returns the comments on the questions that were asked in the time range, newest question first. Erasure and
+        retention remove them. Requires the `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The start of the time range, inclusive, as an RFC 3339 timestamp. Defaults to 30 days before `to`.
+          schema: {type: string}
+        - name: to
+          in: query
+          description: The end of the time range, exclusive, as an RFC 3339 timestamp. Defaults to now.
+          schema: {type: string}
+        - name: agent
+          in: query
+          description: Only return comments on this agent.
+          schema: {$ref: '#/components/schemas/ID'}
+        - name: maxScore
+          in: query
+          description: Only return comments with at most this score.
+          schema: {type: integer, minimum: 1, maximum: 5, default: 5}
+        - name: limit
+          in: query
+          description: The maximum number of items to return.
+          schema: {type: integer, minimum: 1, maximum: 100, default: 50}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of comments.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/RatingComments'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/assignments:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -5802,6 +5897,7 @@ components:
           description: The caller's permissions in the project.
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
+        hasRatings: {type: boolean, description: Present and true while `ratings` is enabled.}
         customerSchemaRevision:
           type: string
           description: Present if the project has customer fields or tags. Reload them when the value changes.
@@ -6199,12 +6295,14 @@ components:
               tags. If `agent` took the session, the item of that action follows.
             - `returnedToBot`: `agent` gave the session to the bot.
             - `botEnded`: The session was completed while the bot had it, by `agent` or after `idleSeconds`.
+            - `rating`: The customer was asked to rate `agent`, gave a score or commented.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
-            noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded]
+            noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
+            rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -6370,6 +6468,7 @@ components:
           required: [cause]
           properties:
             cause: {type: string, enum: [command, button, program, unreachable, agent, disabled]}
+        rating: {$ref: '#/components/schemas/Rating'}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
@@ -6494,8 +6593,11 @@ components:
         ordinal: {type: string, description: The position of the team note in the session's history.}
         customer: {type: string, description: The customer's name.}
         at: {type: string, format: date-time}
-        agent: {$ref: '#/components/schemas/Named', description: The author of the note.}
+        agent: {$ref: '#/components/schemas/Named', description: 'The author of the note, or the rated agent.'}
         text: {type: string}
+        rating:
+          $ref: '#/components/schemas/Rating'
+          description: Present if this notifies a manager of a poor rating. `text` is then empty.
     Snooze:
       description: Send either the `version` field or an `If-Match` header.
       type: object
@@ -7093,6 +7195,106 @@ components:
             starting at once. The default of 0, or a negative value, keeps sessions indefinitely. Needs feature level 3.
         hours: {$ref: '#/components/schemas/Hours'}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
+        ratings: {$ref: '#/components/schemas/RatingSettings'}
+    RatingSettings:
+      type: object
+      description: >-
+        Whether and how customers are asked to rate completed sessions. Requires feature level 4. An update keeps the
+        fields that it omits. A text has at most 1,000 bytes per language; an empty one is replaced by a built-in text.
+      properties:
+        enabled: {type: boolean, default: false}
+        askComment: {type: boolean, default: true, description: Whether the first score is followed by `commentPrompt`.}
+        poorAtMost: {type: integer, minimum: 0, maximum: 4, default: 2, description: The highest poor score; 0 for none.}
+        delaySeconds:
+          type: integer
+          minimum: 0
+          maximum: 3600
+          default: 15
+          description: The time from a completion to the question, which is dropped if the session has reopened by then.
+        question: {$ref: '#/components/schemas/LocalizedText'}
+        commentPrompt: {$ref: '#/components/schemas/LocalizedText'}
+        thanks: {$ref: '#/components/schemas/LocalizedText'}
+    Rating:
+      type: object
+      description: >-
+        A step of a rating. A comment is a text, other than a command, that replies to the comment prompt. The prompt is
+        not sent while the customer has an open session.
+      required: [step]
+      properties:
+        step: {type: string, enum: [asked, scored, commented]}
+        score: {type: integer, minimum: 1, maximum: 5}
+        poor: {type: boolean, description: Whether `score` was at most `ratings.poorAtMost`.}
+        comment:
+          type: string
+          description: In an event only with `includeContent`, and only if no moderation rule withholds it.
+    RatingFigures:
+      type: object
+      required: [asked, rated, responseRate, average, satisfaction, scores]
+      properties:
+        asked: {type: integer, description: 'Questions, including any that Telegram did not deliver.'}
+        rated: {type: integer, description: Questions with a score.}
+        responseRate: {type: [number, 'null'], description: '`rated` divided by `asked`.'}
+        average: {type: [number, 'null']}
+        satisfaction: {type: [number, 'null'], description: The share of 4s and 5s among the scores.}
+        scores: {type: array, items: {type: integer}, description: 'How often each score was given, from 1 to 5.'}
+    RatingReport:
+      type: object
+      required: [index, from, to, enabled, whole, gaps, all, agents, links, periods]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        enabled: {type: boolean, description: Whether the project asks for ratings now.}
+        whole: {type: boolean, description: False while the node builds its report index.}
+        gaps: {$ref: '#/components/schemas/ReportGaps'}
+        all: {$ref: '#/components/schemas/RatingFigures'}
+        agents:
+          type: array
+          description: A rating counts for the last agent who replied before the question.
+          items:
+            type: object
+            required: [agent, figures]
+            properties:
+              agent: {$ref: '#/components/schemas/Named'}
+              figures: {$ref: '#/components/schemas/RatingFigures'}
+        links:
+          type: array
+          description: A rating counts for the customer's last link before the question, or for null without one.
+          items:
+            type: object
+            required: [link, figures]
+            properties:
+              link: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+              figures: {$ref: '#/components/schemas/RatingFigures'}
+        periods:
+          type: array
+          items:
+            type: object
+            required: [from, to, figures]
+            properties:
+              from: {type: string, format: date-time}
+              to: {type: string, format: date-time}
+              figures: {$ref: '#/components/schemas/RatingFigures'}
+    RatingComments:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items:
+          type: array
+          items:
+            type: object
+            required: [session, ordinal, at, customer, agent, link, score, text]
+            properties:
+              session: {$ref: '#/components/schemas/ID'}
+              ordinal: {type: string, description: The position of the comment in the session's history.}
+              at: {type: string, format: date-time}
+              customer: {$ref: '#/components/schemas/Named'}
+              agent: {$ref: '#/components/schemas/Named'}
+              link: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+              score: {type: [integer, 'null'], description: The last score for the question.}
+              text: {type: [string, 'null'], description: Null if a moderation rule withholds the comment.}
+        next: {$ref: '#/components/schemas/Next'}
     BotProgramSettings:
       description: How the project shares its bot with your program. Omitted fields keep their values. Needs feature level 4.
       type: object
@@ -7523,6 +7725,7 @@ components:
         sessionRetentionSeconds: {type: [integer, 'null'], description: Null if sessions are kept indefinitely.}
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
+        ratings: {$ref: '#/components/schemas/RatingSettings'}
         hoursKnownUntil:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: >-
@@ -7673,7 +7876,7 @@ components:
       enum: [session.assigned, session.completed, session.overdue, link.clicked, session.opened, session.unassigned,
         session.reopened, session.tagged, customer.updated,
         message.received, message.sent, message.failed, bot.handover, bot.resumed,
-        bot.completed]
+        bot.completed, rating.received, rating.poor]
       description: |
         An event type:
 
@@ -7702,6 +7905,8 @@ components:
         - `bot.handover`: A conversation went from the bot to a person.
         - `bot.resumed`: An agent returned a conversation to the bot.
         - `bot.completed`: A session ended while the bot had it.
+        - `rating.received`: A customer gave a score, changed it or commented.
+        - `rating.poor`: A score was at most `ratings.poorAtMost`. Sent once per question.
     HookChange:
       type: object
       properties:
@@ -7856,6 +8061,7 @@ components:
             fields:
               $ref: '#/components/schemas/ProfileFields'
               description: For `customer.updated`, the customer's values at delivery. Requires `includeContent`.
+            rating: {$ref: '#/components/schemas/Rating', description: 'For `rating.*` events, whose `agent` is the rated one.'}
             tags:
               type: object
               required: [added, removed, current]

@@ -117,7 +117,7 @@ extension ConfigurationImport {
 
 extension JSONValue {
     /// Compares both ways, so that a removed field or language counts as a change.
-    fileprivate func isSame(as other: JSONValue?) -> Bool {
+    func isSame(as other: JSONValue?) -> Bool {
         other.map { says($0) && $0.says(self) } ?? false
     }
 }

@@ -149,7 +149,11 @@ final class ConfigurationImport {
             }
             return
         }
-        if found.says(.object(fields)) { return note("project", bot, "unchanged") }
+        // `says` overlooks a language that the document has removed from a text.
+        let hasSameRatings = (item.value["ratings"]?.members ?? []).allSatisfy {
+            $0.value.members == nil || $0.value.isSame(as: found["ratings"]?[$0.name.string])
+        }
+        if hasSameRatings, found.says(.object(fields)) { return note("project", bot, "unchanged") }
         let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")"
         try step("project", bot, "changed", item) { try send(.put, path, .object(fields)) }
     }

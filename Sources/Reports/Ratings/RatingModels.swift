@@ -34,6 +34,8 @@ extension API {
         var from: String
         var to: String
         var enabled: Bool
+        /// False while the node builds its report index.
+        var whole: Bool
         var gaps: [ReportGap]
         var all: Figures
         var agents: [OfAgent]
@@ -74,11 +76,12 @@ extension API.RatingReport {
     /// The report of a project's totals in `span`.
     package init(
         index: String, _ totals: RatingTotals, of project: Project, in span: Range<Int64>,
-        gaps: [ReportGap], state: RoutingState, zone: Zone
+        isWhole: Bool, gaps: [ReportGap], state: RoutingState, zone: Zone
     ) {
         self.init(
             index: index, from: zone.text(span.lowerBound), to: zone.text(span.upperBound),
-            enabled: project.settings.ratings.enabled, gaps: gaps, all: Figures(totals.all),
+            enabled: project.settings.ratings.enabled, whole: isWhole, gaps: gaps,
+            all: Figures(totals.all),
             agents: totals.agents.sorted { $0.key < $1.key }.map {
                 OfAgent(agent: state.named($0.key), figures: Figures($0.value))
             },

@@ -41,14 +41,14 @@ extension APIServer {
         let coverage = CoverageQuery(
             .sessions, of: try managedProject(call), in: state, at: logTime)
         try call.hold(quotas.reports)
-        readReport(call) { store throws(StorageError) in
+        readReport(call, acceptsPartial: csv == nil) { store throws(StorageError) in
             let totals = try RatingTotals(of: id, in: interval.periods(of: span, in: zone), store)
             return (totals, try coverage.gaps(of: [span], in: store)[0])
-        } completion: { [self] (found: (RatingTotals, [ReportGap]), _) in
+        } completion: { [self] (found: (RatingTotals, [ReportGap]), isWhole) in
             guard let project = state.project(id) else { return call.respond(Problem.notFound) }
             let report = API.RatingReport(
-                index: "\(appliedIndex)", found.0, of: project, in: span, gaps: found.1,
-                state: state, zone: zone)
+                index: "\(appliedIndex)", found.0, of: project, in: span, isWhole: isWhole,
+                gaps: found.1, state: state, zone: zone)
             guard let csv else { return respondLarge(call) { JSON.encode(report) } }
             respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + report.csv }
         }

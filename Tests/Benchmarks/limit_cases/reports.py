@@ -8,7 +8,7 @@ import socket
 from driver.waiting import wait_until
 
 from .operation import Operation, case
-from .world import API, World, canned, in_parallel
+from .world import API, BOT, ESCAPED, Json, World, canned, in_parallel
 
 CLICKS = 2000
 
@@ -92,6 +92,42 @@ def number_series(world: World, op: Operation) -> None:
         op.worst(f"10,000 hours of 1,000 members, as {form}", world.project,
                  query={**span, "to": "2027-02-21T16:00:00Z", "format": form})
     op.over("10,001 hours", world.project, query={**span, "to": "2027-02-21T17:00:00Z"})
+
+
+@functools.cache
+def rated_project(world: World) -> str:
+    """A project with a page of the longest comments."""
+    path = f"/projects/{world.project}"
+    world.call("PUT", path, {"ratings": {"enabled": True, "delaySeconds": 0}})
+
+    def rate(session: Json) -> None:
+        user = int(session["customer"]["id"])
+        world.call("POST", f"/sessions/{session['id']}/reply", {"text": "Solved"})
+        world.act("complete", session)
+        world.standin.press(BOT, user, "1 ★")
+        prompt = wait_until("the prompt", lambda: world.standin.screen(BOT, user)["force_reply"])
+        for _ in range(5):
+            world.deliver(
+                world.update(user, ESCAPED * 4096, reply_to_message={"message_id": prompt}))
+
+    in_parallel(rate, [world.own_session() for _ in range(20)])
+    world.call("PUT", path, {"ratings": {"enabled": False}})
+    return world.project
+
+
+@case("reportRatings")
+def rating_report(world: World, op: Operation) -> None:
+    span = {"interval": "hour", "zone": "Asia/Kathmandu", "from": "2026-01-01T00:00:00Z"}
+    for form in ("json", "csv"):
+        op.worst(f"10,000 hours, as {form}", rated_project(world),
+                 query={**span, "to": "2027-02-21T16:00:00Z", "format": form})
+    op.over("10,001 hours", world.project, query={**span, "to": "2027-02-21T17:00:00Z"})
+
+
+@case("listRatingComments")
+def rating_comments(world: World, op: Operation) -> None:
+    op.worst("100 of the longest comments", rated_project(world), query={"limit": 100})
+    op.over("101 comments", world.project, query={"limit": 101})
 
 
 @case("showBoard")

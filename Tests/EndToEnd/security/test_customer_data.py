@@ -126,6 +126,21 @@ def while_blocked(customer, marker):
     customer.desk.admin.post(f"{customer.path}/block", {"blocked": False})
 
 
+def rating_comment(customer, marker):
+    """Completes the session, and reopens it after the comment."""
+    desk = customer.desk
+    desk.admin.put(customer.project, {"ratings": {"enabled": True, "delaySeconds": 0}})
+    desk.standin.configure(desk.bot, rate_limited=False)
+    customer.agent("reply", text="Solved")
+    customer.complete()
+    customer.presses(desk.standin.button(desk.bot, customer.user, "1 ★")["data"])
+    prompt = wait_until(
+        "the prompt is sent", lambda: desk.standin.screen(desk.bot, customer.user)["force_reply"])
+    customer.sends(text=marker, reply_to_message={"message_id": prompt})
+    assert customer.session()["state"] == "completed"
+    customer.sends(text="One more thing")
+
+
 def over_rate_limit(customer, marker):
     customer.desk.admin.put(customer.project, {"messagesPerMinute": 1})
     for text in ("One", "Two", marker):
@@ -174,6 +189,7 @@ STORED = {
     "profile field": profile_field,
     "private note": lambda c, m: c.agent("notes", text=m),
     "team note": lambda c, m: c.agent("remarks", text=m),
+    "comment on a rating": rating_comment,
     "transfer remark": transfer_remark,
     "message over the rate limit": over_rate_limit,
     "blocked customer's message": while_blocked,

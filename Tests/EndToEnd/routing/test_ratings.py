@@ -1,0 +1,123 @@
+"""Ratings and comments, from the customer's chat to the report, the managers and a webhook."""
+
+import json
+
+import pytest
+from command import admin_json
+from desk import Desk, new_user
+from driver.api import request
+from driver.waiting import wait_until
+from hook_receiver import Receiver
+
+RATINGS = {"enabled": True, "delaySeconds": 0}
+SETTINGS = {"hooks": {"allowPrivate": True}}
+
+
+@pytest.fixture(scope="module")
+def node(module_cluster, standin):
+    return module_cluster(nodes=1, telegram=standin.url, changes=SETTINGS)
+
+
+def make_desk(cluster, standin, **ratings):
+    desk = Desk(cluster, standin, ["Ana"], project={
+        "intake": "polling", "assignOffline": {"afterSeconds": 0},
+        "ratings": {**RATINGS, **ratings}})
+    standin.configure(desk.bot, rate_limited=False)
+    return desk
+
+
+def answered(desk):
+    """A new customer whom Ana has answered, and the session."""
+    user = new_user()
+    desk.standin.set_language(user, "en")
+    desk.standin.customer_writes(desk.bot, user, "Help")
+    session = wait_until("the session opens", lambda: desk.session_of(user))
+    desk.browser("Ana").post(f"/api/v1/sessions/{session['id']}/reply", {"text": "Solved"})
+    return user, desk.session_of(user)
+
+
+def complete(desk, session):
+    desk.admin.post(f"/api/v1/sessions/{session['id']}/complete", {"version": session["version"]})
+
+
+def steps(api, session):
+    return [item["rating"] for item in api.history(session["id"]) if item["kind"] == "rating"]
+
+
+def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, standin):
+    desk, receiver = make_desk(node, standin), Receiver()
+    path = f"/api/v1/projects/{desk.id}"
+    desk.admin.post(f"{path}/hooks", {
+        "url": receiver.url, "events": ["rating.received", "rating.poor"], "includeContent": True})
+    (user, session), (_, unrated) = answered(desk), answered(desk)
+    for each in (session, unrated):
+        complete(desk, each)
+    assert [standin.press(desk.bot, user, "2 ★") for _ in range(2)] == ["", ""]
+    prompt = wait_until("the prompt", lambda: standin.screen(desk.bot, user)["force_reply"])
+    for text in ("=Too slow", "And rude"):
+        standin.reply(desk.bot, user, text, to=prompt)
+    wait_until("the events arrive", lambda: len(receiver.events()) == 4)
+    receiver.close()
+    assert receiver.events()[:2] == ["rating.received", "rating.poor"]
+    assert receiver.taken()[2].document["data"]["rating"] == {
+        "step": "commented", "score": 2, "poor": True, "comment": "=Too slow"}
+    assert desk.session_of(user)["state"] == "completed"
+    [mention] = desk.admin.get("/api/v1/me/mentions")["items"]
+    assert (mention["session"], mention["rating"]["score"]) == (session["id"], 2)
+
+    report = desk.admin.get(f"{path}/ratings")
+    assert report["all"] == {"asked": 2, "rated": 1, "responseRate": 0.5, "average": 2,
+                             "satisfaction": 0, "scores": [0, 1, 0, 0, 0]}
+    assert [(each["agent"]["name"], each["figures"]) for each in report["agents"]] == [
+        ("Ana", report["all"])]
+    assert sum(each["figures"]["asked"] for each in report["periods"]) == 2
+    csv = request(node[1].url, "GET", f"{path}/ratings?format=csv", {"Cookie": desk.admin.cookie})
+    assert csv.body.decode().splitlines()[2].endswith(",2,1,0.5,2.0,0.0,0,1,0,0,0")
+    first = desk.admin.get(f"{path}/ratings/comments", limit=1)
+    second = desk.admin.get(f"{path}/ratings/comments", limit=1, cursor=first["next"])
+    assert [page["items"][0]["text"] for page in (first, second)] == ["And rude", "=Too slow"]
+    assert second["next"] is None
+    for part in ("ratings", "ratings/comments"):
+        assert desk.browser("Ana").attempt("GET", f"{path}/{part}").status == 403
+    assert "Too slow" in json.dumps(desk.admin.get(f"{path}/customers/{user}"))
+
+    desk.admin.put(path, {"ratings": {"enabled": False}})
+    assert standin.press(desk.bot, user, "5 ★") == "This button is out of date."
+    assert desk.admin.attempt("DELETE", f"{path}/customers/{user}").status == 202
+    assert desk.admin.get(f"{path}/ratings/comments")["items"] == []
+    assert desk.admin.get(f"{path}/ratings")["all"] == report["all"]
+
+
+def test_the_setting_is_checked_merged_and_imported(node, tmp_path):
+    question = {"default": "Rate us", "de": "Note?"}
+    desk = Desk(node, None, [], project={"ratings": {"question": question}})
+    path = f"/api/v1/projects/{desk.id}"
+    for field, value in [("poorAtMost", 5), ("delaySeconds", -1), ("thanks", "x" * 1001),
+                         ("question", {"not a language": "x"}), ("enabled", "yes")]:
+        refusal = desk.admin.attempt("PUT", path, {"ratings": {field: value}})
+        assert (refusal.status, refusal.json()["field"]) == (422, f"ratings.{field}")
+    wanted = desk.admin.put(path, {"ratings": {"poorAtMost": 3}})["ratings"]
+    assert (wanted["question"], wanted["poorAtMost"]) == (question, 3)
+    (tmp_path / "export.json").write_text(json.dumps(admin_json(node, "export")))
+    desk.admin.put(path, {"ratings": {"question": {**question, "fr": "Avis ?"}}})
+    admin_json(node, "import", tmp_path / "export.json")
+    assert desk.admin.get(path)["ratings"] == wanted
+
+
+def test_a_scheduled_question_and_a_comment_survive_the_leader(new_cluster, standin):
+    cluster = new_cluster(telegram=standin.url)
+    desk = make_desk(cluster, standin)
+    (user, session), (later, scheduled) = answered(desk), answered(desk)
+    complete(desk, session)
+    standin.press(desk.bot, user, "4 ★")
+    wait_until("the prompt", lambda: standin.screen(desk.bot, user)["force_reply"])
+    desk.admin.put(f"/api/v1/projects/{desk.id}", {"ratings": {"delaySeconds": 2}})
+    complete(desk, scheduled)
+    cluster.wait_leader().kill()
+    api = desk.admin.at(cluster.wait_leader().url)
+    standin.reply(desk.bot, user, "Fine")
+    standin.press(desk.bot, later, "5 ★")
+    wait_until("the comment", lambda: len(steps(api, session)) == 3)
+    assert api.get(f"/api/v1/sessions/{session['id']}")["state"] == "completed"
+    assert [each["step"] for each in steps(api, scheduled)] == ["asked", "scored"]
+    assert api.get(f"/api/v1/projects/{desk.id}/ratings")["all"]["scores"] == [0, 0, 0, 1, 1]
