@@ -76,6 +76,48 @@ class StandIn:
         """A simulated customer does `send`, `press`, `pay`, `inline_query`, `edit` and so on."""
         return self.post(f"/standin/customers/{customer}/{action}", {"bot": bot, **fields})
 
+    def screen(self, bot, customer):
+        """A chat's `messages`, reply `keyboard`, `force_reply` (a message ID) and `commands`."""
+        return self.get(f"/standin/chats/{urllib.parse.quote(bot)}/{customer}")
+
+    def set_language(self, customer, language):
+        """Sets the language of a customer's app, which otherwise follows from their ID."""
+        request = urllib.request.Request(
+            f"{self.url}/standin/customers/{customer}",
+            json.dumps({"language_code": language}).encode(), method="PUT")
+        urllib.request.urlopen(request, timeout=10).close()
+
+    def button(self, bot, customer, label):
+        """Waits for an inline button, and returns the newest one's `message_id` and `data`."""
+        def find():
+            for message in reversed(self.chat(bot, customer)):
+                for row in message.get("reply_markup", {}).get("inline_keyboard", []):
+                    for each in row:
+                        if each["text"] == label and "callback_data" in each:
+                            return {
+                                "message_id": message["message_id"], "data": each["callback_data"]}
+            return None
+        return wait_until(f"customer {customer} sees the button {label!r}", find)
+
+    def press(self, bot, customer, button):
+        """Presses a label or a result of `button`. Returns the bot's notice, or "" for none."""
+        if isinstance(button, str):
+            button = self.button(bot, customer, button)
+        query = self.customer_acts(bot, customer, "press", **button)["query_id"]
+        return wait_until("the press is answered", lambda: self.answers(bot).get(query))["text"]
+
+    def share_contact(self, bot, customer, phone_number, owner=None):
+        """Sends the customer's own contact, or that of the Telegram ID `owner`."""
+        contact = {"phone_number": phone_number, "first_name": "Ada", "user_id": owner or customer}
+        return self.customer_acts(bot, customer, "send", kind="contact", value=contact)
+
+    def reply(self, bot, customer, text, to=None):
+        """Replies to the message ID `to`, or waits for a message that forces a reply."""
+        to = to or wait_until(
+            f"customer {customer} is asked to reply",
+            lambda: self.screen(bot, customer)["force_reply"])
+        return self.customer_acts(bot, customer, "send", text=text, reply_to=to)
+
     def configure(self, bot, **settings):
         """Sets a bot's `delay_milliseconds` (network round trip) or `rate_limited`."""
         self.post(f"/standin/bots/{bot}/configure", settings)
@@ -86,5 +128,5 @@ class StandIn:
 
     def chat(self, bot, customer):
         """The messages of a chat as its customer sees them."""
-        answer = self.get(f"/standin/chats/{urllib.parse.quote(bot)}/{customer}")
+        answer = self.screen(bot, customer)
         return answer["messages"] if isinstance(answer, dict) else answer

@@ -80,6 +80,7 @@ struct BotAPI {
             return answer(.bad("can't parse entities: unsupported or unbalanced tag"))
         }
         let messages = MessageMethods(world: world, bot: bot, arguments: formatted)
+        let commands = CommandMethods(bot: bot, arguments: arguments)
         switch method {
         case "getme": answer(.ok(Self.me(bot)))
         case "setwebhook", "deletewebhook":
@@ -112,10 +113,9 @@ struct BotAPI {
         case "sendinvoice": answer(messages.sendInvoice())
         case "answerprecheckoutquery": answer(bot.answerCheckout(arguments))
         case "answerinlinequery": answer(bot.answerInlineQuery(arguments))
-        case "setmycommands", "deletemycommands":
-            bot.commands = arguments.json("commands") ?? []
-            answer(.ok(true))
-        case "getmycommands": answer(.ok(bot.commands))
+        case "setmycommands": answer(commands.set(arguments.json("commands")?.elements ?? []))
+        case "deletemycommands": answer(commands.set([]))
+        case "getmycommands": answer(commands.get())
         case "setchatmenubutton", "setmydescription", "setmyshortdescription", "close", "logout":
             answer(.ok(true))
         default: answer(.error(404, "Not Found: method not found"))

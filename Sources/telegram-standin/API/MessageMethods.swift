@@ -13,8 +13,6 @@ struct MessageMethods {
     static let maxUpload = 50 << 20
     static let maxPhoto = 10 << 20
     static let maxDownload = 20 << 20
-    /// The longest data of a button, in bytes.
-    static let maxCallbackData = 64
 
     /// A chat that may be written to, or the reason why not.
     enum Target {
@@ -136,10 +134,7 @@ struct MessageMethods {
             content: content(), text: text, entities: entities(),
             replyTo: replyTo, mediaGroup: group, replyMarkup: inlineKeyboard(), topic: topic)
         adjust(&message)
-        if let markup = arguments.json("reply_markup") {
-            if let rows = markup["keyboard"] { conversation.keyboard = rows }
-            if markup["remove_keyboard"]?.bool == true { conversation.keyboard = nil }
-        }
+        conversation.show(ReplyMarkup(arguments), of: message.id)
         conversation.append(message)
         return .ok(message.json(in: conversation))
     }
@@ -296,23 +291,13 @@ struct MessageMethods {
     // MARK: Details
 
     private func markupProblem() -> Reply? {
-        guard !arguments["reply_markup"].isEmpty else { return nil }
-        guard let markup = arguments.json("reply_markup") else {
-            return .bad("can't parse reply keyboard markup JSON object")
-        }
-        guard markup.members != nil else { return .bad("object expected as reply markup") }
-        let buttons = (markup["inline_keyboard"]?.elements ?? []).flatMap { $0.elements ?? [] }
-        let isTooLong = buttons.contains {
-            $0["callback_data"]?.text?.utf8.count ?? 0 > Self.maxCallbackData
-        }
-        return isTooLong ? .bad("BUTTON_DATA_INVALID") : nil
+        guard case .invalid(let problem) = ReplyMarkup(arguments) else { return nil }
+        return .bad(problem)
     }
 
     /// The buttons below a message; other markups show nothing in the message.
     private func inlineKeyboard() -> JSONValue? {
-        guard let markup = arguments.json("reply_markup"), let rows = markup["inline_keyboard"],
-            rows != []
-        else { return nil }
+        guard case .inline(let rows) = ReplyMarkup(arguments) else { return nil }
         return ["inline_keyboard": rows]
     }
 

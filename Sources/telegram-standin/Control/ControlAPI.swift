@@ -129,7 +129,9 @@ struct ControlAPI {
         [
             "customer": chat.customer.userJSON, "blocked": .bool(chat.isBlocked),
             "started": .bool(chat.isStarted), "actions": .array(chat.actions.map { .text($0) }),
-            "keyboard": chat.keyboard ?? nil,
+            "keyboard": chat.keyboard ?? nil, "one_time_keyboard": .bool(chat.isKeyboardOneTime),
+            "force_reply": chat.forcedReply.map { .int($0) } ?? nil,
+            "commands": CommandMethods.visible(to: chat.customer, of: chat.bot),
             "action_topic": chat.actionTopic.map { .int($0) } ?? nil,
             "messages": .array(chat.messages.map { json($0) }),
         ]

@@ -48,8 +48,8 @@ final class Bot {
     var callbacksRefused = 0
     /// Inline queries and checkouts that await the bot's answer, and its latest answers.
     var queries = OpenQueries()
-    /// The list from `setMyCommands`.
-    var commands: JSONValue = []
+    /// The lists from `setMyCommands`, by scope and language.
+    var commands: [String: JSONValue] = [:]
     /// The network's round trip to this bot. Requests and responses are each delayed by half of it.
     var roundTrip = Duration.zero
     /// Whether `--chat-rate` and `--bot-rate` apply.

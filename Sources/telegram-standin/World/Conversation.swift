@@ -7,7 +7,11 @@ final class Conversation {
     /// The chat ID of a group.
     let group: Int64?
     /// The rows of the reply keyboard that the customer sees.
-    var keyboard: JSONValue?
+    private(set) var keyboard: JSONValue?
+    /// Whether the customer's app hides that keyboard after a press.
+    private(set) var isKeyboardOneTime = false
+    /// The message that the customer's app is set to reply to, until the customer writes.
+    private(set) var forcedReply: Int64?
     unowned let bot: Bot
     /// Whether the customer has ever written to the bot; before that it may not write.
     var isStarted = false
@@ -60,6 +64,17 @@ final class Conversation {
         if message.isFromBot { onBotMessage?(message) }
     }
 
+    /// Applies the markup of a new message of the bot to the customer's app.
+    func show(_ markup: ReplyMarkup, of message: Int64) {
+        switch markup {
+        case .keyboard(let rows, let isOneTime):
+            (keyboard, isKeyboardOneTime, forcedReply) = (rows, isOneTime, nil)
+        case .removeKeyboard: (keyboard, forcedReply) = (nil, nil)
+        case .forceReply: (keyboard, forcedReply) = (nil, message)
+        case .inline, .none, .invalid: break
+        }
+    }
+
     /// Changes a message in place; nil when there is none of this number.
     func change(_ id: Int64, _ change: (inout ChatMessage) -> Void) -> ChatMessage? {
         guard let index = index(of: id) else { return nil }
@@ -91,6 +106,7 @@ final class Conversation {
     ) -> (message: ChatMessage, update: Int64?) {
         if isBlocked { setBlocked(false) }
         isStarted = true
+        forcedReply = nil
         // Telegram reports a refund as a message from the bot.
         var message = ChatMessage(
             id: bot.takeMessageID(), isFromBot: content.kind == "refunded_payment",
@@ -147,15 +163,21 @@ final class Conversation {
         return bot.push("message_reaction", value, queue: customer.id &+ 8 << 33, lifetime: 86_400)
     }
 
-    /// The customer presses a button under a message of the bot.
+    /// The customer presses a button under a message of the bot. As with Telegram, the data need
+    /// not be a button's, and a message that was deleted meanwhile is reported as inaccessible.
     func customerPresses(_ id: Int64, data: Text) -> (query: Text, update: Int64?)? {
-        guard let message = message(id), message.isFromBot else { return nil }
+        guard let message = messages.last(where: { $0.id == id }), message.isFromBot else {
+            return nil
+        }
+        let shown: JSONValue =
+            message.isDeleted
+            ? ["message_id": .int(id), "chat": chatJSON, "date": 0] : message.json(in: self)
         let query = bot.world.newQueryID()
         let now = bot.world.clock.seconds
         bot.openCallbacks = bot.openCallbacks.filter { $0.value > now }
         bot.openCallbacks[query] = now + 150
         let value: JSONValue = [
-            "id": .text(query), "from": customer.userJSON, "message": message.json(in: self),
+            "id": .text(query), "from": customer.userJSON, "message": shown,
             "chat_instance": .text(Text("\(customer.id &* 7_919 &+ bot.id)")),
             "data": .text(data),
         ]
