@@ -20,6 +20,9 @@ package protocol BotContext: JobContext {
     /// Whether writes to state.db are too far behind to accept more.
     var isOverloaded: Bool { get }
 
+    /// Reads a stored file from this node's disk. Completes with nil if that is not possible now.
+    func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void)
+
     var members: [NodeID] { get }
     var peers: PeerLinks { get }
     /// The other voters that are connected and not draining; those that are not ready come last.

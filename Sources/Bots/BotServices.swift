@@ -22,6 +22,7 @@ package final class BotServices {
     package var webhooks: WebhookRegistrar { WebhookRegistrar(node: node) }
     let webhookCertificates: WebhookCertificates
     private let reachWatch: ReachWatch
+    private let commandSync: CommandSync
     private unowned let node: any BotContext
 
     /// `listenerTLS` belongs to the public listener. Uploads are prepared on `pool`.
@@ -45,11 +46,15 @@ package final class BotServices {
         programCalls = ProgramCalls(node: node, client: client)
         webhookCertificates = WebhookCertificates(node: node, listenerTLS: listenerTLS)
         reachWatch = ReachWatch(node: node)
+        commandSync = CommandSync(node: node, client: client)
     }
 
     /// The parts that belong in the node's job list.
     package var jobs: [any Job] {
-        [delivery, fileSender, intake, frontDoor, reachWatch, webhookCertificates, programCalls]
+        [
+            delivery, fileSender, intake, frontDoor, reachWatch, webhookCertificates, programCalls,
+            commandSync,
+        ]
     }
 
     /// Fills in what the peers need for webhook failover and for choosing a leader.

@@ -134,6 +134,14 @@ public struct BotFailure: Hashable, Sendable {
             || description.contains("not a forum") || description.contains("FORUM_MISSING")
     }
 
+    /// Whether Telegram does not know, or no longer accepts, a file ID.
+    public var isUnknownFile: Bool {
+        description.contains("file identifier") || description.contains("FILE_REFERENCE")
+    }
+
+    /// Whether the chat does not allow this kind of message.
+    public var isAboutRights: Bool { description.contains("not enough rights") }
+
     /// Whether a file is larger than bots may download.
     public var isTooLargeFile: Bool { description.contains("file is too big") }
 

@@ -7,7 +7,15 @@ public enum BotMethod: Hashable, Sendable {
     /// A text to a chat; at most `MessageText.limit` code points.
     case sendMessage(
         chat: Int64, text: Text, entities: [MessageEntity] = [], replyTo: Int64? = nil,
-        topic: Int64 = 0)
+        topic: Int64 = 0, markup: JSONValue? = nil)
+    /// A picture that Telegram already has; the caption may be empty.
+    case sendPhoto(
+        chat: Int64, fileID: Text, caption: Text, topic: Int64 = 0, markup: JSONValue? = nil)
+    /// Replaces the bot's commands in private chats for a two-letter language, or (empty) for all
+    /// others. Commands of the default scope, as BotFather sets them, are hidden but not changed.
+    case setMyCommands([BotCommandInfo], language: Text)
+    /// Removes a list of `setMyCommands`.
+    case deleteMyCommands(language: Text)
     /// Replaces the text of a message of ours.
     case editMessageText(
         chat: Int64, message: Int64, text: Text, entities: [MessageEntity] = [])
@@ -38,6 +46,9 @@ public enum BotMethod: Hashable, Sendable {
         switch self {
         case .getMe: "getMe"
         case .sendMessage: "sendMessage"
+        case .sendPhoto: "sendPhoto"
+        case .setMyCommands: "setMyCommands"
+        case .deleteMyCommands: "deleteMyCommands"
         case .editMessageText: "editMessageText"
         case .editMessageCaption: "editMessageCaption"
         case .deleteMessage: "deleteMessage"
@@ -54,10 +65,10 @@ public enum BotMethod: Hashable, Sendable {
     /// Whether doing it twice shows: such a call must not be repeated when its answer was lost.
     public var isRepeatable: Bool {
         switch self {
-        case .sendMessage: false
+        case .sendMessage, .sendPhoto: false
         case .getMe, .editMessageText, .editMessageCaption, .deleteMessage, .sendChatAction,
             .answerCallbackQuery, .getFile, .setWebhook, .getWebhookInfo, .deleteWebhook,
-            .getUpdates:
+            .getUpdates, .setMyCommands, .deleteMyCommands:
             true
         }
     }
@@ -80,7 +91,7 @@ public enum BotMethod: Hashable, Sendable {
         json.beginObject()
         switch self {
         case .getMe, .getWebhookInfo: break
-        case .sendMessage(let chat, let text, let entities, let replyTo, let topic):
+        case .sendMessage(let chat, let text, let entities, let replyTo, let topic, let markup):
             json.field("chat_id", chat)
             if topic != 0 { json.field("message_thread_id", topic) }
             json.field("text", text)
@@ -92,6 +103,25 @@ public enum BotMethod: Hashable, Sendable {
                 json.field("allow_sending_without_reply", true)
                 json.endObject()
             }
+            Self.write(markup, into: &json)
+        case .sendPhoto(let chat, let fileID, let caption, let topic, let markup):
+            json.field("chat_id", chat)
+            if topic != 0 { json.field("message_thread_id", topic) }
+            json.field("photo", fileID)
+            if !caption.isEmpty { json.field("caption", caption) }
+            Self.write(markup, into: &json)
+        case .setMyCommands(let commands, let language):
+            json.key("commands")
+            json.beginArray()
+            for each in commands {
+                json.beginObject()
+                json.field("command", each.command)
+                json.field("description", each.description)
+                json.endObject()
+            }
+            json.endArray()
+            Self.writeScope(language, into: &json)
+        case .deleteMyCommands(let language): Self.writeScope(language, into: &json)
         case .editMessageText(let chat, let message, let text, let entities):
             json.field("chat_id", chat)
             json.field("message_id", message)
@@ -141,6 +171,20 @@ public enum BotMethod: Hashable, Sendable {
         json.endArray()
     }
 
+    private static func write(_ markup: JSONValue?, into json: inout JSONWriter) {
+        guard let markup else { return }
+        json.key("reply_markup")
+        markup.write(into: &json)
+    }
+
+    private static func writeScope(_ language: Text, into json: inout JSONWriter) {
+        json.key("scope")
+        json.beginObject()
+        json.field("type", Text("all_private_chats"))
+        json.endObject()
+        if !language.isEmpty { json.field("language_code", language) }
+    }
+
     /// Whether a path may stand in a target as it is: plain characters, and no way upwards.
     public static func isPlainPath(_ path: Text) -> Bool {
         let plain = path.utf8.allSatisfy { (0x21...0x7e).contains($0) && $0 != 0x3f && $0 != 0x23 }
@@ -150,6 +194,19 @@ public enum BotMethod: Hashable, Sendable {
     /// The target under which a file is downloaded after `getFile` told its path.
     public static func fileTarget(token: Text, path: Text) -> [UInt8] {
         Array("/file/bot".utf8) + token.utf8 + [UInt8(ascii: "/")] + path.utf8
+    }
+}
+
+/// An entry of a bot's command list (Bot API, "BotCommand").
+public struct BotCommandInfo: Hashable, Sendable {
+    /// 1 to 32 characters from `a-z0-9_`, without the slash.
+    public var command: Text
+    /// 1 to 256 characters.
+    public var description: Text
+
+    /// An entry of these parts.
+    public init(_ command: Text, description: Text) {
+        (self.command, self.description) = (command, description)
     }
 }
 

@@ -53,6 +53,8 @@ public struct BotUpload: Hashable, Sendable {
     public var topic: Int64
     /// The ID of the quoted message.
     public var replyTo: Int64?
+    /// The `reply_markup` of a single file; an album cannot have one.
+    public var markup: JSONValue?
 
     /// A call of these parts.
     public init(chat: Int64, _ items: [Item], topic: Int64 = 0, replyTo: Int64? = nil) {
@@ -105,6 +107,7 @@ public struct BotUpload: Hashable, Sendable {
         }
         if items.count == 1 {
             for (name, value) in items[0].arguments { form.field(name, value) }
+            if let markup { form.field("reply_markup", markup.serialized()) }
         } else {
             form.field("media", media)
         }

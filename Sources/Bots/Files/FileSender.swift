@@ -320,7 +320,7 @@ package final class FileSender: Job {
     private static let photoErrors = ["photo", "image"]
 
     /// Whether Telegram certainly sent nothing, and may accept the same file as a document.
-    private static func rejectsPhoto(_ answer: Result<HTTPResponse, BotClient.Failure>) -> Bool {
+    static func rejectsPhoto(_ answer: Result<HTTPResponse, BotClient.Failure>) -> Bool {
         guard case .success(let response) = answer,
             case .failed(let failure) = BotAnswer.classify(
                 status: response.status, body: response.body),

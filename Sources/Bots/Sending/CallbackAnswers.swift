@@ -29,13 +29,17 @@ package final class CallbackAnswers {
             maxConnections: Limits.connections, answerBytes: Limits.answerBytes)
     }
 
-    /// Answers a press of the bot with this token; tells whether Telegram took it.
-    package func answer(_ id: Text, token: Text, completion: @escaping (Bool) -> Void) {
+    /// Answers a press of the bot with this token; tells whether Telegram took it. The customer
+    /// sees `notice` for a few seconds.
+    package func answer(
+        _ id: Text, notice: Text?, token: Text, completion: @escaping (Bool) -> Void
+    ) {
         guard underWay[token, default: 0] < Limits.underWay, id.utf8.count <= Limits.idBytes else {
             return completion(false)
         }
         underWay[token, default: 0] += 1
-        client.call(.answerCallbackQuery(id: id), token: token) { [weak self] result in
+        client.call(.answerCallbackQuery(id: id, text: notice), token: token) {
+            [weak self] result in
             if let self, let count = underWay[token] {
                 underWay[token] = count > 1 ? count - 1 : nil
             }

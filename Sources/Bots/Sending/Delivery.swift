@@ -45,6 +45,7 @@ package final class Delivery: Job {
     package var isPaused = false { didSet { poke() } }
     private lazy var scheduler = DeliveryScheduler(
         node: node, connections: client.maxConnections, onDue: { [weak self] in self?.poke() })
+    private lazy var pictures = PictureSender(node: node, client: client)
 
     init(node: any BotContext, client: BotClient) {
         self.node = node
@@ -129,16 +130,15 @@ package final class Delivery: Job {
         var isBegun = false
         let begin = { [weak self] in
             // Whoever leads by now may have sent it again; what was given back is another's.
-            guard let self, node.officeEpoch == epoch, unwritten[message.id] != nil else {
-                return false
-            }
-            unwritten[message.id] = nil
+            guard let self, node.officeEpoch == epoch else { return false }
+            // A rejected picture is followed by a second call.
+            if isBegun { return true }
+            guard unwritten.removeValue(forKey: message.id) != nil else { return false }
             isBegun = true
             scheduler.called(message)
             return true
         }
-        let method = message.method(topic: topic(of: message))
-        client.call(method, token: token, begin: begin) { [weak self] answer in
+        let completion: BotClient.Completion = { [weak self] answer in
             guard let self else { return }
             scheduler.endedCall(message, wasMade: isBegun)
             if !isBegun {
@@ -146,6 +146,15 @@ package final class Delivery: Job {
             }
             finish(message, epoch, result(of: answer, for: message))
         }
+        let topic = topic(of: message)
+        guard let picture = message.picture else {
+            let method = message.method(topic: topic)
+            return client.call(method, token: token, begin: begin, completion: completion)
+        }
+        pictures.send(
+            PictureSender.Attempt(
+                message: message, picture: picture, topic: topic, token: token, begin: begin,
+                completion: completion))
     }
 
     /// The topic that the next call for a message names; 0 for none.
@@ -217,7 +226,8 @@ package final class Delivery: Job {
                     return Album.SentPart(id, messageID: media.messageID, file)
                 })
         }
-        if message.file != nil, let media = SentMedia(result) {
+        let hasPicture = message.picture != nil && result["photo"] != nil
+        if message.file != nil || hasPicture, let media = SentMedia(result) {
             return .sentFile(
                 messageID: media.messageID,
                 SentFile(fileID: media.fileID, thumbnailID: media.thumbnailID))
@@ -320,7 +330,7 @@ extension OutboxMessage {
         case .send, .sendFile:
             .sendMessage(
                 chat: chat.rawValue, text: text, entities: entities, replyTo: replyTo?.messageID,
-                topic: topic)
+                topic: topic, markup: keyboard?.markup)
         case .edit(let target):
             .editMessageText(
                 chat: chat.rawValue, message: target.messageID, text: text, entities: entities)

@@ -3,6 +3,8 @@ import Jobs
 import Raft
 import Replica
 import Routing
+import Storage
+import Transport
 
 /// The parts of `JobContext` and `BotContext` that the node does not have already.
 extension Node: BotContext {
@@ -25,6 +27,24 @@ extension Node: BotContext {
         ask(
             within: patience, { $0.transferRequested(to: successor, request: $1, deadline: $2) },
             completion: completion)
+    }
+
+    func read(_ file: StoredFile, completion: @escaping ([UInt8]?) -> Void) {
+        let reader = stores.reader
+        let isStarted = workers.queries.submit(on: loop) { () -> [UInt8]? in
+            var bytes: [UInt8] = []
+            for number in 0..<file.chunkCount {
+                // The caller tries again, also if the chunk is not written yet.
+                guard
+                    let chunk = try? reader.row(.fileChunk, major: file.id.rawValue, minor: number)
+                else { return nil }
+                bytes += chunk
+            }
+            return bytes
+        } completion: {
+            completion($0)
+        }
+        if !isStarted { loop.later { completion(nil) } }
     }
 
     func room(of member: NodeID) -> Room? {

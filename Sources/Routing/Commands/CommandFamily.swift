@@ -30,6 +30,7 @@ public struct FamilyCommand: Hashable, Sendable {
     static let families: [any CommandFamily.Type] = [
         BotCallCommand.self,
         BotCommand.self,
+        CommandListCommand.self,
         ErasureCommand.self,
         EvictionCommand.self,
         FileCommand.self,

@@ -143,6 +143,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case customerSchema = 160
     /// Saved filters of customers: (segment).
     case segment = 164
+    /// The commands that are registered with Telegram: (project).
+    case commandLists = 166
     /// The draft of a menu, and which version is published: (project).
     case menu = 168
     /// The published menus that are in use: (project, version).

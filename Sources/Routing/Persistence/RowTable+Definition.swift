@@ -158,6 +158,10 @@ extension RowTable {
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.records.moderation[ProjectID(row.major)] = try Moderation(alone: row.value)
             }
+        case .commandLists:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.records.commandLists[ProjectID(row.major)] = try .init(alone: row.value)
+            }
         case .webhookPoint:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.frontDoor.points[ProjectID(row.major)] = try WebhookPoint(alone: row.value)

@@ -15,6 +15,8 @@ public struct DeskBook: Hashable, Sendable {
     public var nobodyAvailable: Text = ""
     /// Sent instead of it outside the project's hours; empty: that one is sent then, too.
     public var outOfHours: Text = ""
+    /// The versions of each `AutomaticMessage`; empty if none has any. Set by the subscript.
+    var translations: [[Localized.Version]] = []
 
     /// What the project says by itself.
     private var automatic: [Text] { [welcome, privacyNotice, nobodyAvailable, outOfHours] }
@@ -57,7 +59,9 @@ public struct DeskBook: Hashable, Sendable {
     }
 
     /// The fields of level 4, which follow the older encoding.
-    static let extras = ExtraFields<DeskBook>([.init(1, \.cannedFiles, default: [])])
+    static let extras = ExtraFields<DeskBook>([
+        .init(1, \.cannedFiles, default: []), .init(2, \.translations, default: []),
+    ])
 
     var hasExtras: Bool { !Self.extras.areDefault(in: self) }
 
@@ -84,7 +88,7 @@ public struct DeskBook: Hashable, Sendable {
         where text.utf8.count > Limits.text {
             return "a text of more than 4096 bytes"
         }
-        return nil
+        return hasValidTranslations ? nil : "translations"
     }
 
     /// Whether there is no empty, no too long and no second one of the same.
@@ -158,6 +162,8 @@ struct DeskRecords: Equatable, Sendable {
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
     var keyRotation: KeyRotation?
+    /// The commands that are registered with Telegram, for the projects that have some.
+    var commandLists: [ProjectID: CommandLists] = [:]
     var mentions = UnreadMentions()
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]

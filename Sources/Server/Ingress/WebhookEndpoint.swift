@@ -73,14 +73,18 @@ extension APIServer {
         let (id, isTruncated) = (update.id, update.isTruncated)
         submit(inbound, forProgram: hasProgram ? body : nil) { [self] answer in
             switch answer {
-            case .applied(_, .done):
+            case .applied(_, .done(let result)):
                 metrics.count(.updatesAccepted)
                 if isTruncated { reportTruncated(id, of: project) }
                 finish(source, APIServer.accepted)
-                if let sequel { follow(sequel, of: project) }
+                if let sequel { follow(sequel, of: project, PressResult(rawValue: result)) }
             case .applied(_, .duplicate):
                 metrics.count(.updatesDuplicate)
                 finish(source, APIServer.accepted)
+                // The node that committed the press may have died before it answered.
+                if case .answerPress? = sequel, let sequel {
+                    follow(sequel, of: project, .repeated)
+                }
             case .applied(_, .refused) where isBeingArchived(project):
                 // Telegram keeps the update, and delivers it if the project is restored in time.
                 finish(source, APIServer.unavailable("the project is being archived"))
@@ -167,16 +171,26 @@ extension APIServer {
             ["project": .count(project.rawValue), "update": .number(update)])
     }
 
-    private func follow(_ sequel: Sequel, of project: ProjectID) {
+    private func follow(_ sequel: Sequel, of project: ProjectID, _ result: PressResult?) {
         switch sequel {
         case .countUnsupported(let kind): metrics.unsupported.count(kind)
-        case .answerCallback(let query):
-            guard let settings = state.project(project)?.settings,
-                let token = secrets.open(settings.sealedToken, for: .botToken)
-            else { return metrics.count(.callbacksUnanswered) }
-            services.callbackAnswers.answer(query, token: token) { [weak self] isTaken in
-                self?.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)
-            }
+        case .answerCallback(let query): answerCallback(query, notice: nil, of: project)
+        case .answerPress(let query):
+            let session = state.latestSession(project: project, user: TelegramID(query.from.id))
+            let language = session.flatMap(state.session)?.spokenLanguage ?? query.from.languageCode
+            let isOutdated = result == .outdated && node.level >= .fourth
+            let notice = isOutdated ? Localized.outdatedButton.text(for: language) : nil
+            answerCallback(query.id, notice: notice, of: project)
+        }
+    }
+
+    private func answerCallback(_ query: Text, notice: Text?, of project: ProjectID) {
+        guard let settings = state.project(project)?.settings,
+            let token = secrets.open(settings.sealedToken, for: .botToken)
+        else { return metrics.count(.callbacksUnanswered) }
+        services.callbackAnswers.answer(query, notice: notice, token: token) {
+            [weak self] isTaken in
+            self?.metrics.count(isTaken ? .callbacksAnswered : .callbacksUnanswered)
         }
     }
 
@@ -292,6 +306,13 @@ private enum UpdateSource {
 private enum Sequel {
     case countUnsupported(kind: Text)
     case answerCallback(query: Text)
+    /// The same for a menu or rating button, with a notice if it is out of date.
+    indirect case answerPress(CallbackQuery)
+
+    private init(answering query: CallbackQuery) {
+        let isOwn = ButtonPress(data: query.data) != nil
+        self = isOwn ? .answerPress(query) : .answerCallback(query: query.id)
+    }
 
     /// Nil: nothing is.
     init?(of update: Update) {
@@ -300,7 +321,7 @@ private enum Sequel {
             if message.isSupported { return nil }
             self = .countUnsupported(kind: message.kind)
         case .other(let kind): self = .countUnsupported(kind: kind)
-        case .callbackQuery(let query): self = .answerCallback(query: query.id)
+        case .callbackQuery(let query): self.init(answering: query)
         case .editedMessage, .reaction, .myChatMember: return nil
         }
     }
@@ -309,7 +330,7 @@ private enum Sequel {
     init?(besideProgram update: Update) {
         guard case .callbackQuery(let query) = update.content, BotButton.isReserved(query.data)
         else { return nil }
-        self = .answerCallback(query: query.id)
+        self.init(answering: query)
     }
 }
 

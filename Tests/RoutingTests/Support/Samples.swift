@@ -140,6 +140,7 @@ enum Samples {
         return [
             .botCall(.record(Chat(project: ProjectID(8), user: TelegramID(7)), message)),
             .botCall(.report(usage)),
+            .commandLists(.record(ProjectID(8), CommandLists(languages: ["", "zh"], digest: "d"))),
         ]
     }
 

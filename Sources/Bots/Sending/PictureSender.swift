@@ -1,0 +1,145 @@
+import Base
+import Crypto
+import HTTP
+import Routing
+import Telegram
+import Wire
+
+/// Sends the automatic messages that have a picture. A leader uploads a stored file once, and then
+/// names it by Telegram's file ID. If the picture cannot be sent, the text and its buttons go
+/// without it. Loop's thread only.
+final class PictureSender {
+    /// Bounds of the work.
+    enum Limits {
+        /// Uploads at a time; each holds two copies of its file.
+        static let uploads = 4
+        /// Pictures in `known`. One that is forgotten only costs another upload.
+        static let known = 4096
+    }
+
+    /// What Telegram made of an upload.
+    private enum Upload {
+        case accepted(fileID: Text)
+        case rejected
+    }
+
+    /// One attempt at a message, which may take several calls.
+    struct Attempt {
+        var message: OutboxMessage
+        var picture: StoredFileID
+        var topic: Int64
+        var token: Text
+        /// Asked before each call whether it is still wanted.
+        var begin: () -> Bool
+        var completion: BotClient.Completion
+    }
+
+    /// Replaces a picture that has no caption, because a message cannot be empty.
+    private static let substitute: Text = "🖼"
+
+    private unowned let node: any BotContext
+    private let client: BotClient
+    private let uploader: BotClient
+    private var known: [StoredFileID: Upload] = [:]
+    private var uploading: Set<StoredFileID> = []
+    /// Attempts that wait for an upload to end. Each holds one of the scheduler's connections.
+    private var waiting: [Attempt] = []
+
+    init(node: any BotContext, client: BotClient) {
+        (self.node, self.client) = (node, client)
+        uploader = client.sibling(
+            maxConnections: Limits.uploads, answerBytes: FileSender.Limits.answerBytes,
+            answer: FileSender.Limits.answer,
+            stall: .seconds(node.configuration.limits.transferStallSeconds))
+    }
+
+    func send(_ attempt: Attempt) {
+        switch known[attempt.picture] {
+        case .accepted(let fileID): send(attempt, as: fileID)
+        case .rejected: sendText(attempt)
+        case nil:
+            guard let file = node.state.storedFile(attempt.picture, of: attempt.message.project)
+            else { return sendText(attempt) }
+            guard !uploading.contains(file.id), uploading.count < Limits.uploads else {
+                return waiting.append(attempt)
+            }
+            uploading.insert(file.id)
+            node.read(file) { [weak self] bytes in self?.upload(bytes, of: file, attempt) }
+        }
+    }
+
+    private func send(_ attempt: Attempt, as fileID: Text) {
+        let message = attempt.message
+        let method = BotMethod.sendPhoto(
+            chat: message.chat.rawValue, fileID: fileID, caption: message.text,
+            topic: attempt.topic, markup: message.keyboard?.markup)
+        client.call(method, token: attempt.token, begin: attempt.begin) { [weak self] answer in
+            guard let self else { return }
+            if case .failed(let failure)? = Self.read(answer), failure.isUnknownFile {
+                known[attempt.picture] = nil
+                return attempt.completion(.failure(.notSent(failure.description.string)))
+            }
+            FileSender.rejectsPhoto(answer) ? sendText(attempt) : attempt.completion(answer)
+        }
+    }
+
+    private func upload(_ bytes: [UInt8]?, of file: StoredFile, _ attempt: Attempt) {
+        guard let bytes, attempt.begin() else {
+            attempt.completion(.failure(.notSent("the picture could not be read in time")))
+            return ended(file.id)
+        }
+        let message = attempt.message
+        let item = BotUpload.Item(
+            kind: .photo, fileName: BotUpload.Item.nameForTelegram(file.name),
+            mimeType: file.mimeType, caption: message.text)
+        var upload = BotUpload(chat: message.chat.rawValue, [item], topic: attempt.topic)
+        upload.markup = message.keyboard?.markup
+        let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
+        let form = upload.body([bytes[...]], boundary: boundary)
+        uploader.upload(upload, form: form, boundary: boundary, token: attempt.token) {
+            [weak self] answer in
+            guard let self else { return }
+            let isRejected = FileSender.rejectsPhoto(answer)
+            remember(Self.read(answer), of: file, isRejected: isRejected)
+            isRejected ? sendText(attempt) : attempt.completion(answer)
+            ended(file.id)
+        }
+    }
+
+    private func remember(_ answer: BotAnswer?, of file: StoredFile, isRejected: Bool) {
+        if known.count >= Limits.known { known = [:] }
+        if case .ok(let result)? = answer, let media = SentMedia(result), !media.fileID.isEmpty {
+            known[file.id] = .accepted(fileID: media.fileID)
+        } else if isRejected, case .failed(let failure)? = answer, !failure.isAboutRights {
+            known[file.id] = .rejected
+            node.log.warning(
+                "telegram rejected a stored picture; its messages are sent without it",
+                [
+                    "project": .count(file.project.rawValue), "file": .count(file.id.rawValue),
+                    "reason": .text(failure.description.string),
+                ])
+        }
+    }
+
+    private func ended(_ file: StoredFileID) {
+        uploading.remove(file)
+        let resumed = waiting
+        waiting = []
+        for attempt in resumed { send(attempt) }
+    }
+
+    private func sendText(_ attempt: Attempt) {
+        let message = attempt.message
+        let method = BotMethod.sendMessage(
+            chat: message.chat.rawValue,
+            text: message.text.isEmpty ? Self.substitute : message.text, topic: attempt.topic,
+            markup: message.keyboard?.markup)
+        client.call(
+            method, token: attempt.token, begin: attempt.begin, completion: attempt.completion)
+    }
+
+    private static func read(_ answer: Result<HTTPResponse, BotClient.Failure>) -> BotAnswer? {
+        guard case .success(let response) = answer else { return nil }
+        return BotAnswer.classify(status: response.status, body: response.body)
+    }
+}

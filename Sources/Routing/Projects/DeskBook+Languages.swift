@@ -1,0 +1,52 @@
+import Wire
+
+/// The messages that a project sends by itself.
+public enum AutomaticMessage: String, Hashable, Sendable, CaseIterable {
+    // The raw values are the API's names. The order is that of the encoded translations.
+    case welcome, privacyNotice, nobodyAvailable, outOfHours
+
+    fileprivate var place: Int { Self.allCases.firstIndex(of: self)! }
+
+    fileprivate var standard: WritableKeyPath<DeskBook, Text> {
+        switch self {
+        case .welcome: \.welcome
+        case .privacyNotice: \.privacyNotice
+        case .nobodyAvailable: \.nobodyAvailable
+        case .outOfHours: \.outOfHours
+        }
+    }
+}
+
+extension DeskBook {
+    /// An automatic message with its versions by language, which need level 4.
+    public subscript(message: AutomaticMessage) -> Localized {
+        get { Localized(self[keyPath: message.standard], versions(of: message)) }
+        set {
+            self[keyPath: message.standard] = newValue.standard
+            let all = AutomaticMessage.allCases.map {
+                $0 == message ? newValue.versions : versions(of: $0)
+            }
+            translations = all.allSatisfy(\.isEmpty) ? [] : all
+        }
+    }
+
+    /// An automatic message in a session's language; empty if none is to be sent.
+    func text(_ message: AutomaticMessage, for session: Session) -> Text {
+        translations.isEmpty
+            ? self[keyPath: message.standard] : self[message].text(for: session.spokenLanguage)
+    }
+
+    /// Whether the translations are within their limits and in the form that the subscript gives.
+    var hasValidTranslations: Bool {
+        var rebuilt = DeskBook()
+        for message in AutomaticMessage.allCases {
+            guard self[message].isValid(maxBytes: Limits.text) else { return false }
+            rebuilt[message] = self[message]
+        }
+        return rebuilt.translations == translations
+    }
+
+    private func versions(of message: AutomaticMessage) -> [Localized.Version] {
+        message.place < translations.count ? translations[message.place] : []
+    }
+}
