@@ -6319,18 +6319,10 @@ components:
             messageId: {type: string, description: The Telegram message ID. Absent after an erasure.}
             action: {type: string, enum: [sent, edited, deleted]}
             replyKeyboard: {type: boolean, description: True if the buttons replace the customer's keyboard.}
-            buttons:
-              type: array
-              description: The rows of buttons.
-              items:
-                type: array
-                items:
-                  type: object
-                  required: [text]
-                  properties:
-                    text: {type: string}
-                    data: {type: string, description: The callback data.}
-                    url: {type: string}
+            buttons: {$ref: '#/components/schemas/Buttons'}
+        buttons:
+          $ref: '#/components/schemas/Buttons'
+          description: The buttons of an automatic message, such as a menu's step. Absent after an erasure.
         agent: {$ref: '#/components/schemas/Named'}
         to: {$ref: '#/components/schemas/Named'}
         text: {type: string}
@@ -7014,6 +7006,34 @@ components:
           $ref: '#/components/schemas/Index'
           description: The log index of the last change to the rules, or `"0"` if they have never changed.
         rules: {type: array, items: {$ref: '#/components/schemas/ModerationRule'}}
+    Buttons:
+      type: array
+      description: The rows of buttons.
+      items:
+        type: array
+        items:
+          type: object
+          required: [text]
+          properties:
+            text: {type: string}
+            data: {type: string, description: The callback data.}
+            url: {type: string}
+    Translations:
+      description: >-
+        The versions of the automatic messages by language. A session gets the closest version for its language: for
+        `pt-br` that is `pt-br`, then `pt`, then the message's own field. A request replaces the versions of all
+        messages, and needs feature level 4 to set any.
+      type: object
+      properties:
+        welcome: {$ref: '#/components/schemas/TextVersions'}
+        privacyNotice: {$ref: '#/components/schemas/TextVersions'}
+        nobodyAvailable: {$ref: '#/components/schemas/TextVersions'}
+        outOfHours: {$ref: '#/components/schemas/TextVersions'}
+    TextVersions:
+      description: Texts by language code, which is stored in lower case. An empty text removes its language.
+      type: object
+      maxProperties: 20
+      additionalProperties: {type: string, maxLength: 4096}
     DeskChange:
       description: >-
         The automatic messages (`welcome`, `privacyNotice`, `nobodyAvailable` and `outOfHours`) are limited to 4,096
@@ -7043,6 +7063,7 @@ components:
           description: >-
             Sent instead of `nobodyAvailable` outside business hours. If this message is empty, `nobodyAvailable` is
             sent. From feature level 4, it is also sent in open sessions, and only once per customer and closed period.
+        translations: {$ref: '#/components/schemas/Translations'}
     Desk:
       description: >-
         A project's session tags, canned replies and automatic messages. See `DeskChange` for the writable fields.
@@ -7056,6 +7077,7 @@ components:
         privacyNotice: {type: string}
         nobodyAvailable: {type: string}
         outOfHours: {type: string}
+        translations: {$ref: '#/components/schemas/Translations'}
         expectedWaitSeconds:
           type: [integer, 'null']
           minimum: 0

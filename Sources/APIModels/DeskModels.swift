@@ -81,6 +81,8 @@ extension API {
         var privacyNotice: String
         var nobodyAvailable: String
         var outOfHours: String
+        /// The versions of the automatic messages that have some, by language.
+        var translations: [String: [String: String]] = [:]
         /// The median of the last 50 sessions that had to wait.
         @Null var expectedWaitSeconds: Int64?
         var etag: String?
@@ -95,8 +97,38 @@ extension API {
             privacyNotice = book.privacyNotice.string
             nobodyAvailable = book.nobodyAvailable.string
             outOfHours = book.outOfHours.string
+            for message in AutomaticMessage.allCases {
+                for version in book[message].versions {
+                    translations[message.rawValue, default: [:]][version.language.string] =
+                        version.text.string
+                }
+            }
             expectedWaitSeconds = waitMilliseconds.map { $0 / 1000 }
             self.etag = etag
+        }
+    }
+
+    /// The versions of all automatic messages by language. A message that is absent has none.
+    struct Translations: Decodable {
+        var welcome: [String: String]?
+        var privacyNotice: [String: String]?
+        var nobodyAvailable: [String: String]?
+        var outOfHours: [String: String]?
+
+        func apply(to book: inout DeskBook) throws(Problem) {
+            for message in AutomaticMessage.allCases {
+                let texts =
+                    switch message {
+                    case .welcome: welcome
+                    case .privacyNotice: privacyNotice
+                    case .nobodyAvailable: nobodyAvailable
+                    case .outOfHours: outOfHours
+                    }
+                let versions = try LocalizedText.versions(
+                    texts ?? [:], "translations.\(message.rawValue)", maxBytes: DeskBook.Limits.text
+                )
+                book[message] = Localized(book[message].standard, versions)
+            }
         }
     }
 
@@ -108,6 +140,7 @@ extension API {
         var privacyNotice: String?
         var nobodyAvailable: String?
         var outOfHours: String?
+        var translations: Translations?
 
         package func apply(to book: inout DeskBook, canUse: (StoredFileID) -> Bool) throws(Problem)
         {
@@ -143,6 +176,7 @@ extension API {
             book.nobodyAvailable =
                 try message(nobodyAvailable, "nobodyAvailable") ?? book.nobodyAvailable
             book.outOfHours = try message(outOfHours, "outOfHours") ?? book.outOfHours
+            try translations?.apply(to: &book)
         }
     }
 }

@@ -410,6 +410,8 @@ package enum API {
         var menu: MenuDetails?
         var rating: RatingDetails?
         var bot: BotDetails?
+        /// The buttons of an automatic message, row by row.
+        var buttons: [[BotDetails.Button]]?
         /// Tags that were set, and that were removed.
         var added: [String]?
         var removed: [String]?
@@ -460,6 +462,7 @@ package enum API {
             json.field("menu", encoding: menu)
             json.field("rating", encoding: rating)
             json.field("bot", encoding: bot)
+            json.field("buttons", encoding: buttons)
             json.field("added", texts: added)
             json.field("removed", texts: removed)
             json.field("moderation", encoding: moderation)

@@ -9,6 +9,16 @@ extension API {
             var text: String
             var data: String?
             var url: String?
+
+            static func rows(_ buttons: [[BotMessage.Button]]) -> [[Button]] {
+                buttons.map { row in
+                    row.map {
+                        Button(
+                            text: $0.text.string, data: $0.data.isEmpty ? nil : $0.data.string,
+                            url: $0.url.isEmpty ? nil : $0.url.string)
+                    }
+                }
+            }
         }
 
         /// Absent after an erasure.
@@ -33,13 +43,7 @@ extension RoutingState {
         view.from = "bot"
         view.bot = API.BotDetails(
             messageId: number(message.messageID), action: action,
-            buttons: message.buttons.map { row in
-                row.map {
-                    API.BotDetails.Button(
-                        text: $0.text.string, data: $0.data.isEmpty ? nil : $0.data.string,
-                        url: $0.url.isEmpty ? nil : $0.url.string)
-                }
-            },
+            buttons: API.BotDetails.Button.rows(message.buttons),
             replyKeyboard: message.isReplyKeyboard ? true : nil)
         guard message.action != .deleted else { return }
         (view.text, view.messageKind) = (message.text.string, message.kind.string)

@@ -93,6 +93,9 @@ extension RoutingState {
         if message.changedAt != nil { view.changed = true }
         view.replyTo = message.replyTo.map { "\($0)" }
         view.album = message.album.map { "\($0)" }
+        if let rows = message.keyboard?.buttons, !rows.isEmpty {
+            view.buttons = API.BotDetails.Button.rows(rows)
+        }
         if case .sent(let messageID) = message.state { view.number = number(messageID) }
         view.outbox = "\(message.outbox)"
         // The row is written anew once a state is reached that lasts; until then memory knows more.

@@ -99,7 +99,8 @@ struct ConfigurationExport {
         members.append(.init("pools", .array(pools)))
         let desk = try client.get("/api/v1/projects/\(id)/desk")
         let deskMembers = ConfigurationExport.deskFields.map { withoutFiles(desk.member($0)) }
-        members.append(.init("desk", .object(deskMembers)))
+        let translations = desk.member("translations", none: [:])
+        members.append(.init("desk", .object(deskMembers + [translations])))
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
         members.append(.init("moderation", .object([moderation.member("rules")])))
         do {

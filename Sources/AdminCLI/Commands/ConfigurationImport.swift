@@ -196,7 +196,10 @@ final class ConfigurationImport {
         ] {
             guard var part = wanted[name] else { continue }
             if name == "desk" { part.value = withoutLostReplies(part.value, found?[name], bot) }
-            guard found?[name]?.says(part.value) != true else { continue }
+            // `says` overlooks a translation that the document removes.
+            let removesTranslation =
+                part.value["translations"]?.says(found?[name]?["translations"] ?? [:]) == false
+            guard removesTranslation || found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }

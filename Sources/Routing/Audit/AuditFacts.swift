@@ -193,10 +193,12 @@ extension RoutingState {
             facts.add(
                 Text("cannedFiles \(reply.name)"), Text(reply.files.map { "\($0)" }.joined(" ")))
         }
-        facts.add("welcome", book.welcome)
-        facts.add("privacyNotice", book.privacyNotice)
-        facts.add("nobodyAvailable", book.nobodyAvailable)
-        facts.add("outOfHours", book.outOfHours)
+        for message in AutomaticMessage.allCases {
+            facts.add(Text(message.rawValue), book[message].standard)
+            for version in book[message].versions {
+                facts.add(Text("\(message.rawValue) \(version.language)"), version.text)
+            }
+        }
     }
 
     private func add(_ schema: CustomerSchema, to facts: inout Facts) {

@@ -17,7 +17,7 @@ extension RoutingState {
     mutating func greet(_ session: inout Session, isNew: Bool, _ decision: Decision) {
         guard let book = records.books[session.project] else { return }
         var texts: [Text] = []
-        if isNew { texts += [book.welcome, book.privacyNotice] }
+        if isNew { texts += [.welcome, .privacyNotice].map { book.text($0, for: session) } }
         if decision.way == .behindQueue {
             noteUntold(&session)
         } else if decision.chosen == nil || decision.way == .offline {
@@ -66,7 +66,7 @@ extension RoutingState {
     /// A customer wrote in an open session. After closing time they get the out-of-hours message.
     mutating func tellIfClosed(_ session: inout Session) {
         guard level >= .fourth, openTimes(of: session.project)?.isOpen(at: now.time) == false,
-            let book = records.books[session.project], !book.outOfHours.isEmpty
+            let book = records.books[session.project], !book.text(.outOfHours, for: session).isEmpty
         else { return }
         let text = waitingText(of: book, for: &session)
         if !text.isEmpty { say(automatic(text, for: session), in: &session) }
@@ -76,11 +76,14 @@ extension RoutingState {
     /// out-of-hours message once per closed period.
     private func waitingText(of book: DeskBook, for session: inout Session) -> Text {
         let opens = openTimes(of: session.project)?.opens(after: now.time)
-        guard opens != nil, !book.outOfHours.isEmpty else { return book.nobodyAvailable }
-        guard level >= .fourth else { return book.outOfHours }
+        let outOfHours = book.text(.outOfHours, for: session)
+        guard opens != nil, !outOfHours.isEmpty else {
+            return book.text(.nobodyAvailable, for: session)
+        }
+        guard level >= .fourth else { return outOfHours }
         let period = rooms[roomSlots[session.project]!].businessTime(at: now.time)
         defer { session.toldClosedAt = period }
-        return session.toldClosedAt == period ? "" : book.outOfHours
+        return session.toldClosedAt == period ? "" : outOfHours
     }
 
     /// Queues parts of texts, of which an entry has `partsPerReply` at most.

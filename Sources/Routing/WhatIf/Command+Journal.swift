@@ -171,10 +171,9 @@ extension LinkTerms {
 extension DeskBook {
     var forJournal: DeskBook {
         var book = DeskBook()
-        book.welcome = welcome.automaticPresence
-        book.privacyNotice = privacyNotice.automaticPresence
-        book.nobodyAvailable = nobodyAvailable.automaticPresence
-        book.outOfHours = outOfHours.automaticPresence
+        for message in AutomaticMessage.allCases {
+            book[message] = self[message].map(\.automaticPresence)
+        }
         return book
     }
 }

@@ -106,6 +106,8 @@ def desk(world: World, op: Operation) -> None:
     if op.name == "updateDesk":
         op.over("101 canned replies", project, body={"cannedReplies": canned(101, "c")})
         op.over("a welcome of 4,097 bytes", project, body={"welcome": "w" * 4097})
+        op.over("a welcome in 21 languages", project, body={
+            "translations": {"welcome": {f"x-{number}": "w" for number in range(21)}}})
 
 
 @case("storeFile", "listStoredFiles", "getStoredFile", "deleteStoredFile")

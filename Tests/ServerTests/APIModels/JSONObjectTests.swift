@@ -73,7 +73,8 @@ import Wire
             override: false, remark: "v", mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
-            bot: API.BotDetails(messageId: "5", action: "sent", buttons: []), added: ["x"],
+            bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
+            buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],
             removed: ["y"],
             replyTarget: API.TargetResult(since: "z", met: true), decision: Self.decision)
         check(

@@ -56,12 +56,18 @@ const FORMATS = new Map([
         .map((each) => (PERMISSIONS.includes(each) ? word(each) : each))), ['member']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));
 
+/** The fields whose item is the language of a version. */
+const TRANSLATED = ['welcome', 'privacyNotice', 'nobodyAvailable', 'outOfHours'];
+
 /** A field is a name, or a name and an item such as "member 12". */
 function label(name, item, names) {
     if (name === 'holiday' && item.endsWith(' yearly')) {
         return t('audit.yearlyHoliday', { item: item.split(' ')[0] });
     }
     if (!has(`audit.field.${name}`)) return `${name} ${item}`.trim();
+    if (item && TRANSLATED.includes(name)) {
+        return t('audit.inLanguage', { field: t(`audit.field.${name}`), language: item });
+    }
     const shown = name === 'closure' ? item.replace(' to ', ' – ') : item;
     return t(`audit.field.${name}`, { item: name === 'member' ? names.get(item) ?? item : shown });
 }

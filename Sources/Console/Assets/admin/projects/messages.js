@@ -5,6 +5,7 @@ import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { line, paragraph, rowList } from './controls.js';
 import { section, settingsForm } from './form.js';
+import { joinText, localizedText, splitText } from './localized.js';
 import { customerPlaceholders } from './placeholders.js';
 import { replyFiles } from './replyfiles.js';
 import { checked, textError } from './validation.js';
@@ -49,7 +50,8 @@ function build(fields, desk, project, schema) {
     return [
         section(t('projects.messages.automatic'),
             t('projects.messages.automaticText', PLACEHOLDERS), customerPlaceholders(schema),
-            AUTOMATIC.map((name) => fields.row(name, paragraph(desk[name], TEXT_BYTES, false))),
+            AUTOMATIC.map((name) => fields.row(name,
+                localizedText(joinText(desk[name], desk.translations?.[name] ?? {}), TEXT_BYTES))),
             h('p.hint', wait === null ? t('projects.messages.noWait', PLACEHOLDERS)
                 : t('projects.messages.wait',
                     { ...PLACEHOLDERS, count: Math.max(1, Math.ceil(wait / 60)) }))),
@@ -60,6 +62,17 @@ function build(fields, desk, project, schema) {
     ];
 }
 
+/** The request for a form's changes. `translations` replaces the versions of all messages. */
+function request(changes, fields) {
+    const body = { ...changes };
+    for (const name of AUTOMATIC.filter((each) => each in changes)) {
+        [body[name]] = splitText(changes[name]);
+        body.translations ??= Object.fromEntries(
+            AUTOMATIC.map((each) => [each, splitText(fields.value(each))[1]]));
+    }
+    return body;
+}
+
 export async function messagesTab({ project, reload }) {
     const path = `/projects/${project.id}/desk`;
     const [desk, schema] = await Promise.all(
@@ -67,8 +80,8 @@ export async function messagesTab({ project, reload }) {
     let { data } = desk;
     return settingsForm({
         build: (fields) => build(fields, data, project.id, schema.data), reload,
-        save: async (changes) => {
-            ({ data } = await put(path, changes, data.etag));
+        save: async (changes, fields) => {
+            ({ data } = await put(path, request(changes, fields), data.etag));
         },
     });
 }

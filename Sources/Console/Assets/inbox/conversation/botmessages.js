@@ -57,13 +57,13 @@ function replacing(before, edit) {
     };
 }
 
-/** The element of a row with an item of the bot. */
+/** The element of a row with an item of the bot, or an automatic message with buttons. */
 export function renderBotItem(row) {
     const { item, quote, id, revision } = row;
-    if (item.bot.action === 'deleted') {
+    if (item.bot?.action === 'deleted') {
         return eventLine(row, 'close', t('bot.deleted'), quoteOf(quote, id, t('message.original')));
     }
-    const buttons = revision?.isDeleted ? [] : item.bot.buttons;
+    const buttons = revision?.isDeleted ? [] : (item.bot ?? item).buttons;
     const note = item.isUpdate && h('p.origin', t('bot.edited'));
     const node = bubble(row, [note, messageContent(row)]);
     if (buttons.length) {

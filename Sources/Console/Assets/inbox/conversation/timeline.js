@@ -19,6 +19,8 @@ const GROUP = 4 * 60_000;
 /** The module for the bot's messages. Until it is loaded, they are plain bubbles. */
 let bot = null;
 let botLoading = null;
+/** That module also draws the buttons of automatic messages. */
+const needsBotModule = (item) => item?.bot || item?.buttons;
 
 /** Loads that module, which only projects with a bot need. */
 export function loadBotMessages() {
@@ -42,7 +44,7 @@ export function timelineRows(one, names, unread = null) {
         .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
         .map((item) => String(Number(item.ordinal) - 1)));
     const revisions = revisionsOf(itemsOf(one));
-    if (itemsOf(one).some((item) => item.bot)) loadBotMessages();
+    if (itemsOf(one).some(needsBotModule)) loadBotMessages();
     const items = bot?.withBotMessages(itemsOf(one), revisions) ?? itemsOf(one);
     const albums = albumsOf(items, revisions);
     const quoted = quoter(itemsOf(one), hidden);
@@ -82,7 +84,7 @@ export function timelineRows(one, names, unread = null) {
             })),
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
-                hidden.has(item.ordinal), revision, parts, Boolean(item.bot && bot),
+                hidden.has(item.ordinal), revision, parts, Boolean(needsBotModule(item) && bot),
                 parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
             ]),
         });
@@ -109,7 +111,7 @@ export function timelineRow(row) {
     if (row.today) return h('li.day', h('span', row.today));
     if (row.divider) return h('li.day.divider', h('span', row.divider));
     if (row.isFirstUnread) return h('li.first-unread', t('talk.firstUnread'));
-    const render = (row.item?.bot && bot?.renderBotItem) || renderItem;
+    const render = (needsBotModule(row.item) && bot?.renderBotItem) || renderItem;
     return set(row.pending ? pendingBubble(row) : render(row), { 'data-row': row.key });
 }
 

@@ -1,0 +1,59 @@
+// The control for a text that can have a version per language.
+
+import { h } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { line, paragraph, rowList } from './controls.js';
+
+const MAX_VERSIONS = 20;
+const LANGUAGE = /^[a-z]{2,3}(-[a-z0-9]{1,8}){0,3}$/;
+
+/** The API's form of a text, a string or { default, zh, ... }, as [default text, versions]. */
+export function splitText(text) {
+    if (typeof text !== 'object' || text === null) return [text ?? '', {}];
+    const { default: standard = '', ...versions } = text;
+    return [standard, versions];
+}
+
+/** The API's form of a default text and its versions. */
+export const joinText = (standard, versions) => (
+    Object.keys(versions).length ? { default: standard, ...versions } : standard);
+
+/**
+ * A text of at most `limit` bytes with its versions, in the API's form. `attributes` go to the
+ * default text, which is the control's `input`.
+ */
+export function localizedText(text, limit, isRequired = false, attributes = {}) {
+    const [first, known] = splitText(text);
+    const standard = paragraph(first, limit, isRequired, attributes);
+    const versions = rowList(Object.entries(known), {
+        kind: 'versions', max: MAX_VERSIONS, fresh: () => ['', ''],
+        add: t('projects.localized.add'), remove: t('projects.localized.remove'),
+        make: ([code, words]) => {
+            const language = line(code, languageError, {
+                'aria-label': t('projects.localized.language'), placeholder: 'zh',
+                title: t('projects.localized.language'), autocapitalize: 'none',
+            });
+            const version = paragraph(words, limit, true,
+                { rows: 2, 'aria-label': t('projects.localized.text') });
+            return {
+                node: [language.node, version.node],
+                value: () => [language.value().toLowerCase(), version.value()],
+            };
+        },
+    });
+    versions.button.classList.add('quiet');
+
+    function languageError(typed) {
+        const code = typed.toLowerCase();
+        if (!LANGUAGE.test(code) && !Object.hasOwn(known, code)) {
+            return t('projects.localized.badLanguage');
+        }
+        return versions.value().filter(([each]) => each === code).length > 1
+            && t('projects.localized.duplicate');
+    }
+
+    return {
+        node: h('div.ps-localized', standard.node, versions.node), input: standard.input,
+        value: () => joinText(standard.value(), Object.fromEntries(versions.value())),
+    };
+}
