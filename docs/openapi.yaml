@@ -6294,7 +6294,9 @@ components:
             - `handover`: The conversation went from the bot to a person. `text` is the program's note and `added` its
               tags. If `agent` took the session, the item of that action follows.
             - `returnedToBot`: `agent` gave the session to the bot.
-            - `botEnded`: The session was completed while the bot had it, by `agent` or after `idleSeconds`.
+            - `botEnded`: The session was completed while the bot had it: by `agent`, by an end step of the menu, or
+              because the customer stayed silent.
+            - `menu`: The customer came to a step of the menu. See `menu`.
             - `rating`: The customer was asked to rate `agent`, gave a score or commented.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
@@ -6302,7 +6304,7 @@ components:
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            rating]
+            menu, rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -6459,7 +6461,30 @@ components:
           type: object
           required: [cause]
           properties:
-            cause: {type: string, enum: [command, button, program, unreachable, agent, disabled]}
+            cause:
+              description: |-
+                A menu has these causes:
+                - `menu`: The customer reached a handover step.
+                - `freeText`: The customer wrote where a button was expected.
+                - `timeout`: The customer had written something, and then stayed silent for `timeoutSeconds`.
+                - `invalidAnswer`: The customer gave a second invalid answer.
+                - `undelivered`: Telegram rejected the step's message.
+                - `disabled`: The menu was unpublished, or the conversation's version is no longer kept.
+              type: string
+              enum: [command, button, program, unreachable, agent, disabled, menu, freeText, timeout, invalidAnswer, undelivered]
+        menu:
+          description: The step that the customer came to. Erasure removes `text` and `field`.
+          type: object
+          required: [step, type, via]
+          properties:
+            step: {type: string, description: The step's ID.}
+            type: {type: string, enum: [buttons, question, handover, end]}
+            via:
+              type: string
+              enum: [start, command, link, button, back, answer, closed]
+              description: How the customer came to the step. `closed` is the `whenClosed` branch of a handover step.
+            text: {type: string, description: "The button's default label, the command or the answer."}
+            field: {type: string, description: The key of the field that was answered.}
         rating: {$ref: '#/components/schemas/Rating'}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
@@ -8062,7 +8087,7 @@ components:
               type: string
               description: >-
                 For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone` or `handover`. For
-                `bot.handover`: `command`, `button`, `program`, `unreachable`, `agent` or `disabled`.
+                `bot.handover`: the `cause` of a history item's `handover`.
             message:
               type: object
               required: [ordinal, from, kind]

@@ -143,8 +143,20 @@ import Testing
         throws
     {
         let runs = try (0..<8).map { try Run.run(seed: $0, faults: .botProgram(seed: $0)).program }
-        #expect(Set(runs.flatMap(\.causes)) == Set(HandoverCause.allCases))
+        #expect(
+            Set(runs.flatMap(\.causes)) == [
+                .command, .button, .program, .unreachable, .agent, .disabled,
+            ])
         #expect(runs.map(\.confirmed).reduce(0, +) > 100 && runs.map(\.withheld).reduce(0, +) > 20)
+    }
+
+    @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
+        let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
+        let causes = Set(runs.flatMap(\.causes))
+        #expect(causes.isSuperset(of: [.menu, .freeText, .timeout, .invalidAnswer]))
+        for result in [PressResult.accepted, .repeated, .outdated] {
+            #expect(runs.map { $0.presses[result] ?? 0 }.reduce(0, +) > 5)
+        }
     }
 
     @Test func `Nodes that were away while logs were cut are brought back by snapshots`() throws {

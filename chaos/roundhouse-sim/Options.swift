@@ -42,7 +42,8 @@ struct Options {
                            close and open while nodes stand still; upgrade: nodes that get a new
                            release, and the level is raised; slow: slow disks and long links;
                            disks: data directories that are lost, return or are restored;
-                           program: a bot program shares the chats with the agents
+                           program: a bot program shares the chats with the agents;
+                           menus: customers go through a menu
           --brief          denser faults in shorter storms
           --trace          with --seed or --scenario: tell everything
           --until-found    stop at the first seed that breaks a promise

@@ -131,6 +131,15 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while customers go through the project's menu.
+    public static func menu(seed: UInt64) -> Faults {
+        var chance = Generator(seed: seed ^ 0x3E2)
+        var faults = swarm(seed: seed)
+        faults.menus = chance.pick([300, 600])
+        faults.seldom = chance.pick([50, 200])
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -58,6 +58,8 @@ struct Oracle {
     private(set) var turns = TurnWatch()
     /// Nil unless the project may get a bot program.
     var program: ProgramWatch?
+    /// Nil unless the project may get a menu.
+    var menu: MenuWatch?
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -233,6 +235,7 @@ struct Oracle {
             newest = time
             commands += 1
             try program?.commits(entry)
+            try menu?.commits(entry)
         }
     }
 

@@ -32,6 +32,8 @@ public struct Run {
         public var decisions = 0
         /// What happened between a bot program and the agents.
         public var program = ProgramCounts()
+        /// What happened in the menu.
+        public var menu = MenuCounts()
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
@@ -109,6 +111,7 @@ public struct Run {
         report.acknowledged = workload.acknowledged
         report.decisions = cluster.oracle.turns.decisions
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
+        report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed
         report.entries = cluster.oracle.highestApplied.rawValue

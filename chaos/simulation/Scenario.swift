@@ -20,7 +20,7 @@ public struct Scenario: Sendable, Codable, Hashable {
 
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
-        /// Any mix of faults; of ten seeds, one is of the kind `slow` and one of `program`.
+        /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program` and `menus`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -36,10 +36,12 @@ public struct Scenario: Sendable, Codable, Hashable {
         case disks
         /// Any mix of faults in a project with a bot program.
         case program
+        /// Any mix of faults in a project with a menu.
+        case menus
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
-            return seed % 10 == 7 ? .slow : seed % 10 == 4 ? .program : self
+            return [7: .slow, 4: .program, 9: .menus][seed % 10] ?? self
         }
     }
 
@@ -60,6 +62,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .news: Faults.missedNews(seed: seed &+ round)
                 case .disks: Faults.lostDisks(seed: seed &+ round)
                 case .program: Faults.botProgram(seed: seed &+ round)
+                case .menus: Faults.menu(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

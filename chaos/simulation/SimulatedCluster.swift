@@ -150,6 +150,7 @@ public final class SimulatedCluster {
         founders = Configuration(voters: ids)
         highestID = ids[ids.count - 1]
         if scenario.rounds.contains(where: { $0.program > 0 }) { oracle.program = ProgramWatch() }
+        if scenario.rounds.contains(where: { $0.menus > 0 }) { oracle.menu = MenuWatch() }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

@@ -38,6 +38,8 @@ extension Workload {
         _ update: InboundUpdate, retries: Int = 3,
         _ completion: @escaping (Answer) -> Void = { _ in }
     ) throws {
+        var update = update
+        if cluster.oracle.menu != nil { update.reading = view?.state.menuReading(of: update) }
         guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
         if let settings = view?.state.project(update.project)?.settings, settings.botProgram.enabled
         {
@@ -159,7 +161,7 @@ extension Workload {
         }
     }
 
-    private func takeFromBot(_ chat: Chat, _ state: RoutingState) throws {
+    func takeFromBot(_ chat: Chat, _ state: RoutingState) throws {
         guard let id = state.latestSession(project: chat.project, user: chat.user),
             let version = state.session(id)?.version
         else { return }
@@ -175,7 +177,7 @@ extension Workload {
     }
 
     /// Frequent, or people would soon have every chat.
-    private func giveChatBack(_ project: ProjectID, _ state: RoutingState) throws {
+    func giveChatBack(_ project: ProjectID, _ state: RoutingState) throws {
         let open = state.waiting(in: project, limit: 20) + state.openSessions(of: somebody)
         guard !open.isEmpty, let session = state.session(cluster.chance.pick(open)) else { return }
         let (id, by, version) = (session.id, session.owner ?? agents[0], session.version)

@@ -72,6 +72,8 @@ final class Workload {
         if program > 0, cluster.chance.happens(permille: program) {
             return try actForProgram(project)
         }
+        let menus = cluster.faults.menus
+        if menus > 0, cluster.chance.happens(permille: menus) { return try actInMenu(project) }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
@@ -463,7 +465,8 @@ final class Workload {
         ) { [self] answer in
             guard case .applied = answer else { return }
             for message in ready where cluster.chance.happens(permille: 800) {
-                try? submit(.finishSending(message.id, epoch: epoch, result(of: message)))
+                let result = mishap(of: message) ?? result(of: message)
+                try? submit(.finishSending(message.id, epoch: epoch, result))
             }
         }
     }

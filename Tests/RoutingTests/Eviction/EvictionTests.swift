@@ -65,6 +65,7 @@ extension World {
     func `Eviction changes no outcome, row, event or list of a random world`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
         random.archives = seed.isMultiple(of: 3)
+        random.hasMenus = seed % 10 == 1
         for _ in 0..<250 { random.step() }
         var (plain, evicting, dice) = (World(), World(), Dice(seed: seed))
         for (time, command) in random.log {

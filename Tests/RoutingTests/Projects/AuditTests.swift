@@ -249,6 +249,7 @@ import Wire
         let tested = AuditLine.Act.ofLifecycle.union([
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
+            .changedMenuDraft, .publishedMenu, .unpublishedMenu,
         ]).union(
             Self.kinds.map(\.act))
         #expect(tested == Set(acts))

@@ -26,6 +26,7 @@ import Wire
 
     private func play(_ seed: UInt64) -> (laws: Laws, index: Int64) {
         var random = RandomWorld(seed: 90_000 + 2 * seed, hasBots: seed % 10 == 9)
+        random.hasMenus = seed % 20 == 8
         var laws = Laws()
         for _ in 0..<Self.commands(inWorld: seed) {
             random.step { world, command in laws.check(world, after: command) }

@@ -78,6 +78,7 @@ import Wire
     func `Random worlds stay consistent, and no timer is left in the future`(batch: UInt64) throws {
         for seed in batch * 25..<batch * 25 + 25 {
             var random = RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
+            random.hasMenus = batch == 1 && random.isNewest
             random.commit(.raiseLevel(to: .newest))
             random.world.time = random.world.time.adding(milliseconds: Self.ahead)
             for _ in 0..<120 { random.step() }

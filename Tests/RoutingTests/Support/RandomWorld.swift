@@ -17,6 +17,8 @@ struct RandomWorld {
     var archives = false
     /// Whether most projects have a bot. It needs the newest level.
     let hasBots: Bool
+    /// Whether projects get menus. It needs the newest level.
+    var hasMenus = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
     let hasRatings: Bool
 
@@ -84,6 +86,7 @@ struct RandomWorld {
     }
 
     private mutating func randomCommand() -> Command {
+        if hasMenus, dice.once(in: 2) { return usingMenu() }
         if hasBots, dice.once(in: 6) { return handingOver() }
         if hasRatings, dice.once(in: 4) { return rating() }
         if hasBots, dice.once(in: 8) { return profiling() }
@@ -380,7 +383,7 @@ struct RandomWorld {
         return .beginEpoch(epoch)
     }
 
-    private mutating func finish() -> Command {
+    mutating func finish() -> Command {
         let sending = world.state.outgoing.sending.ascending()
         guard !sending.isEmpty else { return .advance }
         let kinds = Unreachable.allCases

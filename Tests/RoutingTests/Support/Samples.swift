@@ -113,7 +113,8 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, botCalls, handovers, profiles, programUpdates, snoozesAndMentions,
+            retention, security, botCalls, handovers, menus, profiles, programUpdates,
+            snoozesAndMentions,
             segments,
             sends,
             zonesAndBots,

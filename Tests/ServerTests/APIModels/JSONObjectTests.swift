@@ -72,6 +72,8 @@ import Wire
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
             override: false, remark: "v", mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
+            menu: API.MenuDetails(
+                MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f")),
             rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
             buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],

@@ -1,0 +1,110 @@
+import Wire
+
+@testable import Routing
+
+extension Menu {
+    /// A shop's menu with every type of step. Its questions need the fields `order` and `contact`.
+    static func shop(pool: PoolID? = nil) -> Menu {
+        func ask(_ id: Text, _ answer: Answer, _ field: Text, retry: Localized = "") -> Step {
+            let question = Question(answer, field: field, next: "person", retry: retry)
+            return Step(id: id, text: Localized(Text("Your \(id)?")), action: .question(question))
+        }
+        let main = [
+            Button(Localized("Orders", [.init("zh", "订单")]), step: "orders"),
+            Button("Hours", step: "hours"), Button("Site", url: "https://shop.example"),
+            Button("Person", step: "person"),
+        ]
+        let orders = ["number", "phone", "name"].map { Button(Localized($0), step: $0) }
+        let person = Destination(pool: pool, tags: ["vip"], whenClosed: "email")
+        return Menu(
+            start: "main", timeoutSeconds: 30,
+            commands: [Shortcut(command: "hours", description: "Opening hours", step: "hours")],
+            steps: [
+                Step(
+                    id: "main", text: Localized("Hello {customer}", [.init("zh", "你好")]),
+                    action: .buttons(main)),
+                Step(id: "orders", text: "Which?", action: .buttons(orders)),
+                Step(id: "hours", text: "Nine to five", action: .end),
+                Step(id: "person", text: "One moment", action: .handover(person)),
+                ask("number", .number, "order", retry: "Digits, please"),
+                ask("email", .email, "contact"), ask("phone", .phone, "contact"),
+                ask("name", .text, "contact"),
+            ])
+    }
+}
+
+extension RandomWorld {
+    /// A manager edits a menu, a customer uses it, or its messages are sent.
+    mutating func usingMenu() -> Command {
+        let project = dice.pick(projects)
+        guard world.state.hasMenu(project), !dice.once(in: 14) else { return editMenu(of: project) }
+        let inMenu = world.sessionsOfBot(in: project).compactMap(world.state.session)
+            .filter { $0.menuPlace != nil }
+        let session = inMenu.isEmpty || dice.once(in: 5) ? nil : dice.pick(inMenu)
+        let user = session?.user ?? TelegramID(Int64(dice.roll(1...25)))
+        let content: InboundUpdate.Content
+        switch dice.roll(1...12) {
+        case 1: return handingOver()
+        case 2: return .startSending(Array(world.due().suffix(6)), epoch: epoch)
+        case 3: return finish()
+        case 4...9 where session != nil:
+            let prompt = session!.menuPlace!.prompt - (dice.once(in: 8) ? 1 : 0)
+            let press = ButtonPress(.menu, [prompt, dice.pick([0, 1, 1, 1, 2, 3, 4, 5])])
+            content = .callback(user: user, data: press.data)
+        default:
+            let text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
+            content = .message(
+                world.message(user.rawValue, text, start: text == "/start" ? .plain : nil))
+        }
+        world.updateID += 1
+        var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
+        update.reading = world.state.menuReading(of: update)
+        return .update(update)
+    }
+
+    private mutating func editMenu(of project: ProjectID) -> Command {
+        if world.state.hasProgram(project) {
+            var settings = world.state.project(project)!.settings
+            settings.botProgram.enabled = false
+            return .updateProject(project, by: nil, settings)
+        }
+        if dice.once(in: 8) { return .menu(.unpublish(project, by: nil)) }
+        if world.state.menu(of: project).draft != nil, !dice.once(in: 3) {
+            return .menu(.publish(project, by: nil))
+        }
+        var menu = Menu.shop(pool: world.state.pools(of: project).first?.id)
+        menu.steps.shuffle(using: &dice)
+        menu.start = dice.pick(["main", "main", "main", "number", "person", "", "missing"])
+        menu.timeoutSeconds = dice.pick([2, 30, 3600, 3600, 0])
+        menu.links = [Menu.LinkStart(link: dice.pick(links), step: "orders")]
+        menu.steps[0].picture = world.state.storedFiles(of: project).first?.id
+        return .menu(.saveDraft(project, by: nil, menu))
+    }
+}
+
+extension Samples {
+    static var menus: [Command] {
+        let (project, by) = (ProjectID(1), AgentID(2))
+        let question = Menu.Question(.email, field: "f", next: "c", retry: "r", contactLabel: "l")
+        let destination = Menu.Destination(
+            pool: PoolID(3), tags: ["t"], language: "de", whenClosed: "d")
+        let menu = Menu(
+            start: "a", timeoutSeconds: 5, back: "k",
+            commands: [Menu.Shortcut(command: "h", description: "i", step: "a")],
+            links: [Menu.LinkStart(link: LinkID(4), step: "b")],
+            steps: [
+                Menu.Step(
+                    id: "a", text: "x", picture: StoredFileID(5),
+                    action: .buttons([Menu.Button("y", step: "b")])),
+                Menu.Step(id: "b", text: "", action: .question(question)),
+                Menu.Step(id: "c", text: "", action: .handover(destination)),
+                Menu.Step(id: "d", text: "", action: .end),
+            ])
+        var update = InboundUpdate(project: project, updateID: 7, content: .unsupported(kind: ""))
+        update.reading = MenuReading(command: "h", answers: [.text, .number])
+        return [
+            .menu(.saveDraft(project, by: by, menu)), .menu(.publish(project, by: by)),
+            .menu(.unpublish(project, by: nil)), .update(update),
+        ]
+    }
+}
