@@ -29,7 +29,7 @@ extension RoutingState {
     /// A new session begins in a menu, which takes the place of the welcome.
     mutating func sayPrivacyNotice(in session: inout Session) {
         guard let book = records.books[session.project] else { return }
-        say(automatic(book.privacyNotice, for: session), in: &session)
+        say(automatic(book.text(.privacyNotice, for: session), for: session), in: &session)
     }
 
     /// The backlog is gone: who came during it and still waits is told so, the oldest sessions
