@@ -51,6 +51,10 @@ export const PAGES = {
         group: 'settings', icon: 'bot', may: manager,
         load: async () => (await queued(() => import('./projects/projects.js'))).openProjects,
     },
+    menus: {
+        group: 'settings', icon: 'tree', may: manager,
+        load: async () => (await queued(() => import('./menus/menus.js'))).openMenus,
+    },
     agents: {
         group: 'settings', icon: 'people', may: administrator,
         load: async () => (await queued(() => import('./agents.js'))).openAgents,

@@ -67,7 +67,7 @@ export function reportView(load) {
             // The caller handles the failure; the queue only needs the request to end.
             queue = request.catch(() => {});
             const { data } = await request;
-            isWhole &&= data.whole;
+            isWhole &&= data.whole ?? true;
             return data;
         };
         const [current, previous] = [range.query(), range.previous()].map(Object.fromEntries);

@@ -7,6 +7,7 @@ import { kindName, reachOf } from '../../lib/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { eventLine, nameOf } from './events.js';
+import { menuLine, menuSummary } from './menupath.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
 
@@ -31,6 +32,7 @@ const RENDERERS = {
     gaveBack: line('back'),
     handedOver: line('transfer', (item) => !nameOf(item.to) && 'requeued'),
     handover,
+    menu: menuLine,
     message,
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
@@ -101,7 +103,8 @@ function handover(row) {
         cause, item.added?.length && item.added.map((tag) => `+ ${tag}`).join(', '),
         to && sentence('assigned', item, to),
     ];
-    return eventLine(row, 'person', facts.filter(Boolean).join(' · '), note('p.remark')(row));
+    return eventLine(row, 'person', facts.filter(Boolean).join(' · '),
+        [note('p.remark')(row), item.visits && menuSummary(item.visits)]);
 }
 
 function rating(row) {

@@ -6,6 +6,7 @@ import { clock, day } from '../../lib/format.js';
 import { joined } from './entities.js';
 import { paragraph } from './format.js';
 import { renderItem } from './kinds.js';
+import { withMenuPaths } from './menupath.js';
 import { revisionsOf } from './messages.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, explain } from '../../lib/notice.js';
@@ -45,7 +46,7 @@ export function timelineRows(one, names, unread = null) {
         .map((item) => String(Number(item.ordinal) - 1)));
     const revisions = revisionsOf(itemsOf(one));
     if (itemsOf(one).some(needsBotModule)) loadBotMessages();
-    const items = bot?.withBotMessages(itemsOf(one), revisions) ?? itemsOf(one);
+    const items = withMenuPaths(bot?.withBotMessages(itemsOf(one), revisions) ?? itemsOf(one));
     const albums = albumsOf(items, revisions);
     const quoted = quoter(itemsOf(one), hidden);
     for (const item of items) {

@@ -1,0 +1,146 @@
+// The controls of the editor's forms. Each writes into the working copy as the user types.
+// `data-field` is the control's path in the API's document, by which problems find it.
+
+import { select } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { iconButton } from '../projects/controls.js';
+import { reorderable } from '../projects/reorder.js';
+import { DEFAULT, LIMITS, addStep, textIn } from './model.js';
+import { excerpt } from './words.js';
+
+/** Not a possible step ID. */
+const URL_CHOICE = ' url';
+
+/** A labelled group of several controls. */
+export const group = (legend, hint, ...content) => h('fieldset.mn-group', h('legend', legend),
+    hint && h('p.hint', hint), ...content);
+
+/** An input for the chosen language's version of a text. Its placeholder is the fallback. */
+export function textControl(editor, text, path, { tag = 'input', fallback = '', label } = {}) {
+    const { language } = editor;
+    return h(tag, {
+        value: text[language] ?? '', dir: 'auto', autocomplete: 'off', 'data-field': path,
+        lang: language === DEFAULT ? null : language, 'aria-label': label,
+        placeholder: textIn({ ...text, [language]: '' }, language) || fallback,
+        oninput: ({ target }) => { text[language] = target.value; },
+    });
+}
+
+/** A choice for `holder[name]`. A stored value that is no longer offered stays visible. */
+export function choiceControl(holder, name, options, attributes) {
+    const value = holder[name];
+    const gone = options.some(([key]) => key === value) ? []
+        : [[value, t('menu.removedChoice', { name: value })]];
+    return select([...options, ...gone], value, {
+        'data-field': name, oninput: ({ target }) => { holder[name] = target.value; },
+        ...attributes,
+    });
+}
+
+/**
+ * The choice of the step in `holder[name]`, beside a button that opens that step or creates one.
+ * `owner` names the row in a list, and `none` the empty choice. With `urlPath`, the target can also
+ * be a URL. Returns { node, input }.
+ */
+export function targetControl(editor, holder, name, { path = name, owner, none, urlPath }) {
+    const { menu } = editor;
+    const isURL = () => Boolean(urlPath) && holder.url !== null;
+    const input = select([
+        ['', none ?? t('menu.chooseStep')], ...(urlPath ? [[URL_CHOICE, t('menu.openURL')]] : []),
+        ...menu.steps.map((step) => [step.id, `${step.id}: ${excerpt(step, editor.language)}`]),
+    ], isURL() ? URL_CHOICE : holder[name]?.id ?? '',
+    {
+        'data-field': path, 'aria-label': owner && t('menu.targetOf', { name: owner }),
+        oninput: chosen,
+    });
+    // The open step can be renamed while this list exists.
+    const steps = new Map(menu.steps.map((step) => [step.id, step]));
+    const url = urlPath && h('input', {
+        value: holder.url ?? '', inputmode: 'url', autocomplete: 'off', spellcheck: 'false',
+        placeholder: 'https://', 'aria-label': t('menu.urlOf', { name: owner }),
+        'data-field': urlPath,
+        oninput: () => { holder.url = url.value.trim(); },
+    });
+    const open = iconButton('right', t('menu.openStep'), () => editor.open(holder[name], 'text'));
+    const create = h('button', {
+        type: 'button', disabled: menu.steps.length >= LIMITS.steps,
+        onclick: () => {
+            holder[name] = addStep(menu);
+            editor.edited();
+            editor.open(holder[name], 'type');
+        },
+    }, icon('plus'), t('menu.newStep'));
+
+    function chosen() {
+        holder[name] = steps.get(input.value) ?? null;
+        if (url) holder.url = input.value === URL_CHOICE ? url.value.trim() : null;
+        show();
+    }
+
+    function show() {
+        open.hidden = isURL() || !holder[name];
+        create.hidden = isURL() || Boolean(holder[name]);
+        if (url) url.hidden = !isURL();
+    }
+
+    show();
+    return { node: h('div.mn-target', input, open, create, url), input };
+}
+
+/** A labelled `targetControl`. */
+export function targetField(editor, holder, name, label, { hint, none } = {}) {
+    const { node, input } = targetControl(editor, holder, name, { none });
+    input.id = `menu-${name}`;
+    if (hint) input.setAttribute('aria-describedby', `${input.id}-hint`);
+    return h('div.field', h('label', { htmlFor: input.id }, label), node,
+        hint && h('p.hint', { id: `${input.id}-hint` }, hint));
+}
+
+/**
+ * The entries of the array at `path`, which the user can add, remove and reorder. `make(entry,
+ * path, name)` returns a row's controls, and `nameOf(number)` names a row for screen readers.
+ */
+export function entryList(editor, entries, options) {
+    const { path, make, fresh, nameOf, add, isOrdered = true, isFull = false } = options;
+    const list = h('ul.mn-entries');
+    const entryOf = new Map();
+
+    /** The rows stay while one is dragged, so their paths and names are renewed afterwards. */
+    function reordered() {
+        entries.splice(0, entries.length, ...[...list.children].map((row) => entryOf.get(row)));
+        editor.edited();
+    }
+
+    function row(entry, at) {
+        const name = nameOf(at + 1);
+        const handle = isOrdered && iconButton('list', t('menu.move', { name }));
+        const node = h('li', handle, h('div.mn-entry', make(entry, `${path}[${at}]`, name)),
+            iconButton('close', t('menu.remove', { name }), () => {
+                entries.splice(entries.indexOf(entry), 1);
+                editor.rebuild(path);
+            }));
+        entryOf.set(node, entry);
+        if (!handle) return node;
+        const settle = () => {
+            const now = entries.indexOf(entry);
+            if (now !== at) editor.rebuild(`${path}[${now}]`);
+        };
+        handle.classList.add('ps-handle');
+        handle.dataset.field = `${path}[${at}]`;
+        reorderable(node, handle, reordered);
+        handle.addEventListener('keydown', settle);
+        handle.addEventListener('lostpointercapture', settle);
+        return node;
+    }
+
+    list.append(...entries.map(row));
+    return [list, h('div.mn-add', h('button', {
+        type: 'button', disabled: isFull || entries.length >= LIMITS[path], 'data-field': path,
+        onclick: () => {
+            const entry = fresh();
+            entries.push(entry);
+            editor.rebuild(`${path}[${entries.length - 1}].${Object.keys(entry)[0]}`);
+        },
+    }, icon('plus'), add))];
+}

@@ -1,0 +1,73 @@
+// The choice of the language version that is edited and previewed.
+
+import { ask, field, formDialog } from '../../lib/dialog.js';
+import { h, icon } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { plain } from '../../lib/typed.js';
+import { iconButton, line } from '../projects/controls.js';
+import { validate } from '../projects/validation.js';
+import { DEFAULT, LIMITS, languagesOf, removeLanguage } from './model.js';
+import { languageName } from './words.js';
+
+const CODE = /^[a-z]{2,3}(-[a-z\d]{1,8}){0,3}$/;
+const SUGGESTED = ['ar', 'de', 'en', 'es', 'fa', 'fr', 'hi', 'id', 'it', 'ja', 'ko', 'pt', 'ru',
+    'tr', 'uk', 'vi', 'zh'];
+
+/** Calls `editor.speak(language)` with each choice. Returns the element. */
+export function languageBar(editor) {
+    const node = h('div.mn-languages', { role: 'group', 'aria-label': t('menu.language.label') });
+    const languages = new Set([DEFAULT, ...languagesOf(editor.menu)]);
+
+    function choose(language) {
+        editor.speak(language);
+        draw();
+        node.querySelector('[aria-pressed="true"]').focus();
+    }
+
+    function add() {
+        const codeIn = (text) => plain(text).toLowerCase().replace('_', '-');
+        const code = line('', (text) => !CODE.test(codeIn(text)) && t('menu.language.bad'),
+            { list: 'menu-languages', autocapitalize: 'none' });
+        const dialog = formDialog(t('menu.language.add'), [
+            field(t('menu.language.code'), code.node, t('menu.language.hint')),
+            h('datalist', { id: 'menu-languages' }, SUGGESTED.filter((each) => !languages.has(each))
+                .map((value) => h('option', { value }, languageName(value)))),
+        ], {
+            verb: t('menu.language.add'),
+            submit: ({ form }) => {
+                if (!validate(form)) return false;
+                languages.add(codeIn(code.value()));
+                dialog.addEventListener('close', () => choose(codeIn(code.value())));
+                return true;
+            },
+        });
+        dialog.classList.add('ps-dialog');
+        code.input.focus();
+    }
+
+    async function remove() {
+        const { language, menu } = editor;
+        const name = languageName(language);
+        if (languagesOf(menu).includes(language) && !await ask(t('menu.language.remove', { name }),
+            t('menu.language.removeText', { name }), t('common.delete'))) return;
+        languages.delete(language);
+        removeLanguage(menu, language);
+        choose(DEFAULT);
+        editor.edited();
+    }
+
+    function draw() {
+        const { language } = editor;
+        const removal = t('menu.language.remove', { name: languageName(language) });
+        node.replaceChildren(icon('globe'), ...[...languages].map((each) => h('button', {
+            type: 'button', 'aria-pressed': String(each === language), onclick: () => choose(each),
+        }, languageName(each))),
+        language === DEFAULT ? '' : iconButton('trash', removal, remove),
+        h('button.quiet', {
+            type: 'button', disabled: languages.size > LIMITS.languages, onclick: add,
+        }, icon('plus'), t('menu.language.add')));
+    }
+
+    draw();
+    return node;
+}

@@ -1,0 +1,130 @@
+// A chat like Telegram's, in which the menu can be tried while it is edited.
+
+import { face, h, icon, reconcile } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { inform } from '../../lib/notice.js';
+import { plain } from '../../lib/typed.js';
+import { iconButton } from '../projects/controls.js';
+import { DEFAULT, stepDocument, textIn } from './model.js';
+import { pictureOf } from './picture.js';
+import { Walk, backFrom } from './walk.js';
+import { builtIn } from './words.js';
+
+const PLACEHOLDER = /(\{[\w.]+\})/;
+
+/** Returns { node, draw(), show(step) }. Without a step, `show` starts a new conversation. */
+export function preview(editor) {
+    const { menu } = editor;
+    const walk = new Walk(menu);
+    const chat = h('div.mn-chat',
+        { role: 'log', tabindex: '0', 'aria-label': t('menu.preview.chat') });
+    const input = h('input', {
+        placeholder: t('menu.preview.message'), 'aria-label': t('menu.preview.message'),
+        autocomplete: 'off', dir: 'auto',
+    });
+    const keyboard = h('div.mn-keyboard');
+    const closed = h('label.check', h('input', {
+        type: 'checkbox', onchange: ({ target }) => { walk.isClosed = target.checked; },
+    }), t('menu.preview.closed'));
+    const node = h('section.mn-preview', { 'aria-label': t('menu.preview.title') },
+        h('header', face(editor.settings.name, editor.project),
+            h('div', h('h2', t('menu.preview.title')),
+                h('p.hint', `@${editor.settings.botUsername}`)),
+            iconButton('reopen', t('menu.preview.restart'), () => act(() => walk.restart()))),
+        chat, keyboard,
+        h('form', { onsubmit: send }, input,
+            h('button.bare', { type: 'submit', 'aria-label': t('menu.preview.send') },
+                icon('send'))),
+        closed);
+    const words = (text) => textIn(text, editor.language);
+    const lang = () => (editor.language === DEFAULT ? null : editor.language);
+
+    /** Does what the customer does, and opens the step that it leads to. */
+    function act(action) {
+        const focused = document.activeElement;
+        action();
+        draw();
+        chat.scrollTop = chat.scrollHeight;
+        if (!focused.isConnected || focused.disabled) {
+            (node.querySelector('.mn-keys :enabled, .mn-keyboard button') ?? input)
+                .focus({ preventScroll: true });
+        }
+        if (menu.steps.includes(walk.lastStep)) editor.follow(walk.lastStep);
+    }
+
+    function send(event) {
+        event.preventDefault();
+        const text = plain(input.value);
+        input.value = '';
+        if (text) act(() => walk.say(text));
+    }
+
+    function keys(entry) {
+        const key = (button, label, onclick) => h('button', {
+            type: 'button', lang: lang(), disabled: entry !== walk.prompt, onclick,
+            'aria-current': entry.pressed === button ? 'true' : null,
+        }, h('bdi', label), typeof button.url === 'string' && icon('link'));
+        const press = (button) => (typeof button.url === 'string'
+            ? inform(t('menu.preview.opens'), { detail: button.url })
+            : act(() => walk.press(button)));
+        return h('div.mn-keys',
+            entry.step.buttons.map((button, at) => key(button,
+                words(button.label) || t('menu.way.unlabelled'),
+                () => press(entry.step.buttons[at]))),
+            backFrom(entry.path) && key('back',
+                words(menu.back) || builtIn('back', editor.language), () => press('back')));
+    }
+
+    function outcome(step) {
+        if (step.type === 'end') return t('menu.note.end');
+        const pool = editor.pools.find(({ id }) => id === step.poolId);
+        return pool ? t('menu.note.handoverTo', pool) : t('menu.note.handover');
+    }
+
+    function message(entry) {
+        const { step, isRetry } = entry;
+        const retry = isRetry && words(step.retry);
+        const text = retry || words(step.text);
+        const picture = !retry && pictureOf(editor.project, step);
+        const marked = text.split(PLACEHOLDER).map((part, at) => (at % 2 ? h('var', part) : part));
+        return h('div.mn-message',
+            (text || picture || step.type !== 'handover') && h('div.mn-bubble', picture,
+                text ? h('p', { dir: 'auto', lang: lang() }, marked)
+                    : h('p.mn-sample', t('menu.preview.noText'))),
+            step.type === 'buttons' && keys(entry),
+            ['end', 'handover'].includes(step.type) && h('p.mn-note', outcome(step)));
+    }
+
+    function element({ key: entry }) {
+        if (entry.step) return message(entry);
+        if (entry.note) return h('p.mn-note', t(`menu.note.${entry.note}`));
+        return h('div.mn-bubble.mn-own', entry.sample
+            ? h('p.mn-sample', t(`menu.sample.${entry.sample}`))
+            : h('p', { dir: 'auto' }, entry.said));
+    }
+
+    function draw() {
+        const isAtEnd = chat.scrollHeight - chat.scrollTop - chat.clientHeight < 2;
+        const { prompt } = walk;
+        reconcile(chat, walk.entries.map((entry) => ({
+            key: entry,
+            stamp: JSON.stringify(entry.step
+                && [stepDocument(entry.step), entry === prompt, editor.language, menu.back]),
+        })), element);
+        const asksPhone = prompt?.step.type === 'question' && prompt.step.answer === 'phone';
+        keyboard.replaceChildren(asksPhone ? h('button',
+            { type: 'button', lang: lang(), onclick: () => act(() => walk.shareContact()) },
+            words(prompt.step.contactLabel) || builtIn('contact', editor.language)) : '');
+        closed.hidden = !menu.steps.some((step) => step.type === 'handover' && step.whenClosed);
+        if (isAtEnd) chat.scrollTop = chat.scrollHeight;
+    }
+
+    function show(step) {
+        if (step) walk.jumpTo(editor.homeOf(step));
+        else walk.restart();
+        draw();
+        chat.scrollTop = chat.scrollHeight;
+    }
+
+    return { node, draw, show };
+}

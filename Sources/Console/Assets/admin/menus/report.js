@@ -1,0 +1,65 @@
+// The Report tab: how many conversations reach each step of the menu, and where they go from it.
+
+import { get } from '../../lib/api.js';
+import { h, icon } from '../../lib/dom.js';
+import { number, percent } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { svg } from '../charts/svg.js';
+import { empty, table, tiles } from '../page.js';
+import { reportView } from '../reports/view.js';
+import { DEFAULT, ICONS, fromDocument, treeOf } from './model.js';
+import { excerpt } from './words.js';
+
+const ENDINGS = ['handedOver', 'ended', 'left'];
+const OUTCOMES = ['continued', ...ENDINGS];
+const NOBODY = { reached: 0, continued: 0, handedOver: 0, ended: 0, left: 0 };
+const MAX_INDENT = 4;
+
+function stepCell(id, node) {
+    const cell = h('div.mn-reported',
+        h(`span.mn-mark.mn-${node?.step.type ?? 'other'}`, icon(ICONS[node?.step.type] ?? 'trash')),
+        h('span.mn-words', h('span.mn-name', id), ' ',
+            h('bdi.mn-detail', node ? excerpt(node.step, DEFAULT) : t('menu.report.removed'))));
+    cell.style.setProperty('--indent', Math.min((node?.level ?? 1) - 1, MAX_INDENT));
+    return cell;
+}
+
+const share = (count, whole) => [number(count), ' ',
+    h('span.mn-share', whole ? percent(count / whole) : '')];
+
+function content({ conversations, steps }, published) {
+    if (!conversations) {
+        return empty(t('menu.report.none'),
+            published ? t('menu.report.noneText') : t('menu.report.neverPublished'));
+    }
+    const nodes = new Map((published ? treeOf(fromDocument(published)) : [])
+        .filter(({ isHome }) => isHome).map((node) => [node.step.id, node]));
+    const rows = [...new Set([...nodes.keys(), ...steps.map(({ step }) => step)])].map((id) => {
+        const counts = steps.find(({ step }) => step === id) ?? NOBODY;
+        const bar = svg('svg', { class: 'mn-bar', 'aria-hidden': 'true' }, svg('rect',
+            { width: `${counts.reached / conversations * 100}%`, height: '100%', rx: 3 }));
+        return [stepCell(id, nodes.get(id)), [share(counts.reached, conversations), bar],
+            ...OUTCOMES.map((name) =>
+                (counts[name] ? share(counts[name], counts.reached) : share(0, 0)))];
+    });
+    const total = (name) => steps.reduce((sum, step) => sum + step[name], 0);
+    return [
+        tiles([[t('menu.report.conversations'), number(conversations)], ...ENDINGS.map((name) => [
+            t(`menu.count.${name}`), number(total(name)), percent(total(name) / conversations)])]),
+        table(t('menu.report.steps'), [t('menu.step.title'), ...['reached', ...OUTCOMES]
+            .map((name) => ({ name: t(`menu.count.${name}`), isNumeric: true }))], rows),
+        h('p.hint', t('menu.report.hint')),
+    ];
+}
+
+/** Returns the view of `reportView`. `project()` gives the chosen project's ID. */
+export function menuReport(project) {
+    const view = reportView(async ({ read, current: { from, to } }) => {
+        const path = `/projects/${project()}/menu`;
+        const [report, { data }] = await Promise.all(
+            [read(`${path}/report`, { from, to }), get(path)]);
+        return () => content(report, data.published);
+    });
+    // The last filter is the interval of charts.
+    return { ...view, filters: view.filters.slice(0, -1) };
+}

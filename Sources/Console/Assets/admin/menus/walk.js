@@ -1,0 +1,101 @@
+// A trial conversation with the working copy of a menu, by the rules that the server applies.
+// Nothing leaves the browser.
+
+import { pathTo } from './model.js';
+
+const IS_VALID = {
+    text: () => true,
+    number: (text) => /^[-+]?\d+(\.\d+)?$/.test(text),
+    email: (text) => /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+$/.test(text),
+    // Only the contact button answers.
+    phone: () => false,
+};
+
+/** The step to which Back leads from the end of a path. */
+export const backFrom = (path) => path.slice(0, -1)
+    .findLast(({ type }) => type === 'buttons' || type === 'question');
+
+/**
+ * `entries` is the transcript. An entry is a bot's message { step, path, isRetry, pressed }, a
+ * customer's message { said } or { sample }, or a remark { note }.
+ */
+export class Walk {
+    entries = [];
+    isClosed = false;
+
+    constructor(menu) {
+        this.menu = menu;
+    }
+
+    /** The message that waits for the customer. */
+    get prompt() {
+        const last = this.entries.at(-1);
+        return ['buttons', 'question'].includes(last?.step?.type) ? last : null;
+    }
+
+    get lastStep() {
+        return this.entries.findLast(({ step }) => step)?.step;
+    }
+
+    restart() {
+        this.entries = [];
+        this.#start();
+    }
+
+    /** Replaces the transcript with the shortest conversation that reaches a node of the tree. */
+    jumpTo(node) {
+        const path = [];
+        this.entries = [];
+        for (const { kind, source, step } of pathTo(node)) {
+            if (kind === 'button') this.entries.at(-1).pressed = source;
+            if (kind === 'command') this.entries.push({ said: `/${source.command}` });
+            if (kind === 'next') this.entries.push({ sample: 'answer' });
+            if (kind === 'whenClosed') this.entries.splice(-1, 1, { note: 'closed' });
+            path.push(step);
+            this.entries.push({ step, path: [...path] });
+        }
+    }
+
+    /** Presses one of the prompt's buttons, or 'back'. */
+    press(button) {
+        const { prompt } = this;
+        prompt.pressed = button;
+        this.#enter(button === 'back' ? backFrom(prompt.path) : button.step, prompt.path);
+    }
+
+    shareContact() {
+        const { step, path } = this.prompt;
+        this.entries.push({ sample: 'contact' });
+        this.#enter(step.next, path);
+    }
+
+    say(text) {
+        const { prompt } = this;
+        const name = /^\/(\w+)/.exec(text)?.[1].toLowerCase();
+        const command = this.menu.commands.find((each) => each.command === name);
+        this.entries.push({ said: text });
+        if (command) this.#enter(command.step, []);
+        else if (!prompt || name === 'start') this.#start();
+        else if (prompt.step.type === 'buttons') this.entries.push({ note: 'freeText' });
+        else if (IS_VALID[prompt.step.answer](text)) this.#enter(prompt.step.next, prompt.path);
+        else this.entries.push(prompt.isRetry ? { note: 'invalid' } : { ...prompt, isRetry: true });
+    }
+
+    #start() {
+        if (this.menu.start) this.#enter(this.menu.start, []);
+        else this.entries.push({ note: 'noStart' });
+    }
+
+    #enter(step, before) {
+        if (!step) {
+            this.entries.push({ note: 'deadEnd' });
+            return;
+        }
+        const at = before.indexOf(step);
+        const path = at < 0 ? [...before, step] : before.slice(0, at + 1);
+        if (step.type === 'handover' && step.whenClosed && this.isClosed && at < 0) {
+            this.entries.push({ note: 'closed' });
+            this.#enter(step.whenClosed, path);
+        } else this.entries.push({ step, path });
+    }
+}

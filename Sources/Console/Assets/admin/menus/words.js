@@ -1,0 +1,42 @@
+// The names of steps, of the ways to them, and of languages.
+
+import { loadTexts, locale, t } from '../../lib/i18n.js';
+import { shortened } from '../../lib/text.js';
+import { DEFAULT, textIn } from './model.js';
+
+await loadTexts('menu');
+
+const LANGUAGES = new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
+const EXCERPT_LENGTH = 60;
+
+/** The labels that the server uses where a menu has none. They follow the customer's language. */
+const BUILT_IN = {
+    back: { [DEFAULT]: '‹ Back', zh: '‹ 返回' },
+    contact: { [DEFAULT]: 'Share my phone number', zh: '分享我的手机号' },
+};
+
+export const builtIn = (name, language) => textIn(BUILT_IN[name], language);
+
+export function languageName(code) {
+    if (code === DEFAULT) return t('menu.language.default');
+    try {
+        return LANGUAGES.of(code);
+    } catch {
+        // The server accepts codes that the browser finds malformed.
+        return code;
+    }
+}
+
+/** The beginning of a step's message, or its type if it has none. */
+export function excerpt(step, language) {
+    const text = textIn(step.text, language).replace(/\s+/g, ' ').trim();
+    return text ? shortened(text, EXCERPT_LENGTH) : t(`menu.type.${step.type}`);
+}
+
+/** What leads to a node of the tree: a button's label, a command, a link, or a rule. */
+export function wayName({ kind, source }, language, links) {
+    if (source?.label) return textIn(source.label, language) || t('menu.way.unlabelled');
+    if (kind === 'command') return `/${source.command}`;
+    const name = links.find(({ id }) => id === source?.linkId)?.name ?? source?.linkId;
+    return t(`menu.way.${kind}`, { name });
+}

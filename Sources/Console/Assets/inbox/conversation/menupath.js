@@ -1,0 +1,44 @@
+// A customer's way through the project's menu: a line for each step, and a summary at a handover.
+
+import { h } from '../../lib/dom.js';
+import { has, t } from '../../lib/i18n.js';
+import { eventLine } from './events.js';
+
+const STARTS = ['start', 'command', 'link'];
+
+/** A history in which each handover has the `visits` of the run through the menu that it ends. */
+export function withMenuPaths(items) {
+    let visits = [];
+    return items.map((item) => {
+        if (item.menu) visits = [...(STARTS.includes(item.menu.via) ? [] : visits), item.menu];
+        if (item.kind !== 'handover' || !visits.length) return item;
+        return { ...item, visits: visits.splice(0) };
+    });
+}
+
+/** The element of a row with a menu item. After an erasure, the item has only its step. */
+export function menuLine(row) {
+    const { via, text, field, step } = row.item.menu;
+    const isErased = !text && ['button', 'command', 'answer'].includes(via);
+    const key = `event.menu.${via}`;
+    return eventLine(row, 'tree',
+        t(has(key) && !isErased ? key : 'event.menu.step', { text, field, step }));
+}
+
+/** The choices that led to the last step, without those taken back, and all the answers. */
+export function menuSummary(visits) {
+    const path = [];
+    const answers = new Map();
+    for (const visit of visits) {
+        const at = path.findIndex(({ step }) => step === visit.step);
+        if (at < 0) path.push(visit);
+        else path.length = at + 1;
+        if (visit.field && visit.text) answers.set(visit.field, visit.text);
+    }
+    const name = ({ via, text, step }) => (['button', 'command'].includes(via) && text) || step;
+    const fact = (label, value) => h('div', h('dt', label), h('dd', value));
+    return h('dl.change.facts.menu-path',
+        fact(t('event.menuPath'),
+            path.map((visit, at) => [at > 0 && ' › ', h('bdi', name(visit))])),
+        [...answers].map(([field, text]) => fact(field, h('bdi', text))));
+}
