@@ -105,7 +105,7 @@ def addresses(seeded, own, waiting):
         *(f"admin/{part}" for part in PARTS),
         *(f"admin/projects/{project}/{tab}" for tab in PROJECT_TABS),
         *(f"admin/setup/{project}/{step}" for step in ("connect", "team", "mode", "test")),
-        "admin/links/compare",
+        "admin/links/compare", "admin/menus/report",
         *(f"admin/links/{link}/{tab}" for tab in ("report", "settings", "qr", "clicks"))]
 
 
