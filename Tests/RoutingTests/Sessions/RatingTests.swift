@@ -166,6 +166,7 @@ import Wire
 
     @Test func `automatic completions beyond one entry's messages are all asked`() throws {
         var team = Team()
+        team.world.limit(team.ana)
         let ids = (1...40).map { team.answered(user: $0) }
         team.deliver()
         team.world.pass(milliseconds: Self.day)
