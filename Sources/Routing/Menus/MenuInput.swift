@@ -30,7 +30,8 @@ extension RoutingState {
         _ arrival: Arrival, at start: MenuStart, _ chat: Chat, after previous: Session?,
         in slot: Int
     ) -> SessionID {
-        var session = sessions[openForBot(arrival, chat, after: previous, in: slot)]!
+        let opened = openForBot(arrival, chat, after: previous, in: slot)
+        var session = sessions[opened]!
         // The menu may ask for personal data, so the notice cannot wait for the handover.
         if session.id != previous?.id, session.earlierOwner == nil {
             sayPrivacyNotice(in: &session)
