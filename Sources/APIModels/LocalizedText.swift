@@ -23,11 +23,14 @@ extension API {
         }
 
         package func encode(to encoder: any Encoder) throws {
-            var value = encoder.singleValueContainer()
             if texts.count == 1, let text = texts[Self.defaultKey] {
-                try value.encode(text)
-            } else {
-                try value.encode(texts)
+                var value = encoder.singleValueContainer()
+                return try value.encode(text)
+            }
+            // ETags and exports need a fixed order, which a dictionary does not have.
+            var fields = encoder.container(keyedBy: FieldKey.self)
+            for key in [Self.defaultKey] + texts.keys.filter({ $0 != Self.defaultKey }).sorted() {
+                try fields.encodeIfPresent(texts[key], forKey: FieldKey(stringValue: key))
             }
         }
 
