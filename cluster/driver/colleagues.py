@@ -15,6 +15,8 @@ ANSWERS = [
 ]
 SECONDS_BETWEEN_ROUNDS = 4
 GOODBYE_AFTER = 6
+# The same as in Sources/telegram-standin/Demo/Demo.swift.
+FAREWELLS = ("Great, thank you!", "Thanks, bye!", "👍")
 
 
 class Colleague:
@@ -57,8 +59,10 @@ class Colleague:
             return  # People are not always quick.
         count = self.answered.get(session["id"], 0)
         path = f"/api/v1/sessions/{session['id']}"
-        self.apis[0].post(f"{path}/reply", {"text": ANSWERS[count % len(ANSWERS)]})
+        is_over = last.get("text") in FAREWELLS
+        text = "Glad to help!" if is_over else ANSWERS[count % len(ANSWERS)]
+        self.apis[0].post(f"{path}/reply", {"text": text})
         self.answered[session["id"]] = count + 1
-        if count + 1 >= GOODBYE_AFTER:
+        if is_over or count + 1 >= GOODBYE_AFTER:
             self.answered.pop(session["id"])
             self.apis[0].post(f"{path}/complete", {"version": session["version"]})

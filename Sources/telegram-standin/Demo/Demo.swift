@@ -82,8 +82,13 @@ final class Demo {
 final class Visitor {
     private let conversation: Conversation
     private unowned let world: World
-    private let onLeave: () -> Void
+    /// Nil once the customer has left.
+    private var onLeave: (() -> Void)?
+    /// The number of messages before the farewell.
+    private let length: Int
     private var turns = 0
+    private var hasSeenMenu = false
+    private var score = 0
     private var isWriting = false
     private var patience: LoopTimer?
 
@@ -113,52 +118,115 @@ final class Visitor {
     ]
     /// One text of so many comes with a photo.
     private static let textsPerPhoto = 6
+    /// The same as in `cluster/driver/colleagues.py`.
     private static let farewells: [Text] = ["Great, thank you!", "Thanks, bye!", "👍"]
+    /// One of so many customers types a question instead of pressing a menu's button.
+    private static let pressesPerText = 6
+    /// The ratings to choose from; 0 is none.
+    private static let scores = [5, 5, 5, 5, 4, 4, 4, 3, 2, 1, 0, 0]
+    private static let praise: [Text] = ["Quick and friendly.", "Solved at once!", "回复很快，谢谢！"]
+    private static let complaints: [Text] = ["It took too long.", "My question is still open."]
 
     init(conversation: Conversation, world: World, onLeave: @escaping () -> Void) {
         self.conversation = conversation
         self.world = world
         self.onLeave = onLeave
+        length = Int.random(in: 2...4, using: &world.random)
     }
 
-    /// Presses Start and, a little later, asks.
+    /// Presses Start and, a little later, asks, unless a menu comes first.
     func start(payload: Text?) {
         let command = payload.map { $0.isEmpty ? "/start" : "/start \($0)" } ?? "/start"
         _ = conversation.customerSends(.text, text: Text(command))
-        conversation.onBotMessage = { [weak self] in self?.read($0) }
-        write(Self.questions, after: 2...6)
-        patience = world.loop.schedule(after: .seconds(1800)) { [weak self] in self?.leave() }
+        // The conversation keeps the visitor until `forget`, so that it can still give a rating.
+        conversation.onBotMessage = { self.read($0) }
+        after(2...6) { if !$0.hasSeenMenu { $0.write(Self.questions, after: 0...0) } }
+        patience = world.loop.schedule(after: .seconds(1800)) { [weak self] in self?.forget() }
     }
 
     /// The bot wrote: answer after a while, a few times, then say goodbye.
     private func read(_ message: ChatMessage) {
         patience?.reschedule(after: .seconds(1800))
-        guard !isWriting, turns > 0 else { return }
-        let buttons = (message.replyMarkup?["inline_keyboard"]?.elements ?? [])
-            .flatMap { $0.elements ?? [] }.compactMap { $0["callback_data"]?.text }
-        if turns < 4, let data = buttons.randomElement(using: &world.random) {
-            return press(data, under: message.id)
+        let prompt = DemoPrompt(message)
+        if case .rating(let scores) = prompt { return rate(scores, under: message.id) }
+        if onLeave == nil { return after(3...6) { $0.commentIfAsked(in: message.id) } }
+        guard !isWriting else { return }
+        switch prompt {
+        case .menu(let buttons):
+            hasSeenMenu = true
+            if Int.random(in: 0..<Self.pressesPerText, using: &world.random) == 0 {
+                return write(Self.questions, after: 2...4)
+            }
+            press(buttons.randomElement(using: &world.random), under: message.id)
+        case .question(let isEmail) where turns == 0:
+            hasSeenMenu = true
+            after(2...4) { $0.answerQuestion(isEmail: isEmail) }
+        case .end where turns == 0 && hasSeenMenu: forget()
+        case .buttons(let buttons) where (1..<length).contains(turns):
+            press(buttons.randomElement(using: &world.random), under: message.id)
+        case .rating, .buttons, .question, .end, .text:
+            if turns > 0 {
+                write(turns < length ? Self.answers : Self.farewells, after: 3...12)
+            } else if hasSeenMenu {
+                write(Self.questions, after: 2...4)
+            }
         }
-        write(turns < 4 ? Self.answers : Self.farewells, after: 3...12)
     }
 
-    private func press(_ data: Text, under message: Int64) {
-        _ = world.loop.schedule(after: .seconds(3)) { [weak self] in
-            _ = self?.conversation.customerPresses(message, data: data)
+    private func answerQuestion(isEmail: Bool) {
+        let customer = conversation.customer
+        let number = customer.id % 10_000
+        if conversation.keyboard != nil {
+            let contact: JSONValue = [
+                "phone_number": .text(Text("+12025550\(100 + number % 100)")),
+                "first_name": .text(customer.firstName), "user_id": .int(customer.id),
+            ]
+            _ = conversation.customerSends(.other(kind: "contact", contact))
+        } else {
+            let email = "\(customer.firstName.string.lowercased())\(number)@example.com"
+            _ = conversation.customerSends(
+                .text, text: Text(isEmail ? email : "\(47_000 + number)"))
         }
+    }
+
+    private func rate(_ buttons: [Text], under message: Int64) {
+        score = Self.scores.randomElement(using: &world.random) ?? 0
+        if (1...buttons.count).contains(score) { press(buttons[score - 1], under: message) }
+    }
+
+    private func commentIfAsked(in message: Int64) {
+        guard conversation.forcedReply == message else { return }
+        if let text = (score > 3 ? Self.praise : Self.complaints).randomElement(
+            using: &world.random)
+        {
+            _ = conversation.customerSends(.text, text: text, replyTo: message)
+        }
+        forget()
+    }
+
+    private func press(_ data: Text?, under message: Int64) {
+        guard let data else { return }
+        after(2...4) { _ = $0.conversation.customerPresses(message, data: data) }
     }
 
     private func write(_ phrases: [Text], after seconds: ClosedRange<Double>) {
         isWriting = true
+        after(seconds) { $0.send(oneOf: phrases) }
+    }
+
+    private func send(oneOf phrases: [Text]) {
+        isWriting = false
+        turns += 1
+        let phrase = phrases.randomElement(using: &world.random) ?? "Hello"
+        let hasPhoto = Int.random(in: 0..<Self.textsPerPhoto, using: &world.random) == 0
+        _ = conversation.customerSends(hasPhoto ? photo() : .text, text: phrase)
+        if turns > length { leave() }
+    }
+
+    private func after(_ seconds: ClosedRange<Double>, _ act: @escaping (Visitor) -> Void) {
         let pause = Double.random(in: seconds, using: &world.random)
         _ = world.loop.schedule(after: .milliseconds(Int64(pause * 1000))) { [weak self] in
-            guard let self else { return }
-            isWriting = false
-            turns += 1
-            let phrase = phrases.randomElement(using: &world.random) ?? "Hello"
-            let hasPhoto = Int.random(in: 0..<Self.textsPerPhoto, using: &world.random) == 0
-            _ = conversation.customerSends(hasPhoto ? photo() : .text, text: phrase)
-            if turns > 4 { leave() }
+            if let self { act(self) }
         }
     }
 
@@ -174,9 +242,12 @@ final class Visitor {
         return .files(kind: "photo", sizes)
     }
 
-    private func leave() {
+    /// Makes way for the next customer.
+    private func leave() { onLeave.take()?() }
+
+    private func forget() {
         patience?.cancel()
         conversation.onBotMessage = nil
-        onLeave()
+        leave()
     }
 }

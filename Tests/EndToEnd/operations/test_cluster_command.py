@@ -102,6 +102,14 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
             for query in ({"state": "bot"}, {"list": "all"})
             for s in api.get("/api/v1/sessions", limit=5, **query)["items"]
             for item in api.history(s["id"])), 60, every=0.5)
+        [project] = [each["id"] for each in api.get("/api/v1/me")["projects"]
+                     if "demo" in each["name"]]
+        project = f"/api/v1/projects/{project}"
+        wait_until("customers use the menu",
+                   lambda: api.get(f"{project}/menu/report")["conversations"], 60, every=0.5)
+        [segment] = api.get(f"{project}/segments")["items"]
+        assert api.get(f"{project}/customers", segment=segment["id"])["total"] > 5
+        assert api.get(project)["ratings"]["enabled"]
         # From another terminal, a node restarts with the demo's build.
         program = os.path.realpath(binary("roundhouse"))
         environment = {name: text for name, text in os.environ.items() if name != "ROUNDHOUSE_BIN"}
