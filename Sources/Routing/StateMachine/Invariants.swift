@@ -99,7 +99,7 @@ extension RoutingState {
         precondition(
             session.state == .completed || latest[chat] == session.id,
             "two open sessions of one customer")
-        precondition(session.historyCount > 0)
+        precondition(session.historyCount > 0 || session.isHolder)
         precondition(!session.isErased || session.state == .completed)
         precondition(session.isUntold == untold.contains(session.id))
         precondition(!session.isUntold || session.state != .completed)
