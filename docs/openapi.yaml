@@ -5401,8 +5401,8 @@ components:
             - refused
             - repairing
             - reports_building
-            - segment_outdated
             - search_fails
+            - segment_outdated
             - secret_unreadable
             - storage
             - stretch_too_long
