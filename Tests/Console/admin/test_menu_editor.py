@@ -58,9 +58,12 @@ def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     button(page, "Start with an example").click()
     button(page, "Add button").click()
     page.keyboard.type("Call me")
+    page.get_by_role("button", name="Move Button 3").focus()
+    for key in ("ArrowUp", "ArrowUp", "ArrowDown"):
+        page.keyboard.press(key)
     button(page, "Publish").click()
     expect(page.locator(".mn-toolbar .said")).to_contain_text("Nothing was published")
-    expect(label(page, "Button 3: target")).to_be_focused()
+    expect(label(page, "Button 2: target")).to_be_focused()
     expect(page.locator(".mn-error")).to_contain_text("Dead end")
 
     button(page, "New step").click()
@@ -95,13 +98,13 @@ def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     button(page, "Default").click()
     button(page, "Add step").click()
     label(page, "Message").fill("Spare")
-    expect(page.locator(".mn-problems li")).to_contain_text(["Step step6 Unreachable"])
+    expect(page.locator(".mn-problems li")).to_contain_text(["Step “step6” Unreachable"])
     button(page, "Publish").click()
     button(page.get_by_role("dialog"), "Publish").click()
     expect(page.locator(".mn-status")).to_have_text("Version 1 is live")
     published = office.admin.get(path)["published"]
     step = published["steps"][4]
-    assert published["steps"][0]["buttons"][2] == {"label": "Call me", "step": "phone"}
+    assert published["steps"][0]["buttons"][1] == {"label": "Call me", "step": "phone"}
     assert published["commands"][0]["command"] == "call"
     assert step["text"] == {"default": "Your number?", "de": "Ihre Nummer?"}
     assert step["picture"] and (step["field"], step["next"]) == ("phone", "person")

@@ -3,7 +3,6 @@
 import { face, h, icon, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
-import { plain } from '../../lib/typed.js';
 import { iconButton } from '../projects/controls.js';
 import { DEFAULT, stepDocument, textIn } from './model.js';
 import { pictureOf } from './picture.js';
@@ -49,12 +48,16 @@ export function preview(editor) {
             (node.querySelector('.mn-keys :enabled, .mn-keyboard button') ?? input)
                 .focus({ preventScroll: true });
         }
-        if (menu.steps.includes(walk.lastStep)) editor.follow(walk.lastStep);
+        if (!menu.steps.includes(walk.lastStep)) return;
+        // On a phone the form is above the preview, which must not move when the form changes.
+        const { top } = node.getBoundingClientRect();
+        editor.follow(walk.lastStep);
+        node.closest('.content').scrollTop += node.getBoundingClientRect().top - top;
     }
 
     function send(event) {
         event.preventDefault();
-        const text = plain(input.value);
+        const text = input.value.trim();
         input.value = '';
         if (text) act(() => walk.say(text));
     }

@@ -84,6 +84,8 @@ export class Problems {
 
     #place({ step, path }) {
         const { menu, language, links } = this.#editor;
+        const button = /^buttons\[(\d+)\]/.exec(path);
+        if (button) return t('menu.stepButton', { id: step?.id, number: Number(button[1]) + 1 });
         if (step) return t('menu.stepNamed', { id: step.id });
         const [, name, at] = /^(command|link)s\[(\d+)\]/.exec(path) ?? [];
         const source = name && menu[`${name}s`][at];
