@@ -61,8 +61,8 @@ const titled = (title, control, content) =>
     h('section.report-section', h('header', h('h2', title), control), content);
 
 function keyFigures(now, before, gap) {
-    const figure = (key, unit, remark) =>
-        compared(t(`ratings.figure.${key}`), unit, now[key], before[key], { gap, remark, better: 1 });
+    const figure = (key, unit, remark) => compared(
+        t(`ratings.figure.${key}`), unit, now[key], before[key], { gap, remark, better: 1 });
     return tiles([
         figure('average', SCORE),
         figure('satisfaction', SHARE, t('ratings.satisfactionHint')),
