@@ -177,3 +177,5 @@ def test_a_manager_filters_customers_and_keeps_segments(office):
     submit("Delete segment")
     expect(count).to_have_text("52 customers")
     expect(page).not_to_have_url(re.compile("segment="))
+    page.get_by_role("link", name="Telegram user").first.click()
+    expect(page.get_by_role("heading", name="Telegram user", level=1)).to_be_visible()

@@ -160,6 +160,8 @@ export function absorbSession(session, index) {
     if (state.gone.get(session.id) > index) return null;
     state.gone.delete(session.id);
     if (isErased(session)) session.customer.name = t('list.erasedCustomer');
+    // A customer whose profile was set through the API may never have written.
+    session.customer.name ||= t('privacy.user', session.customer);
     state.sessions.set(session.id, { session, index });
     const before = known?.session ?? null;
     for (const order of orders.values()) order.replace(before, session);

@@ -256,7 +256,8 @@ function standing(each) {
 function statusOf(each) {
     if (each.state === 'bot') return t('list.tab.bot');
     if (each.state === 'completed') {
-        return t(each.botOnly ? 'talk.status.botOnly' : 'talk.status.completed');
+        // A session that only holds a profile has no messages.
+        return t(each.botOnly && each.lastMessage ? 'talk.status.botOnly' : 'talk.status.completed');
     }
     if (each.state === 'unassigned') {
         const time = each.waitingSince && since(each.waitingSince);

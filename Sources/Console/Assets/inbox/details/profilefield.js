@@ -99,7 +99,8 @@ export function fieldRow(field, { edits, save, name }) {
     // The panel moves its cards when one appears or goes, and then restores the focus.
     control.addEventListener('blur', () => queueMicrotask(() => {
         isKeyDown = false;
-        if (!node.isConnected) return;
+        // After a change of the schema, a new row continues the edit.
+        if (!node.isConnected && document.getElementById(id)) return;
         if (!control.validity.valid && !edits.has(key)) edited();
         if (document.activeElement !== control || !document.hasFocus()) leave();
     }));
