@@ -5402,8 +5402,8 @@ components:
             - repairing
             - reports_building
             - search_fails
-            - segment_outdated
             - secret_unreadable
+            - segment_outdated
             - storage
             - stretch_too_long
             - target_too_long
