@@ -58,7 +58,7 @@ def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     button(page, "Start with an example").click()
     button(page, "Add button").click()
     page.keyboard.type("Call me")
-    page.get_by_role("button", name="Move Button 3").focus()
+    page.get_by_role("button", name="Move Button 3:").focus()
     for key in ("ArrowUp", "ArrowUp", "ArrowDown"):
         page.keyboard.press(key)
     button(page, "Publish").click()
