@@ -1,0 +1,237 @@
+"""Customers go through a menu in the fake Telegram, on real nodes."""
+
+import pytest
+from desk import Desk, new_user
+from driver.api import request
+from driver.menus import buttons, end, handover, publish, question, store_picture
+from driver.waiting import wait_until
+from test_what_if import ask, with_journals
+
+OUTDATED = "This button is out of date."
+FIELDS = [{"key": key, "label": key, "type": kind}
+          for key, kind in (("order", "number"), ("phone", "text"))]
+
+
+def shop(desk, **changes):
+    return {
+        "start": "main", "commands": [{"command": "faq", "description": "FAQ", "step": "faq"}],
+        "links": [{"linkId": link["id"], "step": "phone"} for link in desk.seeded.links],
+        "steps": [
+            buttons("main", {"default": "Hello", "zh": "你好"}, ("Order", "order"),
+                    ("Questions", "faq"), ("Person", "person")),
+            buttons("faq", "Topics", ("Shipping", "shipping"), ("Site", "https://example.com/")),
+            end("shipping", "Two days"),
+            question("order", "Number?", "number", "order", "phone", retry="Digits, please"),
+            question("phone", "Phone?", "phone", "phone", "team"),
+            handover("team", "One moment", tags=["order"]), handover("person")], **changes}
+
+
+def with_menu(desk):
+    desk.project = f"/api/v1/projects/{desk.id}"
+    desk.standin.configure(desk.bot, rate_limited=False)
+    desk.admin.put(desk.project, {"intake": "polling"})
+    desk.admin.put(f"{desk.project}/customer-schema", {"fields": FIELDS})
+    desk.admin.put(f"{desk.project}/desk", {"tags": ["order"]})
+    publish(desk.admin, desk.id, shop(desk))
+    return desk
+
+
+@pytest.fixture
+def desk(new_desk):
+    return with_menu(new_desk("Ana", "Wei", links=["call"]))
+
+
+class Customer:
+    """A customer's chat with the desk's bot."""
+
+    def __init__(self, desk, first="/start", language="en"):
+        self.desk, self.id = desk, new_user()
+        self.chat = (desk.bot, self.id)
+        desk.standin.set_language(self.id, language)
+        self.writes(first)
+
+    def writes(self, text):
+        self.desk.standin.customer_writes(*self.chat, text)
+
+    def button(self, label):
+        return self.desk.standin.button(*self.chat, label)
+
+    def presses(self, button):
+        return self.desk.standin.press(*self.chat, button)
+
+    def received(self):
+        return [each["text"]
+                for each in self.desk.standin.chat(*self.chat) if each["from"] == "bot"]
+
+    def sees(self, text):
+        wait_until(f"the customer sees {text!r}", lambda: self.received()[-1:] == [text])
+
+    def handed_over(self):
+        """The session and its history, once it has left the bot."""
+        def find():
+            sessions = self.desk.admin.sessions("all", project=self.desk.id, fresh=1)
+            return next((each for each in sessions if each["customer"]["id"] == str(self.id)), None)
+        session = wait_until("the handover", find)
+        return session, self.desk.admin.history(session["id"])
+
+    def cause(self):
+        [cause] = [item["handover"]["cause"] for item in self.handed_over()[1] if "handover" in item]
+        return cause
+
+
+def path_of(history):
+    return [(item["menu"]["step"], item["menu"].get("text")) for item in history if "menu" in item]
+
+
+def report(desk, node=1, **query):
+    """The number of conversations, and each step's counts that are not zero."""
+    found = desk.admin.at(desk.cluster[node].url).get(f"{desk.project}/menu/report", fresh=1, **query)
+    return found["conversations"], {
+        step.pop("step"): {name: count for name, count in step.items() if count}
+        for step in found["steps"]}
+
+
+def test_answers_reach_the_profile_and_the_agent_sees_the_path(desk):
+    desk.open_console("Ana")
+    menu = shop(desk)
+    menu["steps"][0]["picture"] = store_picture(desk.admin, desk.id, "logo.png")
+    publish(desk.admin, desk.id, menu)
+    customer = Customer(desk, language="zh-hans")
+    customer.sees("你好")
+    assert desk.standin.chat(*customer.chat)[-1]["kind"] == "photo"
+    assert desk.all_sessions() == []
+    assert customer.presses("Order") == ""
+    for prompt, answer in (("Number?", "the blue one"), ("Digits, please", "4711")):
+        customer.sees(prompt)
+        customer.writes(answer)
+    customer.sees("Phone?")
+    desk.standin.share_contact(*customer.chat, "+12025550100")
+    customer.sees("One moment")
+    session, history = customer.handed_over()
+    assert (session["owner"]["name"], session["tags"]) == ("Ana", ["order"])
+    assert path_of(history) == [
+        ("main", None), ("order", "Order"), ("phone", "4711"), ("team", "+12025550100")]
+    profile = desk.admin.get(f"{desk.project}/customers/{customer.id}/profile")
+    assert profile["fields"] == {"order": 4711, "phone": "+12025550100"}
+
+
+def test_a_double_tap_acts_once_and_an_old_button_says_so(desk):
+    customer = Customer(desk)
+    questions, order = customer.button("Questions"), customer.button("Order")
+    assert [customer.presses(each) for each in (questions, questions, order)] == ["", "", OUTDATED]
+    customer.presses("‹ Back")
+    customer.sees("Hello")
+    assert customer.presses(order) == OUTDATED
+    customer.presses("Person")
+    assert path_of(customer.handed_over()[1]) == [
+        ("main", None), ("faq", "Questions"), ("main", None), ("person", "Person")]
+    assert customer.received() == ["Hello", "Topics", "Hello"]
+
+
+def test_commands_and_links_start_at_their_steps_until_the_menu_is_off(desk):
+    asking = Customer(desk, "/faq")
+    target = request(desk.cluster[1].url, "GET", f"/{desk.links['call']}").headers["Location"]
+    calling = Customer(desk, f"/start {target.rpartition('start=')[2]}")
+    asking.sees("Topics")
+    calling.sees("Phone?")
+
+    def commands():
+        return [each["command"] for each in desk.standin.screen(*asking.chat)["commands"]]
+
+    wait_until("the command is registered", lambda: commands() == ["faq"])
+    desk.admin.post(f"{desk.project}/menu/unpublish")
+    assert (asking.cause(), calling.cause()) == ("disabled", "disabled")
+    assert asking.presses("Shipping") == OUTDATED
+    wait_until("the command is removed", lambda: commands() == [])
+
+
+def test_a_conversation_stays_in_its_version(desk):
+    early = Customer(desk)
+    early.sees("Hello")
+    publish(desk.admin, desk.id, {"start": "main", "steps": [end("main", "We have moved")]})
+    Customer(desk).sees("We have moved")
+    early.presses("Questions")
+    early.presses("Shipping")
+    early.sees("Two days")
+
+
+def test_nobody_gets_stuck_and_a_what_if_replays_it(desk):
+    with_journals(desk).open_consoles()
+    start = desk.admin.get("/api/v1/cluster")["logTime"]
+    typing, wrong, reading = Customer(desk), Customer(desk), Customer(desk, "/faq")
+    typing.sees("Hello")
+    typing.writes("Where is my parcel?")
+    wrong.presses("Order")
+    wrong.writes("4711")
+    for _ in range(2):
+        desk.standin.share_contact(*wrong.chat, "+12025550199", owner=typing.id)
+    reading.presses("Shipping")
+    assert (typing.cause(), wrong.cause()) == ("freeText", "invalidAnswer")
+    publish(desk.admin, desk.id, shop(desk, timeoutSeconds=1))
+    idle, silent = Customer(desk), Customer(desk, "My parcel is late")
+    assert silent.cause() == "timeout"
+    idle.presses("Person")
+    assert idle.cause() == "menu"
+
+    replay = ask(desk, 2, start)
+    assert (replay["record"], replay["notRepeated"]) == ({"compared": 4, "different": 0}, 0)
+    only_wei = {"members": [{"agent": desk.ids["Wei"], "permissions": ["reply"]}]}
+    [wei] = ask(desk, 2, start, only_wei)["asAsked"]["agents"]
+    assert (wei["agent"]["name"], wei["assigned"]) == ("Wei", 4)
+
+
+def test_a_menu_goes_on_after_the_leader_is_killed(new_cluster, standin):
+    cluster = new_cluster(telegram=standin.url)
+    desk = with_menu(Desk(cluster, standin, ["Ana"]))
+    customer = Customer(desk)
+    order = customer.button("Order")
+    customer.presses(order)
+    customer.sees("Number?")
+    leader = cluster.wait_leader()
+    # The answer and a repeated press race with the failover.
+    customer.writes("4711")
+    leader.kill()
+    standin.customer_acts(*customer.chat, "press", **order)
+    desk.admin = desk.admin.at(cluster.wait_leader().url)
+    standin.share_contact(*customer.chat, "+12025550100")
+    session, history = customer.handed_over()
+    assert [step for step, _ in path_of(history)] == ["main", "order", "phone", "team"]
+    assert session["tags"] == ["order"]
+    customer.sees("One moment")
+    assert len(set(customer.received())) == len(customer.received())
+    assert len({status["digest"] for status in cluster.wait_level()}) == 1
+
+
+def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(new_cluster, standin):
+    limits = {"erasureMinutes": 0, "evictionSeconds": 1, "clickSweepSeconds": 1}
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes={"limits": limits})
+    desk, node = with_menu(Desk(cluster, standin, [])), cluster[1]
+    reading, typing, leaving = (Customer(desk, first) for first in ("/start", "/faq", "/start"))
+    Customer(desk).sees("Hello")
+    reading.presses("Questions")
+    reading.presses("Shipping")
+    typing.writes("Is it free?")
+    typing.handed_over()
+    leaving.presses("Order")
+    standin.customer_acts(*leaving.chat, "block")
+    expected = (4, {
+        "main": {"reached": 3, "continued": 2},
+        "faq": {"reached": 2, "continued": 1, "handedOver": 1},
+        "order": {"reached": 1, "left": 1}, "shipping": {"reached": 1, "ended": 1}})
+    wait_until("the report", lambda: report(desk) == expected, every=0.2)
+    assert report(desk, **{"from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"}) == expected
+    assert report(desk, to="2020-01-01T00:00:00Z") == (0, {})
+
+    wait_until("two sessions are evicted", lambda: b"roundhouse_sessions_evicted 2" in request(
+        f"http://{node.operations}", "GET", "/metrics").body, 30, every=0.2)
+    desk.admin.send("DELETE", f"{desk.project}/customers/{reading.id}")
+    assert report(desk) == expected
+    node.stop()
+    for file in node.data.glob("reports.db*"):
+        file.unlink()
+    cluster.start()
+    assert report(desk) == expected
+
+    desk.admin.put(desk.project, {"sessionRetentionSeconds": 1})
+    wait_until("the open conversations remain", lambda: report(desk) == (
+        2, {"main": {"reached": 1}, "faq": {"reached": 1, "handedOver": 1}}), 30, every=0.2)
