@@ -54,6 +54,7 @@ def press(office, user, text):
 
 def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     path = f"/api/v1/projects/{office.project}/menu"
+    link = office.admin.post("/api/v1/links", {"project": office.project, "name": "Flyer"})["id"]
     page = office.desk_of_admin(at="#/admin/menus")
     button(page, "Start with an example").click()
     button(page, "Add button").click()
@@ -95,6 +96,9 @@ def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     button(page, "Save draft").click()
     expect(page.locator(".mn-error")).to_contain_text("Enter a unique command")
     label(page, "Command 1").fill("/Call")
+    button(page, "Add link").click()
+    label(page, "Link 1: target").select_option("faq")
+    expect(page.get_by_role("treeitem", name="Link: Flyer")).to_contain_text("Goes to faq")
     button(page, "Default").click()
     button(page, "Add step").click()
     label(page, "Message").fill("Spare")
@@ -106,6 +110,7 @@ def test_a_manager_extends_the_example_fixes_its_problems_and_publishes(office):
     step = published["steps"][4]
     assert published["steps"][0]["buttons"][1] == {"label": "Call me", "step": "phone"}
     assert published["commands"][0]["command"] == "call"
+    assert published["links"] == [{"linkId": link, "step": "faq"}]
     assert step["text"] == {"default": "Your number?", "de": "Ihre Nummer?"}
     assert step["picture"] and (step["field"], step["next"]) == ("phone", "person")
 

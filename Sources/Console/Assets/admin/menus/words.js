@@ -36,7 +36,9 @@ export function excerpt(step, language) {
 /** What leads to a node of the tree: a button's label, a command, a link, or a rule. */
 export function wayName({ kind, source }, language, links) {
     if (source?.label) return textIn(source.label, language) || t('menu.way.unlabelled');
-    if (kind === 'command') return `/${source.command}`;
+    if (kind === 'command') {
+        return source.command ? `/${source.command}` : t('menu.way.unlabelled');
+    }
     const name = links.find(({ id }) => id === source?.linkId)?.name ?? source?.linkId;
     return t(`menu.way.${kind}`, { name });
 }
