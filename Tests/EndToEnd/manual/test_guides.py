@@ -130,7 +130,7 @@ def test_menus(reader):
     Page(reader, "guides/integrations.md").run_through("api() {")
     with reader.page("guides/menus.md") as page:
         page.run_through("menu/publish")
-    reader.customer_writes(DANIEL, "Daniel", "/start")
+    reader.telegram.customer_writes(BOT, DANIEL, "/start")
     reader.telegram.press(BOT, DANIEL, "Opening hours")
     wait_until("the answer", lambda: "9 to 5" in reader.telegram.chat(BOT, DANIEL)[-1]["text"])
 
