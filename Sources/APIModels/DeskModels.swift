@@ -81,8 +81,7 @@ extension API {
         var privacyNotice: String
         var nobodyAvailable: String
         var outOfHours: String
-        /// The versions of the automatic messages that have some, by language.
-        var translations: [String: [String: String]] = [:]
+        var translations: TranslationsView
         /// The median of the last 50 sessions that had to wait.
         @Null var expectedWaitSeconds: Int64?
         var etag: String?
@@ -97,14 +96,36 @@ extension API {
             privacyNotice = book.privacyNotice.string
             nobodyAvailable = book.nobodyAvailable.string
             outOfHours = book.outOfHours.string
-            for message in AutomaticMessage.allCases {
-                for version in book[message].versions {
-                    translations[message.rawValue, default: [:]][version.language.string] =
-                        version.text.string
-                }
-            }
+            translations = TranslationsView(book: book)
             expectedWaitSeconds = waitMilliseconds.map { $0 / 1000 }
             self.etag = etag
+        }
+    }
+
+    /// The versions of the automatic messages that have some, by language. ETags and exports need
+    /// a fixed order, which a dictionary does not have.
+    struct TranslationsView: Encodable {
+        var book: DeskBook
+
+        private struct Versions: Encodable {
+            var versions: [Localized.Version]
+
+            func encode(to encoder: any Encoder) throws {
+                var fields = encoder.container(keyedBy: FieldKey.self)
+                for version in versions {
+                    try fields.encode(
+                        version.text.string, forKey: FieldKey(stringValue: version.language.string))
+                }
+            }
+        }
+
+        func encode(to encoder: any Encoder) throws {
+            var fields = encoder.container(keyedBy: FieldKey.self)
+            for message in AutomaticMessage.allCases where !book[message].versions.isEmpty {
+                try fields.encode(
+                    Versions(versions: book[message].versions),
+                    forKey: FieldKey(stringValue: message.rawValue))
+            }
         }
     }
 

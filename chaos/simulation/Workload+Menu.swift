@@ -16,10 +16,20 @@ extension Workload {
         case 0..<110: try useMenu(project, state)
         case 110..<130: try send()
         case 130..<134: try takeFromBot(Chat(project: project, user: user), state)
-        case 134..<194: try giveChatBack(project, state)
+        case 134..<190: try giveChatBack(project, state)
+        case 190..<194: try recordCommands(project)
         case 194..<199: try publishMenu(project)
         default: try submit(.menu(.unpublish(project, by: agents[0])))
         }
+    }
+
+    /// What the leader commits before and after its calls of `setMyCommands`.
+    private func recordCommands(_ project: ProjectID) throws {
+        let lists = cluster.chance.pick([
+            CommandLists(), CommandLists(languages: ["", "zh"]),
+            CommandLists(languages: [""], digest: "ab"),
+        ])
+        try submit(.commandLists(.record(project, lists)))
     }
 
     private func publishMenu(_ project: ProjectID) throws {

@@ -275,6 +275,25 @@ def test_messages_tags_and_moderation_rules_are_edited(office):
     assert stored(office, "/moderation")["rules"] == []
 
 
+def test_an_automatic_message_gets_and_loses_a_language(office):
+    office.admin.put(f"/api/v1/projects/{office.project}/desk", {
+        "welcome": "Hello", "translations": {"outOfHours": {"de": "Geschlossen"}}})
+    page = open_tab(office, "messages")
+    button(page, "Add language").first.click()
+    page.keyboard.type("Chinese")
+    field(page, "Text in this language").first.fill("你好")
+    refused(page, field(page, "Language code").first, "such as zh")
+    field(page, "Language code").first.fill("zh-Hans")
+    assert violations(page) == []
+    save(page)
+    assert stored(office, "/desk")["translations"] == {
+        "welcome": {"zh-hans": "你好"}, "outOfHours": {"de": "Geschlossen"}}
+    button(page, "Remove language").first.click()
+    save(page)
+    desk = stored(office, "/desk")
+    assert (desk["welcome"], list(desk["translations"])) == ("Hello", ["outOfHours"])
+
+
 def test_a_new_token_is_checked_with_telegram_before_it_is_saved(office):
     bot = office.bots[office.project]
     token = f"{bot.split('_')[1]}:{'n' * 35}"

@@ -62,12 +62,20 @@ extension RandomWorld {
         return .update(update)
     }
 
+    /// The leader begins or ends a change of a bot's command lists.
+    private mutating func recordCommands(of project: ProjectID) -> Command {
+        let lists = CommandLists(
+            languages: dice.pick([[], [""], ["", "zh"]]), digest: dice.pick(["", "ab"]))
+        return .commandLists(.record(project, lists))
+    }
+
     private mutating func editMenu(of project: ProjectID) -> Command {
         if world.state.hasProgram(project) {
             var settings = world.state.project(project)!.settings
             settings.botProgram.enabled = false
             return .updateProject(project, by: nil, settings)
         }
+        if dice.once(in: 6) { return recordCommands(of: project) }
         if dice.once(in: 8) { return .menu(.unpublish(project, by: nil)) }
         if world.state.menu(of: project).draft != nil, !dice.once(in: 3) {
             return .menu(.publish(project, by: nil))

@@ -425,6 +425,9 @@ struct RandomWorld {
         if dice.once(in: 2) { book.welcome = "Hello {customer}" }
         if dice.once(in: 2) { book.nobodyAvailable = "About {minutes} minutes" }
         if dice.once(in: 3) { book.outOfHours = "Closed" }
+        if isNewest, world.index % 4 == 2 {
+            book[.welcome] = Localized(book.welcome, [.init("de", "Hallo"), .init("zh", "你好")])
+        }
         if isNewest, world.index % 7 == 1 { return segmenting(in: project) }
         if isNewest, world.index % 3 == 0 { return storing(in: project, book) }
         let sessions = world.state.sessions(in: project, limit: 12)

@@ -5,11 +5,11 @@ import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { plain } from '../../lib/typed.js';
 import { iconButton, line } from '../projects/controls.js';
+import { LANGUAGE } from '../projects/localized.js';
 import { validate } from '../projects/validation.js';
 import { DEFAULT, LIMITS, languagesOf, removeLanguage } from './model.js';
 import { languageName } from './words.js';
 
-const CODE = /^[a-z]{2,3}(-[a-z\d]{1,8}){0,3}$/;
 const SUGGESTED = ['ar', 'de', 'en', 'es', 'fa', 'fr', 'hi', 'id', 'it', 'ja', 'ko', 'pt', 'ru',
     'tr', 'uk', 'vi', 'zh'];
 
@@ -26,7 +26,7 @@ export function languageBar(editor) {
 
     function add() {
         const codeIn = (text) => plain(text).toLowerCase().replace('_', '-');
-        const code = line('', (text) => !CODE.test(codeIn(text)) && t('menu.language.bad'),
+        const code = line('', (text) => !LANGUAGE.test(codeIn(text)) && t('menu.language.bad'),
             { list: 'menu-languages', autocapitalize: 'none' });
         const dialog = formDialog(t('menu.language.add'), [
             field(t('menu.language.code'), code.node, t('menu.language.hint')),

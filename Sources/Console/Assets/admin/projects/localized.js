@@ -5,7 +5,7 @@ import { t } from '../../lib/i18n.js';
 import { line, paragraph, rowList } from './controls.js';
 
 const MAX_VERSIONS = 20;
-const LANGUAGE = /^[a-z]{2,3}(-[a-z0-9]{1,8}){0,3}$/;
+export const LANGUAGE = /^[a-z]{2,3}(-[a-z0-9]{1,8}){0,3}$/;
 
 /** The API's form of a text, a string or { default, zh, ... }, as [default text, versions]. */
 export function splitText(text) {
