@@ -147,6 +147,7 @@ extension Session {
         (session.snooze, session.wokeAt) = (nil, nil)
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
+        (session.menuProgress, session.ratingBox) = (nil, .none)
         return session
     }
 }
@@ -164,8 +165,9 @@ extension OutboxMessage {
     fileprivate var olderLengths: [Int] {
         var single = self
         (single.album, single.companions, single.topic) = (nil, [], 0)
+        (single.keyboard, single.picture, single.feature) = (nil, nil, nil)
         let plain = single.plain.encoded().count
-        guard album != nil || topic != 0 || replyTo != nil else {
+        guard single != self || replyTo != nil else {
             return [plain, single.encoded().count]
         }
         let quote = replyTo ?? SentMessage(ordinal: 0, messageID: 0, at: at)
