@@ -72,7 +72,7 @@ extension FinalCheck {
             guard state.isEvicted(session.id) == (key.table == tables[1]) else {
                 throw Violation("session \(session.id) is in the wrong table")
             }
-            guard session.historyCount == lengths[key.major] else {
+            guard session.historyCount == lengths[key.major, default: 0] else {
                 throw Violation("session \(session.id) has lost a part of its history")
             }
         }

@@ -122,7 +122,8 @@ extension RoutingState {
         for place in all.ascending(after: present, limit: all.count) {
             var session = sessions[place.session]!
             noteActivity(in: &session, slot)
-            let timeout = menus[session.project]?.published?.timeoutSeconds ?? 0
+            let menu = session.menuPlace.flatMap { menus[session.project]?.versions[$0.version] }
+            let timeout = menu?.timeoutSeconds ?? 0
             limitMenuDue(of: &session, to: now.time.adding(milliseconds: Int64(timeout) * 1000))
             sessions.put(session)
             // Not `store`, whose search for duplicates would take quadratic time.

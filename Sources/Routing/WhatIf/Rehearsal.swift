@@ -81,7 +81,9 @@ struct Rehearsal: Sendable {
             lose(chat, why)
         // If an agent is slower here, the message must not keep that agent's session open.
         case .forBot(let chat):
-            apply(state.isWithPerson(chat) ? .advance : command, at: entry.place)
+            // A deadline that this entry serves may complete the session first.
+            if state.isWithPerson(chat) { apply(.advance, at: entry.place) }
+            if !state.isWithPerson(chat) { apply(command, at: entry.place) }
         // Its update ID must count as seen, in case Telegram repeats it.
         case .ignored(var update):
             update.content = .unsupported(kind: "")

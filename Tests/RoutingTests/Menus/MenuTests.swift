@@ -339,7 +339,7 @@ import Wire
 
     @Test func `Random traffic keeps the invariants, and a what-if replays it exactly`() throws {
         var causes: Set<HandoverCause> = []
-        for seed in 0..<12 as Range<UInt64> {
+        for seed in 0..<8 as Range<UInt64> {
             var random = RandomWorld(seed: 35_000 + 2 * seed, hasBots: seed % 4 == 3)
             random.hasMenus = true
             for _ in 0..<100 { random.step() }

@@ -45,9 +45,8 @@ extension RandomWorld {
         let content: InboundUpdate.Content
         switch dice.roll(1...12) {
         case 1: return handingOver()
-        case 2: return .startSending(Array(world.due().suffix(6)), epoch: epoch)
-        case 3: return finish()
-        case 4...9 where session != nil:
+        case 2...4 where session != nil: return deliverNext(to: session!.chat)
+        case 5...9 where session != nil:
             let prompt = session!.menuPlace!.prompt - (dice.once(in: 8) ? 1 : 0)
             let press = ButtonPress(.menu, [prompt, dice.pick([0, 1, 1, 1, 2, 3, 4, 5])])
             content = .callback(user: user, data: press.data)
@@ -67,6 +66,17 @@ extension RandomWorld {
         let lists = CommandLists(
             languages: dice.pick([[], [""], ["", "zh"]]), digest: dice.pick(["", "ab"]))
         return .commandLists(.record(project, lists))
+    }
+
+    /// Moves a chat's first message on. A menu's prompt often fails or stays uncertain.
+    private mutating func deliverNext(to chat: Chat) -> Command {
+        guard let message = world.state.outbox(of: chat).first else { return .advance }
+        if message.state == .queued { return .startSending([message.id], epoch: epoch) }
+        let results: [DeliveryResult] = [
+            .sent(messageID: 4), .failed(reason: "no", unreachable: nil),
+            .uncertain(reason: "lost"),
+        ]
+        return .finishSending(message.id, epoch: epoch, dice.pick(results))
     }
 
     private mutating func editMenu(of project: ProjectID) -> Command {

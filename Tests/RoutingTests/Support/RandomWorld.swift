@@ -383,7 +383,7 @@ struct RandomWorld {
         return .beginEpoch(epoch)
     }
 
-    mutating func finish() -> Command {
+    private mutating func finish() -> Command {
         let sending = world.state.outgoing.sending.ascending()
         guard !sending.isEmpty else { return .advance }
         let kinds = Unreachable.allCases
