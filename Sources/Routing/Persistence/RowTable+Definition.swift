@@ -160,7 +160,8 @@ extension RowTable {
             }
         case .commandLists:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.records.commandLists[ProjectID(row.major)] = try .init(alone: row.value)
+                let lists = try CommandLists(alone: row.value)
+                state.records.commandLists[ProjectID(row.major)] = lists
             }
         case .webhookPoint:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in

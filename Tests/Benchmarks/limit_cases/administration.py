@@ -107,7 +107,7 @@ def desk(world: World, op: Operation) -> None:
         op.over("101 canned replies", project, body={"cannedReplies": canned(101, "c")})
         op.over("a welcome of 4,097 bytes", project, body={"welcome": "w" * 4097})
         op.over("a welcome in 21 languages", project, body={
-            "translations": {"welcome": {f"x-{number}": "w" for number in range(21)}}})
+            "translations": {"welcome": {f"de-{number}": "w" for number in range(21)}}})
 
 
 @case("storeFile", "listStoredFiles", "getStoredFile", "deleteStoredFile")

@@ -188,6 +188,10 @@ def test_commands_follow_the_menu_and_give_way_to_the_bots_own(node, standin):
     shop.wait_commands(chinese, help="Questions")
     shop.admin.post(f"{shop.project}/menu/unpublish")
     shop.wait_commands(chinese, old="Own")
+    shop.publish(end("main", "Hello"), commands=help_command(HELP))
+    shop.wait_commands(chinese, help="帮助")
+    shop.admin.post(f"{shop.project}/archive", {})
+    shop.wait_commands(chinese, old="Own")
 
 
 def test_a_new_leader_sends_pictures_and_removes_the_commands(new_cluster, standin):
@@ -199,12 +203,15 @@ def test_a_new_leader_sends_pictures_and_removes_the_commands(new_cluster, stand
     user = shop.customer("zh")
     shop.wait_commands(user, help="帮助")
     more = standin.button(shop.bot, user, "More")
-    cluster.wait_leader().kill()
+    former = cluster.wait_leader()
+    former.kill()
     leader = cluster.wait_leader()
     shop.admin = shop.admin.at(leader.url)
     assert standin.press(shop.bot, user, more) == ""
     sent = shop.received(user, 2)[1]
     assert (sent["kind"], sent["text"]) == ("photo", "Map")
+    former.start()
+    assert len({status["digest"] for status in cluster.wait_level()}) == 1
     shop.admin.post(f"{shop.project}/menu/unpublish")
     shop.wait_commands(user)
 
