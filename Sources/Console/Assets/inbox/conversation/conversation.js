@@ -257,7 +257,8 @@ function statusOf(each) {
     if (each.state === 'bot') return t('list.tab.bot');
     if (each.state === 'completed') {
         // A session that only holds a profile has no messages.
-        return t(each.botOnly && each.lastMessage ? 'talk.status.botOnly' : 'talk.status.completed');
+        const hadBot = each.botOnly && each.lastMessage;
+        return t(hadBot ? 'talk.status.botOnly' : 'talk.status.completed');
     }
     if (each.state === 'unassigned') {
         const time = each.waitingSince && since(each.waitingSince);
