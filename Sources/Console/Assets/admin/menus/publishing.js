@@ -82,7 +82,7 @@ export function toolbar(editor, stored) {
             said.append(problem.code === 'invalid' ? t('menu.notSaved') : t('menu.notPublished'));
         } else {
             notSaved(said, problem, async () => await mayLeave() && editor.reload());
-            if (problem.status !== 412) return;
+            if (problem.status !== 412 || !isEdited()) return;
             said.append(' ', button('button', t('menu.overwrite'), () => run(overwrite)));
         }
     }
