@@ -56,7 +56,8 @@ extension RoutingState {
     ) {
         let known = menus[session.project]!
         var place = MenuPlace(version: known.version)
-        place.hasAsked = session.menuPlace?.hasAsked == true || arrival?.isFreeText == true
+        place.hasAsked = session.menuPlace?.hasAsked == true || arrival?.hasWords == true
+        place.hasContactButton = session.menuPlace?.hasContactButton == true
         place.album = arrival?.message.extras.album ?? ""
         var run = MenuRun(menu: known.published!, place: place, slot: slot)
         enter(start.step, via: start.via, text: start.command, &run, &session)
@@ -75,8 +76,8 @@ extension RoutingState {
             return route(&session, Handover(cause), in: slot)
         }
         run.place.album = album
+        if arrival.hasWords { run.place.hasAsked = true }
         guard arrival.isFreeText else { return ask(&run, &session) }
-        run.place.hasAsked = true
         let isInDoubt =
             run.place.delivery == .uncertain && run.place.repeats < MenuPlace.mostRepeats
         let question = run.step.action.question
@@ -152,4 +153,9 @@ extension RoutingState {
 extension RoutingState.Arrival {
     /// Whether it is neither `/start` nor one of the menu's commands.
     fileprivate var isFreeText: Bool { message.start == nil && reading?.command.isEmpty != false }
+
+    /// Whether a person could answer it, as with `/help my parcel is lost`.
+    fileprivate var hasWords: Bool {
+        isFreeText || (message.start == nil && reading?.answers.isEmpty == false)
+    }
 }

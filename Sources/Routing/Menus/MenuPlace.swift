@@ -29,6 +29,8 @@ public struct MenuPlace: Hashable, Sendable {
     var hadInvalidAnswer = false
     /// Whether the customer has written something that a person could answer.
     public internal(set) var hasAsked = false
+    /// Whether Telegram still shows the contact button of a phone question.
+    var hasContactButton = false
     /// The album of the customer's last message; its other parts are not further messages.
     var album: Text = ""
     /// When the conversation goes to a person unless the customer does something.
@@ -107,6 +109,7 @@ extension MenuPlace: Coded {
         writer.put(repeats)
         writer.put(hadInvalidAnswer)
         writer.put(hasAsked)
+        writer.put(hasContactButton)
         writer.put(album)
         writer.put(due)
         writer.put(press)
@@ -116,7 +119,8 @@ extension MenuPlace: Coded {
         self.init(
             version: try r.take(), path: try r.take(), prompt: try r.take(), message: try r.take(),
             delivery: try r.takeCase(), repeats: try r.take(), hadInvalidAnswer: try r.take(),
-            hasAsked: try r.take(), album: try r.take(), due: try r.take(), press: try r.take())
+            hasAsked: try r.take(), hasContactButton: try r.take(), album: try r.take(),
+            due: try r.take(), press: try r.take())
     }
 }
 

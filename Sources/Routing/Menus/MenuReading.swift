@@ -5,7 +5,7 @@ import Wire
 public struct MenuReading: Hashable, Sendable {
     /// The menu's command that the message begins with; empty if there is none.
     public var command: Text
-    /// The types of questions that the message answers.
+    /// The types of questions that the message answers. A command has `text` if words follow it.
     public var answers: [Menu.Answer]
 
     /// A reading of these parts.
@@ -44,21 +44,23 @@ extension RoutingState {
                 answers: Menu.Answer.allCases.filter { $0.value(in: message) != nil })
         }
         let command = Text(Array(name.utf8.dropFirst()))
-        return MenuReading(command: menu.commands.contains { $0.command == command } ? command : "")
+        guard menu.commands.contains(where: { $0.command == command }) else { return MenuReading() }
+        let hasWords = message.text.withoutSurroundingSpace.utf8.contains { $0 <= 0x20 }
+        return MenuReading(command: command, answers: hasWords ? [.text] : [])
     }
 }
 
 extension Menu.Answer {
     /// The longest address that SMTP allows.
-    private static let emailBytes = 254
+    fileprivate static let emailBytes = 254
 
     /// The answer as the profile stores it; nil if the message is not an answer of this type.
     func value(in message: InboundMessage) -> Text? {
         let text = message.kind == "text" ? message.text.withoutSurroundingSpace : ""
         switch self {
         case .text: return text.isEmpty ? nil : text
-        case .number: return CustomerField.decimal(text)
-        case .email: return Self.isEmail(text) ? text : nil
+        case .number: return text.narrowed.flatMap(CustomerField.decimal)
+        case .email: return text.narrowed.flatMap { Self.isEmail($0) ? $0 : nil }
         case .phone:
             guard let number = message.extras.ownPhoneNumber, !number.isEmpty else { return nil }
             let plus = UInt8(ascii: "+")
@@ -79,6 +81,22 @@ extension Menu.Answer {
 }
 
 extension Text {
+    /// The text with ASCII in place of the full-width forms that Chinese and Japanese keyboards
+    /// type; nil if it is too long for a number or an address.
+    fileprivate var narrowed: Text? {
+        guard utf8.count <= 3 * Menu.Answer.emailBytes else { return nil }
+        guard utf8.contains(where: { $0 >= 0x80 }) else { return self }
+        let scalars = string.unicodeScalars.map { scalar -> Unicode.Scalar in
+            switch scalar.value {
+            case 0xff01...0xff5e: Unicode.Scalar(UInt8(scalar.value - 0xfee0))
+            case 0x3000: " "
+            case 0x3002: "."
+            default: scalar
+            }
+        }
+        return Text(String(String.UnicodeScalarView(scalars))).withoutSurroundingSpace
+    }
+
     fileprivate var withoutSurroundingSpace: Text {
         var bytes = utf8.drop { $0 <= 0x20 }
         while let last = bytes.last, last <= 0x20 { bytes.removeLast() }

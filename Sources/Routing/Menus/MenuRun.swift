@@ -48,7 +48,7 @@ struct MenuRun {
             return .requestContact(
                 label: question.contactLabel.text(for: language, or: Self.contactLabel))
         case .question, .handover, .end:
-            return previous?.action.question?.answer == .phone ? .remove : nil
+            return place.hasContactButton ? .remove : nil
         }
     }
 }
@@ -100,6 +100,10 @@ extension RoutingState {
         (prompt.feature, prompt.endsEntry) = (.menu, true)
         run.place.message = say(prompt, in: &session)
         run.place.delivery = .normal
+        // A message with inline buttons cannot also remove the contact button.
+        if let question = run.step.action.question {
+            run.place.hasContactButton = question.answer == .phone
+        }
         let timeout = Int64(run.menu.timeoutSeconds) * 1000
         run.place.due = run.place.hasAsked ? now.time.adding(milliseconds: timeout) : nil
         setMenuPlace(run.place, of: &session)

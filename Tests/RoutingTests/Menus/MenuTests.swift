@@ -206,6 +206,35 @@ import Wire
         #expect(shop.answers == ["+4917"] && shop.sent.last?.keyboard == .remove)
     }
 
+    @Test func `The contact button is removed after a command has left its question`() {
+        var shop = Shop { $0.start = "phone" }
+        shop.write()
+        shop.write("/hours")
+        #expect(shop.sent.last?.text == "Nine to five" && shop.sent.last?.keyboard == .remove)
+    }
+
+    @Test func `Words after a command reach a person after the timeout`() {
+        var shop = Shop { $0.commands[0].step = "orders" }
+        shop.write("/hours ")
+        shop.world.pass(milliseconds: 31_000)
+        #expect(shop.step == "orders")
+        shop.write("/hours my parcel is lost")
+        shop.world.pass(milliseconds: 31_000)
+        #expect(shop.causes == [.timeout])
+    }
+
+    @Test func `Numbers and addresses may be typed in full-width characters`() {
+        let cases: [(Text, Text, Text)] = [
+            ("number", "４２．５　", "42.5"), ("email", "a＠b。example", "a@b.example"),
+        ]
+        for (step, typed, stored) in cases {
+            var shop = Shop { $0.start = step }
+            shop.write()
+            shop.write(typed)
+            #expect(shop.answers == [stored])
+        }
+    }
+
     @Test func `Outside business hours a handover branches once`() {
         var shop = Shop()
         let hours = Hours(zone: "UTC", week: [.init(day: 1, from: 540, to: 1020)], outside: .hold)

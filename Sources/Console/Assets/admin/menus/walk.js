@@ -3,10 +3,14 @@
 
 import { pathTo } from './model.js';
 
+/** Replaces the full-width forms that Chinese and Japanese keyboards type. */
+const narrowed = (text) => text.replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
+    .replaceAll('\u3002', '.').trim();
+
 const IS_VALID = {
     text: () => true,
-    number: (text) => /^[-+]?\d+(\.\d+)?$/.test(text),
-    email: (text) => /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+$/.test(text),
+    number: (text) => /^[-+]?\d+(\.\d+)?$/.test(narrowed(text)),
+    email: (text) => /^[^\s@]+@[^\s@.]+(\.[^\s@.]+)+$/.test(narrowed(text)),
     // Only the contact button answers.
     phone: () => false,
 };
