@@ -123,6 +123,7 @@ def test_a_manager_defines_fields_and_tags_that_route(office):
     open_session(wei, "Marta Kowalska")
     expect(control(wei, "Price plan")).to_have_value("Pro")
     expect(wei.locator(".panel")).to_contain_text("Routed by the customer's tag Gold.")
+    expect(wei.locator(".log")).not_to_contain_text("End of session")
 
 
 def test_a_manager_filters_customers_and_keeps_segments(office):
@@ -179,3 +180,4 @@ def test_a_manager_filters_customers_and_keeps_segments(office):
     expect(page).not_to_have_url(re.compile("segment="))
     page.get_by_role("link", name="Telegram user").first.click()
     expect(page.get_by_role("heading", name="Telegram user", level=1)).to_be_visible()
+    expect(page.get_by_text("There is no conversation with this customer.")).to_be_visible()

@@ -200,6 +200,10 @@ export function dropSessionsBefore(index) {
 /** Whether a session is with the bot, or has ended without a person. Other lists exclude it. */
 const isOfBot = (each) => each.state === 'bot' || Boolean(each.botOnly);
 
+/** Whether a session was never open and has no messages, because it only holds a profile. */
+export const isProfileOnly = (each) => each.state === 'completed' && Boolean(each.botOnly)
+    && each.version === 1 && !each.lastMessage;
+
 /** Drops the bot's sessions that were last confirmed before a log index, unless one is in use. */
 export function dropBotSessionsBefore(index, { endedOnly = false } = {}) {
     for (const [id, known] of state.sessions) {

@@ -16,7 +16,7 @@ import { replyBar } from './quotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
 import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
-    changed, isErased, isMine, isWritable, may, session, state, talk,
+    changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk,
 } from '../../state/store.js';
 import { presenceName, reachOf } from '../../lib/words.js';
 
@@ -248,6 +248,7 @@ function modeFor(each, one) {
     if (isErased(each)) return { closed: t('composer.closed.erased') };
     const reach = reachOf(each.customer.unreachable);
     if (reach?.closed) return { closed: reach.closed };
+    if (isProfileOnly(each)) return { closed: t('composer.closed.profileOnly') };
     if (each.state === 'completed') return { closed: t('composer.closed.completed') };
     if (isMine(each)) return { place: t('composer.place.reply', { name }) };
     if (each.state === 'bot') {

@@ -13,7 +13,8 @@ import { explain, trouble } from '../../lib/notice.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
-    changed, hasBot, isAlerted, isMine, isWritable, newsOf, project, session, state, talk,
+    changed, hasBot, isAlerted, isMine, isProfileOnly, isWritable, newsOf, project, session, state,
+    talk,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
@@ -255,8 +256,8 @@ function standing(each) {
 
 function statusOf(each) {
     if (each.state === 'bot') return t('list.tab.bot');
+    if (isProfileOnly(each)) return t('talk.status.profileOnly');
     if (each.state === 'completed') {
-        // A session that only holds a profile has no messages.
         const hadBot = each.botOnly && each.lastMessage;
         return t(hadBot ? 'talk.status.botOnly' : 'talk.status.completed');
     }

@@ -62,7 +62,8 @@ function absorb(one, id, { items, next, previous }) {
 
 /** The rows of earlier sessions, oldest first, each with a line where the next one begins. */
 export function earlierRows(one, names) {
-    return (one.earlier ?? []).flatMap((part) => [
+    // A session that only held a profile has no history.
+    return (one.earlier ?? []).filter((part) => part.items.size).flatMap((part) => [
         ...timelineRows(part, names).map((row) => (
             { ...row, key: `${part.id} ${row.key}`, from: one.id })),
         { key: `end ${part.id}`, stamp: part.id, divider: t('talk.sessionEnd', { id: part.id }) },
