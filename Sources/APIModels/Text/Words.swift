@@ -112,7 +112,7 @@ extension Reasons {
         (.cannotReply, "cannotReply", "does not have the Reply permission in this project"),
         (.overSeat, "overSeat", "has no seat in this project"),
         (.notInScope, "notInScope", "is not in the agent scope"),
-        (.linkRestricted, "linkRestricted", "is not in the link's pool"),
+        (.linkRestricted, "linkRestricted", "is not in the session's pool"),
         (.atCapacity, "atCapacity", "has reached the limit of open sessions"),
         (.rateLimited, "rateLimited", "has reached the limit of new sessions per minute"),
         (.excluded, "excluded", "is excluded after unassigning this session or not replying to it"),

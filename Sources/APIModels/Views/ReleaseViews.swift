@@ -27,7 +27,7 @@ extension RoutingState {
         case .mayReply(let agent):
             of(agent, "mayReply", " had the Reply permission in this project")
         case .inScope(let agent): of(agent, "inScope", " were in the agent scope")
-        case .inPool(let agent): of(agent, "inPool", " were in the link's pool")
+        case .inPool(let agent): of(agent, "inPool", " were in the session's pool")
         case .projectOpenLimit(let limit):
             the(
                 "projectOpenLimit", "if the project's limit of open sessions were \(number(limit))",

@@ -75,7 +75,8 @@ class Customer:
         return session, self.desk.admin.history(session["id"])
 
     def cause(self):
-        [cause] = [item["handover"]["cause"] for item in self.handed_over()[1] if "handover" in item]
+        _, items = self.handed_over()
+        [cause] = [item["handover"]["cause"] for item in items if "handover" in item]
         return cause
 
 
@@ -85,7 +86,8 @@ def path_of(history):
 
 def report(desk, node=1, **query):
     """The number of conversations, and each step's counts that are not zero."""
-    found = desk.admin.at(desk.cluster[node].url).get(f"{desk.project}/menu/report", fresh=1, **query)
+    admin = desk.admin.at(desk.cluster[node].url)
+    found = admin.get(f"{desk.project}/menu/report", fresh=1, **query)
     return found["conversations"], {
         step.pop("step"): {name: count for name, count in step.items() if count}
         for step in found["steps"]}
@@ -219,7 +221,8 @@ def test_the_report_outlasts_eviction_erasure_and_a_rebuild_but_not_retention(ne
         "faq": {"reached": 2, "continued": 1, "handedOver": 1},
         "order": {"reached": 1, "left": 1}, "shipping": {"reached": 1, "ended": 1}})
     wait_until("the report", lambda: report(desk) == expected, every=0.2)
-    assert report(desk, **{"from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"}) == expected
+    period = {"from": "2020-01-01T00:00:00Z", "to": "2100-01-01T00:00:00Z"}
+    assert report(desk, **period) == expected
     assert report(desk, to="2020-01-01T00:00:00Z") == (0, {})
 
     wait_until("two sessions are evicted", lambda: b"roundhouse_sessions_evicted 2" in request(
