@@ -35,11 +35,14 @@ def facts_of(admin, project):
             sessions[each["id"]] = {
                 name: each[name] for name in ("user", "state", "owner", "version", "decisions")}
     path = f"/api/v1/projects/{project}"
+    texts = admin.get(f"{path}/desk")
+    # Releases before level 4 lack this field.
+    assert not texts.pop("translations", None)
     return {
         "sessions": sessions,
         "members": admin.get(path)["members"],
         "pools": [each["only"] for each in admin.get(f"{path}/pools")["items"]],
-        "texts": admin.get(f"{path}/desk"),
+        "texts": texts,
         "rules": admin.get(f"{path}/moderation"),
         "agents": [[each["name"], each["away"]] for each in admin.get("/api/v1/agents")["items"]],
     }
