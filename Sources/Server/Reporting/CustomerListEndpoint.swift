@@ -158,12 +158,12 @@ extension APICall {
     fileprivate var customerFilter: CustomerFilter {
         get throws(Problem) {
             guard let json = parameter("filter") else { return CustomerFilter() }
+            let bytes = Array(json.utf8)
+            // Any failure of the parser has the same remedy.
+            guard (try? JSONValue.parse(bytes))?.members != nil else {
+                throw .invalidParameter("filter", .format, "must be a JSON object.")
+            }
             func decoded() throws(Problem) -> CustomerFilter {
-                let bytes = Array(json.utf8)
-                // Any failure of the parser has the same remedy.
-                guard (try? JSONValue.parse(bytes))?.members != nil else {
-                    throw .invalid("The parameter filter must be a JSON object.", .format)
-                }
                 let (body, unknown) = try JSON.decodeTracking(API.FilterBody.self, from: bytes)
                 if let problem = unknown.problem { throw problem }
                 return try body.checked()
