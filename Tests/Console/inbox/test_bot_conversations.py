@@ -109,7 +109,7 @@ def test_a_manager_turns_the_program_on_and_off_and_only_then_agents_see_its_lis
     button(page, "Save").click()
     button(page, "Turn off").click()
     expect(status).to_have_count(0)
-    expect(agent.get_by_role("log")).to_contain_text("the bot program was turned off")
+    expect(agent.get_by_role("log")).to_contain_text("the bot program or the menu was turned off")
     agent.get_by_role("link", name="Mine").click()
     expect(tab).to_have_count(0)
     page.goto(f"{office.url}/#/admin/audit")
