@@ -85,7 +85,7 @@ struct ScrubTests {
         let scratch = Scratch()
         let store = try StateStore.open(path: scratch.state, identity: identity)
         var dice = Dice(seed)
-        var batches = stateScript(batches: 120, seed: seed)[...]
+        var batches = stateScript(batches: 200, seed: seed)[...]
         for (changes, applied) in batches.prefix(40) {
             try store.write(changes, applied: applied)
         }

@@ -34,7 +34,7 @@ import Wire
             try UpdateTests.message(
                 #""contact":{"phone_number":"+49 30","first_name":"Zoë","user_id":7,"vcard":"x"}"#))
         var contact = ContactFacts()
-        (contact.phoneNumber, contact.firstName) = ("+49 30", "Zoë")
+        (contact.phoneNumber, contact.firstName, contact.userID) = ("+49 30", "Zoë", 7)
         #expect(message.contact == contact && message.location == nil)
     }
 
