@@ -60,7 +60,8 @@ struct ProgramWatch {
         }
         switch command.asProgram {
         case .update(let inbound, let asks, let update):
-            receive(inbound, asks == nil ? update : nil, people)
+            let isForProgram = asks == nil && !applied.rows.contains(where: Self.isRatingComment)
+            receive(inbound, isForProgram ? update : nil, people)
         case .polled(_, let report):
             allowed = report.allowedUpdates ?? allowed
             confirm { $0 <= report.confirmed }
@@ -73,6 +74,15 @@ struct ProgramWatch {
         case nil: break
         }
         try compare(at: entry.index)
+    }
+
+    /// A comment on a rating is for the managers, not for the program.
+    private static func isRatingComment(_ row: RowChange) -> Bool {
+        // Other checks report a row that does not decode.
+        guard row.table == .history, let value = row.value,
+            case .rating(let rating)? = (try? HistoryItem(value: value))?.what
+        else { return false }
+        return rating.step == .commented
     }
 
     private mutating func follow(_ rows: [RowChange]) throws(WireError) {
