@@ -2843,7 +2843,7 @@ paths:
       summary: Count the conversations at each step
       description: >-
         Counts the conversations that entered the menu in the time range, in any version. A conversation counts once for
-        each step that it reached, and anew if it enters the menu again after a handover or an end. Erased customers
+        each step that it reached, and again if it enters the menu after a handover or an end. Erased customers
         still count, but sessions that retention has deleted do not. Requires the `manage` permission.
       parameters:
         - name: from

@@ -76,11 +76,15 @@ import Testing
         }
         let after = try read()
         // A deleted click counts in the project of its session, which may not be its link's.
-        withKnownIssue(isIntermittent: true) {
-            #expect(after.map(\.clicks) == before.map(\.clicks))
-        } when: {
-            seed == 5
+        // So the clicks of each range are compared for all projects together.
+        func clicks(_ readings: [Reading]) -> [[Int]] {
+            var sums = [[Int]](repeating: [0, 0], count: spans.count)
+            for (place, reading) in readings.enumerated() {
+                for kind in 0..<2 { sums[place % spans.count][kind] += reading.clicks[kind] }
+            }
+            return sums
         }
+        #expect(clicks(after) == clicks(before))
         #expect(after.map(\.withoutClicks) == before.map(\.withoutClicks))
         try world.checkRestart()
         try files.install(world)
