@@ -15,12 +15,6 @@ import Testing
         var funnelStarts: [LinkID: Int]
         var sessionsFirst: [LinkID: Int]
 
-        var withoutClicks: Reading {
-            var copy = self
-            copy.clicks = []
-            return copy
-        }
-
         init(_ files: IndexedWorld, _ world: World, _ project: ProjectID, _ span: Range<Int64>)
             throws
         {
@@ -74,21 +68,10 @@ import Testing
             world.change(project) { $0.sessionRetentionMilliseconds = 1 }
             try files.fold(&world, in: project)
         }
-        let after = try read()
-        // A deleted click counts in the project of its session, which may not be its link's.
-        // So the clicks of each range are compared for all projects together.
-        func clicks(_ readings: [Reading]) -> [[Int]] {
-            var sums = [[Int]](repeating: [0, 0], count: spans.count)
-            for (place, reading) in readings.enumerated() {
-                for kind in 0..<2 { sums[place % spans.count][kind] += reading.clicks[kind] }
-            }
-            return sums
-        }
-        #expect(clicks(after) == clicks(before))
-        #expect(after.map(\.withoutClicks) == before.map(\.withoutClicks))
+        #expect(try read() == before)
         try world.checkRestart()
         try files.install(world)
-        #expect(try read() == after)
+        #expect(try read() == before)
     }
 
     private func team(_ start: World = .newest) -> (World, ana: AgentID, ProjectID) {

@@ -24,8 +24,8 @@ enum ReportChange {
     /// The reader finds the link of the click.
     case click(ClickKey, Click?, StateReader)
     case onlineSpan(AgentID, from: Int64, OnlineSpan?)
-    /// `index` is the log index that wrote the row.
-    case keptTotals(ProjectID, minor: Int64, KeptTotals?, index: Int64)
+    /// `index` is the log index that wrote the row. The reader finds the links.
+    case keptTotals(ProjectID, minor: Int64, KeptTotals?, index: Int64, StateReader)
     case audit(index: Int64, AuditLine?)
 
     /// The tables that reports are computed from, in the order in which they are read.
@@ -45,7 +45,7 @@ enum ReportChange {
         } else if key.table == .keptTotals {
             let row = value.flatMap { try? KeptTotals.row(minor: key.minor, value: $0) }
             self = .keptTotals(
-                ProjectID(key.major), minor: key.minor, row?.totals, index: row?.index ?? 0)
+                ProjectID(key.major), minor: key.minor, row?.totals, index: row?.index ?? 0, reader)
         } else if key.table == .audit {
             self = .audit(index: key.major, value.flatMap { try? AuditLine(value: $0) })
         } else {

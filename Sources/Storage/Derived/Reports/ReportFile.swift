@@ -190,7 +190,7 @@ struct ReportFile: DerivedConnection {
             try deleteSource.run()
         }
         let change = ReportChange(key, value, reader)
-        if case .keptTotals(_, _, _, let index) = change {
+        if case .keptTotals(_, _, _, let index, _) = change {
             totalsIndex = max(totalsIndex, UInt64(clamping: index))
         }
         for place in aggregates.indices { try aggregates[place].take(change) }

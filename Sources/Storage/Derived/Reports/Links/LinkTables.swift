@@ -12,8 +12,7 @@ struct LinkTables: ReportAggregate {
     private(set) var counters: LinkCounters
     private let clicks: ClickRows
     private var parser = ClickParser()
-    /// The API never moves a link to another project, so these stay valid.
-    private var projects: [LinkID: ProjectID] = [:]
+    private var projects = LinkProjects()
 
     init(_ database: Database) throws(StorageError) {
         sql = StatementCache(database)
@@ -28,8 +27,9 @@ struct LinkTables: ReportAggregate {
         case .click(let key, let click, let reader): try replace(key, click, reader)
         case .session(let id, let session, let history):
             try claims.replace(id, session, history, &counters)
-        case .keptTotals(let project, let minor, let totals, _):
-            try kept.replace(project, minor, totals, &counters)
+        case .keptTotals(let project, let minor, let totals, _, let reader):
+            let homes = try projects.projects(ofLinksIn: totals, reader)
+            try kept.replace(project, minor, totals, homes: homes, &counters)
         case .onlineSpan, .audit: break
         }
     }
@@ -43,22 +43,12 @@ struct LinkTables: ReportAggregate {
     ) throws(StorageError) {
         let key = [Int64(bitPattern: name.epoch), Int64(bitPattern: name.sequence)]
         if let old = try clicks.row(key) { try clicks.remove(old, &counters) }
-        guard let click, let project = try project(of: click.link, reader) else { return }
+        guard let click, let project = try projects.project(of: click.link, reader) else { return }
         let isHuman = click.flag == .human
         let facts = ClickRows.Facts(
             link: click.link.rawValue, at: click.at.milliseconds, isHuman: isHuman,
             fingerprint: isHuman ? Int64(bitPattern: click.fingerprint) : 0,
             values: parser.values(of: click))
         try clicks.insert(key, facts, project: project.rawValue, &counters)
-    }
-
-    /// Nil if there is no such link. No report can ask for its clicks.
-    private mutating func project(
-        of link: LinkID, _ reader: StateReader
-    ) throws(StorageError) -> ProjectID? {
-        if projects[link] == nil, let row = try reader.row(.link, major: link.rawValue) {
-            projects[link] = (try? Link(link, row: row))?.settings.project
-        }
-        return projects[link]
     }
 }

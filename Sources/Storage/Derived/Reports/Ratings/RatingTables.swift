@@ -42,7 +42,7 @@ struct RatingTables: ReportAggregate {
             for (place, record) in try histories.facts(of: id, history).ratings.enumerated() {
                 try insert(record, place, of: session)
             }
-        } else if case .keptTotals(let project, let minor, let totals, _) = change {
+        } else if case .keptTotals(let project, let minor, let totals, _, _) = change {
             let key = [-project.rawValue, minor]
             try sql.run("DELETE FROM ratings WHERE source = ? AND part = ?", key)
             guard let totals, let at = totals.sessionSpan?.lowerBound else { return }

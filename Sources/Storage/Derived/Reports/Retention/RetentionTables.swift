@@ -5,13 +5,14 @@ import Wire
 ///
 /// | Table | Contents |
 /// |---|---|
-/// | `kept_spans` | The times that each row of `KeptTotals` adds up |
+/// | `kept_spans` | The times that each row of `KeptTotals` adds up, for each project that reports it |
 /// | `retention_changes` | How far a retention period had deleted when it was changed |
 struct RetentionTables: ReportAggregate {
     static let version = 1
     static let schema = [
-        "CREATE TABLE kept_spans(project INTEGER, minor INTEGER, subject INTEGER, first INTEGER,"
-            + " last INTEGER, PRIMARY KEY(project, minor, subject)) WITHOUT ROWID",
+        "CREATE TABLE kept_spans(keeper INTEGER, minor INTEGER, subject INTEGER, project INTEGER,"
+            + " first INTEGER, last INTEGER, PRIMARY KEY(minor, keeper, subject, project))"
+            + " WITHOUT ROWID",
         "CREATE TABLE retention_changes(entry INTEGER, subject INTEGER, project INTEGER,"
             + " cutoff INTEGER, PRIMARY KEY(entry, subject)) WITHOUT ROWID",
     ]
@@ -21,6 +22,7 @@ struct RetentionTables: ReportAggregate {
     ]
 
     private let sql: StatementCache
+    private var links = LinkProjects()
 
     init(_ database: Database) { sql = StatementCache(database) }
 
@@ -28,18 +30,21 @@ struct RetentionTables: ReportAggregate {
 
     func flush() {}
 
-    func take(_ change: ReportChange) throws(StorageError) {
+    mutating func take(_ change: ReportChange) throws(StorageError) {
         switch change {
         case .session, .click, .onlineSpan: return
-        case .keptTotals(let project, let minor, let totals, _):
+        case .keptTotals(let project, let minor, let totals, _, let reader):
             let key = [project.rawValue, minor]
-            try sql.run("DELETE FROM kept_spans WHERE project = ? AND minor = ?", key)
+            try sql.run("DELETE FROM kept_spans WHERE keeper = ? AND minor = ?", key)
+            let homes = Set(try links.projects(ofLinksIn: totals, reader).values)
             for subject in CoverageQuery.Subject.allCases {
                 guard let span = subject == .links ? totals?.linkSpan : totals?.sessionSpan
                 else { continue }
-                try sql.run(
-                    "INSERT INTO kept_spans VALUES(?, ?, ?, ?, ?)",
-                    key + [subject.rawValue, span.lowerBound, span.upperBound])
+                for home in subject == .links ? homes.union([project]) : [project] {
+                    try sql.run(
+                        "INSERT INTO kept_spans VALUES(?, ?, ?, ?, ?, ?)",
+                        key + [subject.rawValue, home.rawValue, span.lowerBound, span.upperBound])
+                }
             }
         case .audit(let index, let line):
             try sql.run("DELETE FROM retention_changes WHERE entry = ?", [index])

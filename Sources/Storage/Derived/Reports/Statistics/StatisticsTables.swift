@@ -95,7 +95,7 @@ struct StatisticsTables: ReportAggregate {
     mutating func take(_ change: ReportChange) throws(StorageError) {
         switch change {
         case .click, .audit: return
-        case .keptTotals(let project, let minor, let totals, _):
+        case .keptTotals(let project, let minor, let totals, _, _):
             try replace(
                 [-project.rawValue, minor], with: totals?.facts ?? [], in: project,
                 moments: totals?.moments ?? 0)
