@@ -153,6 +153,7 @@ def test_the_preview_and_outline_follow_the_menu_and_edits_are_protected(office,
     office.admin.put(f"{path}/draft", {**MENU, "timeoutSeconds": 60})
     button(page, "Save draft").click()
     expect(button(page, "Load the current version")).to_be_visible()
+    expect(page.locator(".said .changes")).to_have_text("Menu draft: changed")
     assert office.admin.get(path)["draft"]["timeoutSeconds"] == 60
     button(page, "Save my version instead").click()
     expect(page.locator(".mn-status")).to_contain_text("Unpublished changes")
@@ -175,6 +176,7 @@ def test_the_agent_sees_the_path_and_answers_and_the_report_counts_them(office, 
     office.customer_writes(MARTA, "1042", user=user)
     open_session(agent, MARTA)
     expect(agent.locator(".menu-path dd")).to_have_text(["main › Orders › person", "1042"])
+    expect(agent.locator(".menu-path dt")).to_have_text(["Menu path", "Order number"])
     expect(agent.get_by_text("The menu handed over to a person")).to_be_visible()
     expect(agent.get_by_text("The customer chose “Opening hours”")).to_be_visible()
     expect(button(agent, "Return to bot")).to_be_visible()
@@ -183,6 +185,8 @@ def test_the_agent_sees_the_path_and_answers_and_the_report_counts_them(office, 
     page = office.desk_of_admin(at="#/admin/menus/report")
     expect(page.locator("tbody .mn-name")).to_have_text(["main", "order", "person", "hours", "bye"])
     expect(page.locator("tbody tr").nth(2).locator("td.numeric")).to_have_text(
-        ["1 100%", "0", "1 100%", "0", "0"])
+        ["1 100%", "0", "1 100%", "0", "0"], use_inner_text=True)
+    page.set_viewport_size({"width": 390, "height": 1200})
+    expect(page.locator("tbody td").nth(5)).to_be_in_viewport(ratio=1)
     page.goto(f"{office.url}/#/admin/audit")
     expect(page.get_by_text("Published the menu of")).to_be_visible()

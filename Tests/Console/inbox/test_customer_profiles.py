@@ -181,3 +181,7 @@ def test_a_manager_filters_customers_and_keeps_segments(office):
     page.get_by_role("link", name="Telegram user").first.click()
     expect(page.get_by_role("heading", name="Telegram user", level=1)).to_be_visible()
     expect(page.get_by_text("There is no conversation with this customer.")).to_be_visible()
+    page.get_by_role("searchbox").fill("51")
+    expect(page.locator(".result", has_text="user 51")).to_contain_text("No conversation")
+    page.goto(f"{office.url}/#/admin/audit")
+    expect(page.locator("tbody tr").first).to_contain_text("tagged “VIP” · seats is at least 50")

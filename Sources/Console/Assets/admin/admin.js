@@ -1,14 +1,21 @@
 // Opens the pages under `#/admin/`.
 
 import { Problem } from '../lib/api.js';
+import { listConflictsWith } from '../lib/conflict.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
+import { queued } from '../lib/modules.js';
 import { trouble } from '../lib/notice.js';
 import { reloadPage } from '../state/move.js';
 import { state, watch } from '../state/store.js';
 import { PAGES } from './pages.js';
 
 await loadStyles('/assets/admin/admin.css');
+
+listConflictsWith(async (entry) => {
+    const { changeList } = await queued(() => import('./auditfields.js'));
+    return changeList(entry, new Map([...state.agents].map(([id, { name }]) => [id, name])));
+});
 
 const current = () => (Object.hasOwn(PAGES, state.route.part) ? PAGES[state.route.part] : null);
 

@@ -5,7 +5,7 @@ import { field, select } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { has, t } from '../lib/i18n.js';
-import { describeChange } from './auditfields.js';
+import { changeList } from './auditfields.js';
 import { managedProjects, pageHead, parameter, setParameters } from './page.js';
 import { pagedTable } from './paged.js';
 import { zone, zoneField, zoned } from './zone.js';
@@ -48,8 +48,7 @@ export async function openAudit(page) {
 
 function row({ at, actor, token, act, subject, changes, more }, names) {
     const name = labelled(subject);
-    const list = h('ul.auditchanges', changes.map((each) => h('li', describeChange(each, names))),
-        more > 0 && h('li', t('audit.more', { count: more })));
+    const list = changeList({ changes, more }, names);
     return [
         h('time.recordtime', { datetime: at }, zoned(at)),
         [actor ? labelled(actor) : t('audit.system'),

@@ -1,7 +1,7 @@
 // The fields and values of audit entries in words. Unknown ones are shown as they are stored.
 
 import { h } from '../lib/dom.js';
-import { duration } from '../lib/format.js';
+import { duration, languageName } from '../lib/format.js';
 import { has, loadTexts, locale, parts, t } from '../lib/i18n.js';
 import { state } from '../state/store.js';
 import { zoned } from './zone.js';
@@ -33,6 +33,25 @@ function hours(value) {
         .replace(/^[a-z]{3}(?= )/, named)));
 }
 
+const COMPARISON = '(\\w+) (is|isNot|contains|atLeast|atMost|isSet|isNotSet)\\b ?';
+const CRITERION = '(language|link|outcome|activeWithinDays|inactiveForDays) ';
+/** Tags and values can contain commas too. */
+const BETWEEN_CONDITIONS = new RegExp(`, (?=[+-]|${COMPARISON}|${CRITERION})`, 'g');
+
+/** One condition of a segment, such as "+vip", "plan is gold" or "language de". */
+function condition(text) {
+    const [start, field, op] = new RegExp(`^${COMPARISON}`).exec(text) ?? [];
+    if (op) return t(`audit.filter.${op}`, { field, value: text.slice(start.length) });
+    const [, kind, value] = /^([+-]|\w+(?= )) ?(.*)$/s.exec(text) ?? [];
+    const name = { '+': 'tag', '-': 'withoutTag' }[kind] ?? kind;
+    if (!has(`audit.filter.${name}`)) return text;
+    return t(`audit.filter.${name}`,
+        { value: name === 'language' ? languageName(value) : value, count: Number(value) });
+}
+
+const filter = (value) => (value === '*' ? t('audit.filter.all')
+    : value.replace(BETWEEN_CONDITIONS, '\0').split('\0').map(condition).join(' · '));
+
 /** How to show the values of a field. The values of other fields are text that users wrote. */
 const FORMATS = new Map([
     [word, ['preferPreviousAgent',
@@ -46,6 +65,7 @@ const FORMATS = new Map([
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'members', 'only', 'prefer', 'customerTagPrefer']],
     [hours, ['hours']],
+    [filter, ['segment']],
     [flags(['read', 'sessions', 'manage']), ['scopes']],
     [flags(['assigned', 'completed', 'clicked', 'overdue', 'opened', 'unassigned', 'reopened',
         'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
@@ -72,8 +92,12 @@ function label(name, item, names) {
     return t(`audit.field.${name}`, { item: name === 'member' ? names.get(item) ?? item : shown });
 }
 
-/** One changed field, as children of an element. `names` maps agents' IDs to their names. */
-export function describeChange({ field, before, after, secret }, names) {
+/** The changed fields of an entry. `names` maps agents' IDs to their names. */
+export const changeList = ({ changes, more }, names) => h('ul.changes',
+    changes.map((each) => h('li', describeChange(each, names))),
+    more > 0 && h('li', t('audit.more', { count: more })));
+
+function describeChange({ field, before, after, secret }, names) {
     const [name, ...item] = field.split(' ');
     const format = FORMATS.get(name) ?? (name.endsWith('Seconds') ? seconds : undefined);
     const show = (value) => value && (format?.(value, names) ?? value);
@@ -82,6 +106,8 @@ export function describeChange({ field, before, after, secret }, names) {
         before: show(before), after: show(after),
     };
     if (secret) return parts('audit.change.secret', values);
+    // A draft is recorded as a checksum.
+    if (name === 'menuDraft') return parts('audit.change.edited', values);
     if (before === null) return parts('audit.change.set', values);
     return parts(after === null ? 'audit.change.removed' : 'audit.change.changed', values);
 }

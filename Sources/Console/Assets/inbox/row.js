@@ -5,7 +5,7 @@ import { dayAndTime, since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import {
-    isAlerted, isEdited, isEditedLate, isMine, isUnanswered, newsOf, project, state,
+    isAlerted, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf, project, state,
 } from '../state/store.js';
 import { targetMark } from './target.js';
 import { said } from '../lib/words.js';
@@ -81,6 +81,7 @@ function badge({ each, isUnread }) {
 
 /** A session's state or owner, for lists that mix them. */
 export function standingOf(each) {
+    if (isProfileOnly(each)) return t('talk.status.profileOnly');
     if (each.state === 'completed') return t('list.tab.completed');
     if (each.state === 'unassigned') return t('list.unassigned');
     if (each.state === 'bot') return t('list.tab.bot');

@@ -5,6 +5,13 @@ import { h } from './dom.js';
 import { t } from './i18n.js';
 import { explain } from './notice.js';
 
+let listChanges = () => '';
+
+/** Sets the function that turns an audit entry into an element. The admin pages provide it. */
+export function listConflictsWith(list) {
+    listChanges = list;
+}
+
 /**
  * Says in `said` why something was not saved. Where it was changed since the form was filled in, it
  * tells what by whom, as far as one may know, and offers to load it: `reload` does that, and what
@@ -19,7 +26,7 @@ export async function notSaved(said, problem, reload) {
     try {
         const { data } = await get(`/audit?limit=1&cursor=${version + 1}`);
         const line = data.items.find((each) => Number(each.index) === version);
-        if (line && button.isConnected) button.before(changeList(line));
+        if (line) button.before(await listChanges(line));
     } catch {
         // Who may not read the audit log has been told who it was.
     }
@@ -44,17 +51,4 @@ export function saving(said, save, reload) {
         card.inert = false;
         if (document.activeElement === document.body) focused.focus();
     };
-}
-
-/** The fields of one line: what they were and what they are. */
-export function changeList({ changes, more }) {
-    return h('ul.changes', changes.map((each) => h('li', h('strong', each.field), ' ', said(each))),
-        more > 0 && h('li', t('conflict.more', { count: more })));
-}
-
-function said({ before, after, secret }) {
-    if (secret) return t('conflict.secret');
-    if (before === null) return t('conflict.set', { after });
-    return after === null ? t('conflict.removed', { before })
-        : t('conflict.changed', { before, after });
 }

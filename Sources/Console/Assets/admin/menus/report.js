@@ -3,11 +3,11 @@
 import { get } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { number, percent } from '../../lib/format.js';
-import { t } from '../../lib/i18n.js';
+import { language, t } from '../../lib/i18n.js';
 import { svg } from '../charts/svg.js';
 import { empty, table, tiles } from '../page.js';
 import { reportView } from '../reports/view.js';
-import { DEFAULT, ICONS, fromDocument, treeOf } from './model.js';
+import { ICONS, fromDocument, treeOf } from './model.js';
 import { excerpt } from './words.js';
 
 const ENDINGS = ['handedOver', 'ended', 'left'];
@@ -19,7 +19,7 @@ function stepCell(id, node) {
     const cell = h('div.mn-reported',
         h(`span.mn-mark.mn-${node?.step.type ?? 'other'}`, icon(ICONS[node?.step.type] ?? 'trash')),
         h('span.mn-words', h('span.mn-name', id), ' ',
-            h('bdi.mn-detail', node ? excerpt(node.step, DEFAULT) : t('menu.report.removed'))));
+            h('bdi.mn-detail', node ? excerpt(node.step, language) : t('menu.report.removed'))));
     cell.style.setProperty('--indent', Math.min((node?.level ?? 1) - 1, MAX_INDENT));
     return cell;
 }
@@ -39,15 +39,16 @@ function content({ conversations, steps }, published) {
         const bar = svg('svg', { class: 'mn-bar', 'aria-hidden': 'true' }, svg('rect',
             { width: `${counts.reached / conversations * 100}%`, height: '100%', rx: 3 }));
         return [stepCell(id, nodes.get(id)), [share(counts.reached, conversations), bar],
-            ...OUTCOMES.map((name) =>
-                (counts[name] ? share(counts[name], counts.reached) : share(0, 0)))];
+            ...OUTCOMES.map((name) => [h('span.mn-column', t(`menu.count.${name}`)),
+                share(counts[name], counts[name] && counts.reached)])];
     });
+    const columns = [t('menu.step.title'), ...['reached', ...OUTCOMES]
+        .map((name) => ({ name: t(`menu.count.${name}`), isNumeric: true }))];
     const total = (name) => steps.reduce((sum, step) => sum + step[name], 0);
     return [
         tiles([[t('menu.report.conversations'), number(conversations)], ...ENDINGS.map((name) => [
             t(`menu.count.${name}`), number(total(name)), percent(total(name) / conversations)])]),
-        table(t('menu.report.steps'), [t('menu.step.title'), ...['reached', ...OUTCOMES]
-            .map((name) => ({ name: t(`menu.count.${name}`), isNumeric: true }))], rows),
+        h('div.mn-steps', table(t('menu.report.steps'), columns, rows)),
         h('p.hint', t('menu.report.hint')),
     ];
 }

@@ -18,12 +18,13 @@ function build(fields, { id, ratings }) {
     String(ratings.poorAtMost));
     const text = (name, applies) => fields.row(name, localizedText(
         ratings[name], TEXT_BYTES, false, { placeholder: t(`ratings.builtIn.${name}`) }), applies);
+    const isOn = () => fields.value('ratingsEnabled');
     return [
         section(t('projects.tab.ratings'), t('ratings.settingsIntro'),
             fields.row('ratingsEnabled', toggle(ratings.enabled)),
-            fields.row('delaySeconds', period(ratings.delaySeconds, { max: MAX_DELAY })),
-            fields.row('askComment', toggle(ratings.askComment)),
-            fields.row('poorAtMost', { ...poor, value: () => Number(poor.value()) }),
+            fields.row('delaySeconds', period(ratings.delaySeconds, { max: MAX_DELAY }), isOn),
+            fields.row('askComment', toggle(ratings.askComment), isOn),
+            fields.row('poorAtMost', { ...poor, value: () => Number(poor.value()) }, isOn),
             h('p', h('a', { href: `#/admin/ratings?project=${id}` }, t('ratings.openReport')))),
         section(t('ratings.texts'), t('ratings.textsIntro'),
             text('question'), text('commentPrompt', () => fields.value('askComment')),

@@ -2,14 +2,25 @@
 
 import { h } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
+import { session, state } from '../../state/store.js';
+import { profileFeature } from '../features.js';
 import { eventLine } from './events.js';
 
 const STARTS = ['start', 'command', 'link'];
 
+/** The label of a customer field in the open session's project, or the key of a removed one. */
+function labelOf(key) {
+    const schema = profileFeature(session(state.route.id)?.project).data;
+    return schema?.fields.find((each) => each.key === key)?.label ?? key;
+}
+
+const withLabel = (item) => (item.menu?.field
+    ? { ...item, menu: { ...item.menu, label: labelOf(item.menu.field) } } : item);
+
 /** A history in which each handover has the `visits` of the run through the menu that it ends. */
 export function withMenuPaths(items) {
     let visits = [];
-    return items.map((item) => {
+    return items.map(withLabel).map((item) => {
         if (item.menu) visits = [...(STARTS.includes(item.menu.via) ? [] : visits), item.menu];
         if (item.kind !== 'handover' || !visits.length) return item;
         return { ...item, visits: visits.splice(0) };
@@ -18,7 +29,7 @@ export function withMenuPaths(items) {
 
 /** The element of a row with a menu item. After an erasure, the item has only its step. */
 export function menuLine(row) {
-    const { via, text, field, step } = row.item.menu;
+    const { via, text, label: field, step } = row.item.menu;
     const isErased = !text && ['button', 'command', 'answer'].includes(via);
     const key = `event.menu.${via}`;
     return eventLine(row, 'tree',
@@ -33,12 +44,12 @@ export function menuSummary(visits) {
         const at = path.findIndex(({ step }) => step === visit.step);
         if (at < 0) path.push(visit);
         else path.length = at + 1;
-        if (visit.field && visit.text) answers.set(visit.field, visit.text);
+        if (visit.field && visit.text) answers.set(visit.field, visit);
     }
     const name = ({ via, text, step }) => (['button', 'command'].includes(via) && text) || step;
     const fact = (label, value) => h('div', h('dt', label), h('dd', value));
     return h('dl.change.facts.menu-path',
         fact(t('event.menuPath'),
             path.map((visit, at) => [at > 0 && ' › ', h('bdi', name(visit))])),
-        [...answers].map(([field, text]) => fact(field, h('bdi', text))));
+        [...answers.values()].map(({ label, text }) => fact(h('bdi', label), h('bdi', text))));
 }

@@ -1,0 +1,41 @@
+// Loads the configuration and the code of a feature, only for the projects that use it.
+
+import { get } from '../lib/api.js';
+import { queued } from '../lib/modules.js';
+import { reloadPage } from '../state/move.js';
+import { changed, project, state } from '../state/store.js';
+
+/**
+ * Returns a function of a project's ID that gives { data, module, retry }, all absent while the
+ * project lacks the property `revisionName`. `retry` is set after a failure, and a reconnection
+ * repeats a failed request.
+ */
+function projectFeature(revisionName, resource, loadModule) {
+    const entries = new Map();
+
+    async function load(id, entry) {
+        const [answer, module] = await Promise.all([
+            get(`/projects/${id}/${resource}`).catch(() => null), loadModule().catch(() => null),
+        ]);
+        // A browser does not retry a failed import until the page is reloaded.
+        if (!module) entry.retry = reloadPage;
+        else if (!answer) entry.retry = () => load(id, entry);
+        else Object.assign(entry, { data: answer.data, module, retry: null });
+        changed();
+    }
+
+    return (id) => {
+        const revision = project(id)[revisionName];
+        if (!revision) return {};
+        const known = entries.get(id);
+        if (known?.revision !== revision || (known.retry && known.link !== state.link)) {
+            entries.set(id, { ...known, revision, link: state.link, retry: null });
+            load(id, entries.get(id));
+        }
+        return entries.get(id);
+    };
+}
+
+/** A project's customer fields and tags, and the module of the profile card. */
+export const profileFeature = projectFeature('customerSchemaRevision', 'customer-schema',
+    () => queued(() => import('./details/profile.js')));
