@@ -25,6 +25,8 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         static let bytes = 64 << 10
         /// Clicks in one entry.
         static let clicks = 250
+        /// Bytes of click IDs in one entry, a last click's surplus aside.
+        static let trackingBytes = 128 << 10
         /// How long after taking office it looks through all clicks, at most; in nanoseconds.
         static let sweepAfter: Int64 = 60_000_000_000
         /// Bytes of expired histories read in one step, a last page's surplus aside.
@@ -203,8 +205,13 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     /// Deletes clicks, or redacts those that started a session.
     private func forget(_ clicks: ArraySlice<Click>, then next: @escaping () -> Void) {
         guard !clicks.isEmpty else { return next() }
-        put(.erasure(.forgetClicks(Array(clicks.prefix(Limits.clicks))))) { [self] in
-            forget(clicks.dropFirst(Limits.clicks), then: next)
+        var bytes = 0
+        let batch = clicks.prefix(Limits.clicks).prefix { click in
+            defer { bytes += click.tracking?.bytes ?? 0 }
+            return bytes < Limits.trackingBytes
+        }
+        put(.erasure(.forgetClicks(Array(batch)))) { [self] in
+            forget(clicks.dropFirst(batch.count), then: next)
         }
     }
 
@@ -370,9 +377,9 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                 else { return false }
                 // What led to a session and says nothing of its visitor stays.
                 let stays = node.state.session(startedBy: click.key) != nil
-                return !(stays && click == click.withoutVisitor)
+                return !(stays && click == node.state.remainder(of: click, at: now))
             }
-            expire(due.map(\.withoutVisitor)) { [self] in
+            expire(due.map { node.state.remainder(of: $0, at: now) }) { [self] in
                 guard let next else { return swept() }
                 sweep(after: (major: next.0, minor: next.1))
             }

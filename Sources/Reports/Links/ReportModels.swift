@@ -140,6 +140,9 @@ extension API {
         package var utm: UTM
         /// Hexadecimal; null when the visitor or the first feature level left none.
         @Null var fingerprint: String?
+        /// By kind. Absent, like `gpc`, if the click has no tracking.
+        var clickIds: [String: String]?
+        var gpc: Bool?
 
         package init(_ click: Click, zone: Zone = .utc) {
             let agent = UserAgent(click.userAgent)
@@ -167,6 +170,11 @@ extension API {
                 content: utm("utm_content"))
             fingerprint =
                 click.fingerprint == 0 ? nil : String(click.fingerprint, radix: 16)
+            guard let tracking = click.tracking else { return }
+            let kinds = ClickTracking.Kind.allCases.filter { !tracking[$0].isEmpty }
+            clickIds = Dictionary(
+                uniqueKeysWithValues: kinds.map { ($0.word, tracking[$0].string) })
+            gpc = tracking.hasOptedOut
         }
     }
 }

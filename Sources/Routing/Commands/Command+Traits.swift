@@ -17,6 +17,7 @@ extension Command {
         case .resetTime: Traits(.third, isIdempotent: true)
 
         case .update(let update): Traits(update.level, isIdempotent: true)
+        case .clicks(let clicks) where clicks.haveTracking: Traits(.fourth, isIdempotent: true)
         case .clicks(let clicks):
             Traits(clicks.haveFingerprints ? .second : .first, isIdempotent: true)
         case .renewLeases(_, _, let leases): Traits(leases.tellHiddenTimes ? .second : .first)
@@ -118,7 +119,7 @@ extension CommandTraits {
 
 extension InboundUpdate {
     fileprivate var level: FeatureLevel {
-        if reading != nil || extras?.ownPhoneNumber != nil { return .fourth }
+        if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }
         return tellsOfClick || verdict != nil ? .second : .first
     }

@@ -218,16 +218,22 @@ extension Click: Coded {
         writer.put(link)
         writer.put(at)
         writer.varint(node)
-        writer.put(flag)
+        writer.u8(flag.rawValue, isLonger: tracking != nil)
         for text in [address, userAgent, referrer, language, query] { writer.text(text) }
+        tracking?.encode(into: &writer)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             key: try reader.take(), link: try reader.take(), at: try reader.take(),
-            node: try reader.varint(), flag: try reader.takeCase(), address: try reader.text(),
-            userAgent: try reader.text(), referrer: try reader.text(),
-            language: try reader.text(), query: try reader.text())
+            node: try reader.varint(), flag: .human)
+        let start = reader.offset
+        let (number, hasTracking) = try reader.u8OrLonger()
+        guard let flag = Flag(rawValue: number) else { throw reader.unknown(number, at: start) }
+        self.flag = flag
+        (address, userAgent, referrer) = (try reader.text(), try reader.text(), try reader.text())
+        (language, query) = (try reader.text(), try reader.text())
+        if hasTracking { tracking = try ClickTracking(from: &reader) }
     }
 }
 

@@ -108,6 +108,15 @@ extension InboundUpdate {
         }
     }
 
+    /// Whether its `/start` names a link by its code, which needs level 4.
+    var startsByCode: Bool {
+        switch content {
+        case .message(let message), .edit(let message):
+            if case .code = message.start { true } else { false }
+        case .blocked, .callback, .unsupported: false
+        }
+    }
+
     /// Whether its `/start` carries what held at the click, which the first level does not know.
     var tellsOfClick: Bool {
         switch content {
@@ -166,6 +175,9 @@ extension Start: Coded {
             }
             if pool != nil || !language.isEmpty { writer.text(language) }
             if let pool { writer.put(pool) }
+        case .code(let start):
+            writer.u8(7)
+            writer.put(start)
         case .text(let text):
             writer.u8(3)
             writer.text(text)
@@ -197,6 +209,7 @@ extension Start: Coded {
                 link: try reader.take(), key: try reader.take(), clickedAt: try reader.take(),
                 language: try reader.text(), pool: try reader.take(),
                 project: try ProjectID(from: &reader))
+        case 7: self = .code(try reader.take())
         default: throw reader.unknown(tag, at: start)
         }
     }

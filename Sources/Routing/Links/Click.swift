@@ -10,6 +10,8 @@ public enum Start: Hashable, Sendable {
     case click(
         link: LinkID, key: ClickKey, clickedAt: LogTime, language: Text = "", pool: PoolID? = nil,
         project: ProjectID? = nil)
+    /// The code of one of the project's links. Needs level 4.
+    case code(CodeStart)
     /// Any other payload, kept as text.
     case text(Text)
 }
@@ -58,6 +60,8 @@ public struct Click: Hashable, Sendable {
     /// Tells visitors apart: a hash under the cluster's key of what is kept of the address, of the
     /// `User-Agent` and of the `Accept-Language`; 0 is none, as where no address is kept.
     public var fingerprint: UInt64
+    /// The click IDs and `Sec-GPC`; nil if the project did not keep them, or no longer does.
+    public var tracking: ClickTracking?
     /// What sort of visitor.
     public enum Flag: UInt8, Hashable, Sendable, CaseIterable {
         /// Counted.

@@ -109,20 +109,25 @@ extension RoutingState {
             isNew = true
             // A click that comes late may be of a customer who was erased meanwhile.
             let isErased = started[click.key].flatMap { sessions[$0] }?.isErased ?? false
-            draft.applied.write(
-                .click, Int64(bitPattern: click.key.epoch), Int64(bitPattern: click.key.sequence),
-                as: isErased ? click.withoutVisitor.encodedAsRow() : click.encodedAsRow())
-            guard let slot = linkSlots[click.link] else { continue }
-            if click.flag == .human {
-                linkList[slot].humanClicks += 1
-            } else {
-                linkList[slot].otherClicks += 1
-            }
-            draft.links.note(slot)
-            if click.flag == .human { tellHooks(of: click, on: linkList[slot]) }
-            completeTouch(click.key)
+            record(isErased ? click.withoutVisitor : click)
+            if linkSlots[click.link] != nil { completeTouch(click.key) }
         }
         return isNew || clicks.isEmpty ? .done(id: 0) : .duplicate
+    }
+
+    /// Writes a new click's row, and counts it on its link.
+    mutating func record(_ click: Click) {
+        draft.applied.write(
+            .click, Int64(bitPattern: click.key.epoch), Int64(bitPattern: click.key.sequence),
+            as: click.encodedAsRow())
+        guard let slot = linkSlots[click.link] else { return }
+        if click.flag == .human {
+            linkList[slot].humanClicks += 1
+        } else {
+            linkList[slot].otherClicks += 1
+        }
+        draft.links.note(slot)
+        if click.flag == .human { tellHooks(of: click, on: linkList[slot]) }
     }
 
     /// The click's row has come after its token.

@@ -39,21 +39,22 @@ extension RoutingState {
             count += 1
             draft.applied.write(
                 .click, Int64(bitPattern: click.key.epoch), Int64(bitPattern: click.key.sequence),
-                as: session == nil ? nil : click.encodedAsRow())
+                as: session == nil ? nil : remainder(of: click, at: now.time).encodedAsRow())
         }
         return .done(id: count)
     }
 
     /// Whether a click has expired, lost its session or is an erased customer's, and comes without
-    /// its visitor.
+    /// its visitor. It may come with its tracking, which `forget` keeps only while it is spared.
     func mayForget(_ click: Click) -> Bool {
         let session = session(startedBy: click.key)
         let since = clicksKeptSince(on: click.link, at: now.time)
         let isTooOld = since.map { click.at < $0 } ?? false
         // Retention finds the clicks that a deleted session did not list in its history.
         let isOrphan = level >= .fourth && session == nil && !retention.tombstones.isEmpty
-        return click == click.withoutVisitor
-            && (isTooOld || isOrphan || session.flatMap(isErased) == true)
+        var bare = click.withoutVisitor
+        bare.tracking = click.tracking
+        return click == bare && (isTooOld || isOrphan || session.flatMap(isErased) == true)
     }
 }
 

@@ -11,6 +11,8 @@ public enum CustomerTrace: Hashable, Sendable {
     case click(LinkID, at: LogTime)
     /// A click that was deleted or redacted. The entry that brought it precedes this one.
     case forgottenClick(LinkID, at: LogTime)
+    /// The tracking of an expired click, until the attribution window ends.
+    case sparedTracking(ClickKey, at: LogTime)
     /// The command does not name its session.
     case unknown
 }
@@ -54,6 +56,7 @@ extension RoutingState {
         case .click(let link, let at): !hasExpired(clickOn: link, at: at, now: time)
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)
+        case .sparedTracking(let key, let at): sparesTracking(of: key, clickedAt: at, at: time)
         case .unknown: false
         }
     }

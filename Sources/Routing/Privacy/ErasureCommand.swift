@@ -24,6 +24,8 @@ extension ErasureCommand: CommandFamily {
         switch self {
         case .eraseCustomer(_, _, let by):
             CommandTraits(.second, by: by, audit: (.erasedCustomer, .erasure(nil)))
+        case .forgetClicks(let clicks) where clicks.haveTracking:
+            CommandTraits(.fourth, isIdempotent: true)
         case .eraseSession, .finishErasure, .forgetClicks, .tellErased:
             CommandTraits(.second, isIdempotent: true)
         }
@@ -43,7 +45,9 @@ extension ErasureCommand: CommandFamily {
         switch self {
         case .eraseCustomer(let user, let project, _):
             [.customer(Chat(project: project, user: user))]
-        case .forgetClicks(let clicks): clicks.map { .forgottenClick($0.link, at: $0.at) }
+        case .forgetClicks(let clicks):
+            clicks.map { .forgottenClick($0.link, at: $0.at) }
+                + clicks.filter { $0.tracking != nil }.map { .sparedTracking($0.key, at: $0.at) }
         case .eraseSession, .finishErasure, .tellErased: []
         }
     }

@@ -126,6 +126,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var messagesPerMinute: UInt32 = 0
     /// How many days clicks on the project's links are kept; 0 is for ever.
     public var clickRetentionDays: UInt32 = 0
+    /// A query parameter whose value is kept as a click ID, beside the known ones; empty for none.
+    public var clickIDParameter: Text = ""
     /// How long a session is kept after its completion; nil is forever.
     public var sessionRetentionMilliseconds: Int64?
     /// How the bot is shared with the operator's own program.
@@ -197,6 +199,10 @@ extension ProjectSettings {
             "clickRetentionDays",
             .count(\.clickRetentionDays, max: longestClickRetentionDays, zeroIsNull: true),
             fixedSince: .second),
+        SettingField(
+            "clickIdParameter",
+            .text(\.clickIDParameter, maxBytes: ClickTracking.maxParameterBytes), number: 19,
+            since: .fourth),
         SettingField(
             "sessionRetentionSeconds",
             .timeout(\.sessionRetentionMilliseconds, max: longestSessionRetentionSeconds, never: 0),

@@ -78,6 +78,8 @@ extension RoutingState {
                 arrival.message.text = Self.startWord
             }
             if !isBarred { arrival.touch = touch }
+        } else if case .code(let start) = arrival.message.start, !isBarred {
+            arrival.touch = touch(of: start, in: chat.project)
         }
         guard let id = latest[chat], var session = sessions[id] else {
             if isBarred { return keep(arrival, chat, in: slot) }
@@ -285,6 +287,10 @@ extension RoutingState {
         if let touch = arrival.touch { attach(touch, to: &session) }
         var payload: Text = ""
         if case .text(let text) = message.start { payload = text }
+        if case .code(let start) = message.start {
+            payload = start.value
+            if let touch = arrival.touch { recordClick(of: start, touch, in: session.project) }
+        }
         tellHooks(received: message, verdict, in: session)
         record(
             .inbound(

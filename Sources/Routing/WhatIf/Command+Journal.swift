@@ -214,6 +214,7 @@ extension InboundMessage {
     fileprivate var forJournal: InboundMessage {
         var payload = start
         if case .text = start { payload = .plain }
+        if case .code(let code) = start { payload = .code(CodeStart(link: code.link)) }
         var message = InboundMessage(
             user: user, name: "", language: language, messageID: 0, kind: "", text: "",
             start: payload)

@@ -31,7 +31,7 @@ extension APIServer {
     }
 
     private func inbound(_ message: Message, in project: ProjectID) -> InboundMessage {
-        let start = start(of: message)
+        let start = start(of: message, in: project)
         var text = message.text
         // A token is for routing, not for reading, unless it is for another project's bot.
         if case .click(let link, _, _, _, _, let clicked) = start,
@@ -105,7 +105,7 @@ extension APIServer {
     }
 
     /// What `/start` carried: a token of ours is verified here, once, at the node that took it.
-    private func start(of message: Message) -> Start? {
+    private func start(of message: Message, in project: ProjectID) -> Start? {
         guard let payload = message.startPayload else { return nil }
         if payload.isEmpty { return .plain }
         // A customer may paste the command, with whatever surrounded it.
@@ -119,7 +119,15 @@ extension APIServer {
                 link: token.link, key: token.key, clickedAt: token.at, language: token.language,
                 pool: token.pool, project: token.project)
         }
-        return .text(payload)
+        guard node.level >= .fourth, StartLink.isValidPayload(Text(value)),
+            let (link, clickID) = state.link(startValue: Text(value), in: project, at: logTime)
+        else { return .text(payload) }
+        let visitor = [Text("\(project)"), Text("\(message.from.id)")]
+        return .code(
+            CodeStart(
+                link: link.id, value: payload, clickID: clickID,
+                query: Text(link.terms.completed([])),
+                fingerprint: link.terms.addresses == .dropped ? 0 : fingerprint(of: visitor)))
     }
 }
 

@@ -26,6 +26,8 @@ struct PreparedLink {
     let rules: [(rule: LinkTerms.Rule, redirect: PreparedResponse)]
     /// What the link does with a click besides.
     let terms: LinkTerms
+    /// The `clickIdParameter` of each project that the link leads to and that keeps click IDs.
+    var clickIDParameters: [ProjectID: Text] = [:]
 
     /// The rule that decides on a click with this query; nil: none does.
     func rule(for query: [UInt8]?) -> (rule: LinkTerms.Rule, redirect: PreparedResponse)? {
@@ -43,13 +45,15 @@ struct PreparedLink {
             items.contains { $0.name == each.rule.name && $0.value == each.rule.value }
         }
     }
+}
 
+extension LinkTerms {
     /// The query with the link's UTM values where it has none.
     func completed(_ query: [UInt8]) -> [UInt8] {
-        guard terms.utm.contains(where: { !$0.isEmpty }) else { return query }
+        guard utm.contains(where: { !$0.isEmpty }) else { return query }
         let present = URLEncoding.items(query).map(\.name)
         var completed = query
-        for (name, value) in zip(LinkTerms.utmNames, terms.utm)
+        for (name, value) in zip(LinkTerms.utmNames, utm)
         where !value.isEmpty && !present.contains(name) {
             if !completed.isEmpty { completed.append(UInt8(ascii: "&")) }
             completed += name.utf8 + [UInt8(ascii: "=")] + URLEncoding.encode(value.utf8)
@@ -95,7 +99,7 @@ extension APIServer {
         if let expires = link.settings.expires, expires <= clickTime {
             return exchange.respond(APIServer.linkPage(410, "This link has expired."))
         }
-        let prepared = PreparedLink(
+        var prepared = PreparedLink(
             id: link.id, project: project.id, pool: link.settings.pool,
             expires: link.settings.expires,
             redirect: APIServer.redirect(to: project, opensApp: link.settings.opensApp),
@@ -105,6 +109,9 @@ extension APIServer {
                 }
                 return (rule, APIServer.redirect(to: target, opensApp: link.settings.opensApp))
             }, terms: link.terms)
+        for id in [project.id] + link.terms.rules.map(\.project) where state.keepsClickIDs(of: id) {
+            prepared.clickIDParameters[id] = state.project(id)?.settings.clickIDParameter
+        }
         if preparedLinks.count >= APIServer.maxPreparedLinks { preparedLinks = [:] }
         let path = exchange.request.path
         if path.count <= APIServer.maxPreparedPathBytes, shared.query == nil {
@@ -156,18 +163,26 @@ extension APIServer {
             userAgent: kept("User-Agent"), referrer: kept("Referer"),
             language: kept("Accept-Language"),
             query: Text(
-                link.completed(ClickQuery.stored(repaired, limit: ClickIntake.Limits.textBytes)))
+                link.terms.completed(
+                    ClickQuery.stored(repaired, limit: ClickIntake.Limits.textBytes)))
         )
         // Without an address it would tell models of telephones apart and not people. The first
         // feature level has no place for it.
         if !click.address.isEmpty, node.level >= .second {
-            click.fingerprint = fingerprint(of: click)
+            click.fingerprint = fingerprint(of: [click.address, click.userAgent, click.language])
+        }
+        let led = link.rule(for: query)
+        if !link.clickIDParameters.isEmpty,
+            let custom = link.clickIDParameters[led?.rule.project ?? link.project]
+        {
+            click.tracking =
+                isPrivate
+                ? ClickTracking(hasOptedOut: true) : ClickIDs.tracking(of: repaired, custom: custom)
         }
         if !quotas.clicks.covers(click, from: ClientNetwork(address), now: loop.now) {
             click = ClickBudget.withoutDetail(click)
             metrics.count(.clicksWithoutDetail)
         }
-        let led = link.rule(for: query)
         let token = token(for: click, on: link, led?.rule, language(in: repaired, led?.rule))
         services.clicks.keep(
             click,
@@ -200,9 +215,9 @@ extension APIServer {
     }
 
     /// What tells a visitor from another, of no more than is kept anyway.
-    private func fingerprint(of click: Click) -> UInt64 {
+    func fingerprint(of texts: [Text]) -> UInt64 {
         var writer = ByteWriter(capacity: 256)
-        for text in [click.address, click.userAgent, click.language] { writer.text(text) }
+        for text in texts { writer.text(text) }
         let hash: UInt64 = visitorKey.mac(writer.bytes).prefix(8).reduce(0) { $0 << 8 | UInt64($1) }
         return max(1, hash)
     }

@@ -23,7 +23,7 @@ struct ClickBudget {
     mutating func covers(_ click: Click, from network: ClientNetwork, now: Int64) -> Bool {
         let bytes =
             click.address.utf8.count + click.userAgent.utf8.count + click.referrer.utf8.count
-            + click.language.utf8.count + click.query.utf8.count
+            + click.language.utf8.count + click.query.utf8.count + (click.tracking?.bytes ?? 0)
         let cost = Int64(bytes) * nanosecondsPerByte
         guard spend(cost, of: network, now: now) else { return false }
         guard let site = network.site else { return true }
