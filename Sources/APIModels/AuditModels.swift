@@ -92,13 +92,14 @@ extension API.AuditView.Subject {
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
-            .changedCustomerSchema,
+            .changedCustomerSchema, .changedOutcomeTypes,
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
             kind = "project"
             lifecycle = state.lifecycle(of: .project(ProjectID(number)))
             known = state.project(ProjectID(number))?.settings.name.string
+        case .correctedOutcome: kind = "session"
         case .createdPool, .changedPool, .removedPool:
             kind = "pool"
             known = state.pool(PoolID(number))?.settings.name.string
@@ -177,6 +178,8 @@ extension AuditLine.Act {
         case .changedWebhook: "changedWebhook"
         case .changedModeration: "changedModeration"
         case .changedCustomerSchema: "changedCustomerSchema"
+        case .changedOutcomeTypes: "changedOutcomeTypes"
+        case .correctedOutcome: "correctedOutcome"
         case .createdHook: "createdHook"
         case .changedHook: "changedHook"
         case .removedHook: "removedHook"

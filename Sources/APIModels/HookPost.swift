@@ -50,6 +50,7 @@ package struct HookPost: Encodable {
         var message: Message?
         var tags: Tags?
         var rating: API.RatingDetails?
+        var outcome: API.OutcomeView?
         var changedFields: [String]?
         /// The current values; only for a webhook that includes content.
         var fields: API.FieldValues?
@@ -95,6 +96,10 @@ package struct HookPost: Encodable {
             data.cause = event.queueCause?.word ?? event.handoverCause?.word
             data.message = Data.Message(event, content)
             data.rating = event.rating.map { API.RatingDetails($0, comment: content?.text ?? "") }
+            data.outcome = event.outcome.map {
+                API.OutcomeView($0, in: event.session, state.outcomeTypes(of: hook.project))
+            }
+            data.outcome?.transactionId = content?.transactionID.unlessEmpty
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }
             if event.kind == .customerUpdated, let content {
                 data.tags = Data.Tags(content)
@@ -203,6 +208,8 @@ extension HookDelivery.Kind {
         case .rated: "rating.received"
         case .ratedPoor: "rating.poor"
         case .customerUpdated: "customer.updated"
+        case .outcomeRecorded: "outcome.recorded"
+        case .outcomeCorrected: "outcome.corrected"
         }
     }
 }

@@ -89,6 +89,8 @@ package enum API {
             var replyTargetRevision: String?
             /// Changes with the customer schema; absent while that is empty.
             var customerSchemaRevision: String?
+            /// Changes with the outcome types; absent while there are none.
+            var outcomeTypesRevision: String?
             /// True while new conversations go to a bot.
             var hasBot: Bool?
             /// True while customers are asked for ratings.
@@ -409,6 +411,7 @@ package enum API {
         var handover: HandoverDetails?
         var menu: MenuDetails?
         var rating: RatingDetails?
+        var outcome: OutcomeDetails?
         var bot: BotDetails?
         /// The buttons of an automatic message, row by row.
         var buttons: [[BotDetails.Button]]?
@@ -461,6 +464,7 @@ package enum API {
             json.field("handover", encoding: handover)
             json.field("menu", encoding: menu)
             json.field("rating", encoding: rating)
+            json.field("outcome", encoding: outcome)
             json.field("bot", encoding: bot)
             json.field("buttons", encoding: buttons)
             json.field("added", texts: added)

@@ -71,6 +71,7 @@ extension RoutingState {
             tags: deskBook(of: project.id).tags.map(\.string),
             replyTargetRevision: replyTargetRevision(of: project.id),
             customerSchemaRevision: customerSchemaRevision(of: project.id),
+            outcomeTypesRevision: outcomeTypesRevision(of: project.id),
             hasBot: hasBot(project.id) ? true : nil,
             hasRatings: project.settings.ratings.enabled ? true : nil)
     }
@@ -231,6 +232,10 @@ extension RoutingState {
         case .rating(let rating):
             (view.kind, view.agent) = ("rating", named(rating.agent))
             view.rating = API.RatingDetails(rating, comment: rating.comment)
+        case .outcome(let outcome):
+            let agent = outcome.correctedBy ?? outcome.outcome.recordedBy
+            (view.kind, view.agent) = ("outcome", agent.map { named($0) })
+            view.outcome = API.OutcomeDetails(outcome)
         case .tagged(let agent, let added, let removed):
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))

@@ -9,6 +9,7 @@ enum AuditSubject {
     case token(APITokenID?)
     case hook(HookID?)
     case erasure(ErasureID?)
+    case outcome(OutcomeID, in: SessionID)
     case cluster
 
     /// The subject, once the command that makes it has told its number.
@@ -21,6 +22,7 @@ enum AuditSubject {
         case .token(let known): .token(known ?? APITokenID(id))
         case .hook(let known): .hook(known ?? HookID(id))
         case .erasure(let known): .erasure(known ?? ErasureID(id))
+        case .outcome: self
         case .cluster: .cluster
         }
     }
@@ -35,6 +37,7 @@ enum AuditSubject {
         case .token(let id): id?.rawValue ?? 0
         case .hook(let id): id?.rawValue ?? 0
         case .erasure(let id): id?.rawValue ?? 0
+        case .outcome(_, let session): session.rawValue
         case .cluster: 0
         }
     }
@@ -104,6 +107,7 @@ extension RoutingState {
         case .link(let id): id.flatMap { link($0) }?.settings.project
         case .hook(let id): id.flatMap { hook($0) }?.project
         case .erasure(let id): id.flatMap { erasure($0) }?.project
+        case .outcome(_, let session): sessions.project(of: session)
         case .agent, .token, .cluster: nil
         }
     }

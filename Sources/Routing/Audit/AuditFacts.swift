@@ -70,6 +70,15 @@ extension RoutingState {
             for segment in segments(of: id) {
                 facts.add(Text("segment \(segment.name)"), segment.filter.summary)
             }
+        case .project(let id?) where act == .changedOutcomeTypes:
+            add(outcomeTypes(of: id), to: &facts)
+        case .outcome(let id, let sessionID):
+            guard let session = sessions[sessionID], let outcome = session.outcome(id) else {
+                break
+            }
+            let key = outcomeTypes(of: session.project).type(number: outcome.type)?.key.string
+            let words = [key, outcome.amount?.description, outcome.isVoided ? "voided" : nil]
+            facts.add(Text("outcome \(id)"), Text(words.compactMap { $0 }.joined(", ")))
         case .project where act == .exportedCustomers: break
         case .project(let id):
             id.flatMap { project($0) }.map { project in
@@ -102,7 +111,7 @@ extension RoutingState {
         case .agent(let id): id.flatMap { agent($0) }?.lifecycle
         case .project(let id): id.flatMap { project($0) }?.lifecycle
         case .link(let id): id.flatMap { link($0) }?.lifecycle
-        case .pool, .token, .hook, .erasure, .cluster: nil
+        case .pool, .token, .hook, .erasure, .outcome, .cluster: nil
         }
     }
 
@@ -212,6 +221,16 @@ extension RoutingState {
             tag.pool.map { facts.add(Text("customerTagPool \(tag.name)"), $0.rawValue) }
             facts.add(Text("customerTagPrefer \(tag.name)"), tag.prefer)
         }
+    }
+
+    private func add(_ outcomes: OutcomeTypes, to facts: inout Facts) {
+        facts.add("outcomeTypes", Text(outcomes.types.map(\.key.string).joined(", ")))
+        for type in outcomes.types {
+            facts.add(Text("outcomeType \(type.key)"), Text("\(type.name), \(type.kind.word)"))
+        }
+        facts.add("attributionDays", outcomes.attributionDays)
+        facts.add("paymentOutcome", outcomes.payment ?? "")
+        facts.add("refundOutcome", outcomes.refund ?? "")
     }
 
     private func add(_ pool: Pool, to facts: inout Facts) {

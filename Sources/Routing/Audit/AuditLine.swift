@@ -73,6 +73,10 @@ public struct AuditLine: Hashable, Sendable {
         case changedModeration = 17
         /// The fields and tags of a project's customers were changed.
         case changedCustomerSchema = 100
+        /// A project's outcome types were changed.
+        case changedOutcomeTypes = 118
+        /// An outcome was corrected.
+        case correctedOutcome = 119
         /// A customer was erased.
         case erasedCustomer = 30
         /// A project was archived.

@@ -120,6 +120,7 @@ extension CommandTraits {
 extension InboundUpdate {
     fileprivate var level: FeatureLevel {
         if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
+        if payment != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }
         return tellsOfClick || verdict != nil ? .second : .first
     }

@@ -255,6 +255,8 @@ public struct InboundUpdate: Hashable, Sendable {
     public var verdict: Verdict?
     /// What a message means to the project's menu (level 4); nil if it has none.
     public var reading: MenuReading?
+    /// What a payment or refund message reports (level 4).
+    public var payment: TelegramPayment?
     /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
     /// way into the log and the state, and each copy of its texts by themselves would cost more.
     public enum Content: Hashable, Sendable {

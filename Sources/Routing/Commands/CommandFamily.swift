@@ -40,6 +40,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LifecycleCommand.self,
         MentionCommand.self,
         MenuCommand.self,
+        OutcomeCommand.self,
         PreferenceCommand.self,
         ProfileCommand.self,
         ProgramCommand.self,

@@ -3,6 +3,8 @@ import Wire
 extension InboundUpdate: Coded {
     /// A `reading` follows, and then the content's own tag.
     private static let readingTag: UInt8 = 14
+    /// The same for a `payment`, which comes after a `reading`.
+    private static let paymentTag: UInt8 = 36
 
     func encode(into writer: inout ByteWriter) {
         writer.put(project)
@@ -10,6 +12,10 @@ extension InboundUpdate: Coded {
         if let reading {
             writer.u8(Self.readingTag)
             writer.put(reading)
+        }
+        if let payment {
+            writer.u8(Self.paymentTag)
+            writer.put(payment)
         }
         var extras = MessageExtras()
         switch content {
@@ -57,6 +63,11 @@ extension InboundUpdate: Coded {
             reading = try MenuReading(from: &reader)
             tag = try reader.u8()
         }
+        var payment: TelegramPayment?
+        if tag == Self.paymentTag {
+            payment = try TelegramPayment(from: &reader)
+            tag = try reader.u8()
+        }
         let content: Content
         switch tag {
         case 1, 6: content = .message(try reader.take())
@@ -83,6 +94,7 @@ extension InboundUpdate: Coded {
         }
         self.init(project: project, updateID: updateID, content: content)
         self.reading = reading
+        self.payment = payment
         switch tag {
         case 6, 7: verdict = try Verdict(from: &reader)
         case 8...13: verdict = try reader.take()

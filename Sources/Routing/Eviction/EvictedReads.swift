@@ -26,6 +26,10 @@ extension RoutingState {
                 ids.append(first)
             }
             if let rated = evictedRatedSession(neededBy: update) { ids.append(rated) }
+            if let payment = update.payment {
+                let charged = sessions(withTransaction: payment.chargeID, in: update.project)
+                for id in charged where isEvicted(id) { ids.note(id) }
+            }
             return ids
         case .clicks(let clicks): return clicks.compactMap { evictedStart(of: $0.key) }
         case .bar(let user, let project, _, _, _):
@@ -48,6 +52,9 @@ extension RoutingState {
             }
             if let ids = command.asBot?.evictedSessions(in: self) { return ids }
             if let command = command.asProfile { return command.evictedSessions(in: self) }
+            if let command = family.base as? OutcomeCommand {
+                return command.evictedSessions(in: self)
+            }
             if let chat = command.erasedChat {
                 let last = latestSession(project: chat.project, user: chat.user)
                 return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []

@@ -43,11 +43,13 @@ public struct ConversationEvent: Hashable, Sendable {
     public var isUncertain = false
     /// The score or comment of a rating event, without its text.
     public var rating: RatingItem?
+    /// The outcome of an outcome event, without its transaction ID.
+    public var outcome: CustomerOutcome?
 
     private static let extras = ExtraFields<ConversationEvent>([
         .init(1, \.isWithBot, default: false), .init(2, \.agent), .init(3, \.link),
         .init(4, \.queueCause), .init(5, \.message), .init(6, \.isUncertain, default: false),
-        .init(7, \.handoverCause), .init(17, \.rating),
+        .init(7, \.handoverCause), .init(17, \.rating), .init(18, \.outcome),
     ])
 }
 

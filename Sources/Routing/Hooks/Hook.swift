@@ -181,6 +181,8 @@ public struct HookDelivery: Hashable, Sendable {
         case customerUpdated = 15
         case rated = 16
         case ratedPoor = 17
+        case outcomeRecorded = 18
+        case outcomeCorrected = 19
     }
     /// Names it for good within its hook: the log index, and which of the entry's deliveries.
     public let sequence: Int64

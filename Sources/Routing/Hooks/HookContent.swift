@@ -17,16 +17,19 @@ public struct HookContent: Hashable, Sendable {
     public var tags: [Text] = []
     /// The keys of the customer's fields that changed.
     public var changedFields: [Text] = []
+    /// An outcome's transaction ID.
+    public var transactionID: Text = ""
 
     private static let extras = ExtraFields<HookContent>([
         .init(1, \.text, default: ""), .init(2, \.fileName, default: ""),
         .init(3, \.failure, default: ""), .init(4, \.tagsBefore, default: []),
         .init(5, \.tags, default: []), .init(10, \.changedFields, default: []),
+        .init(18, \.transactionID, default: ""),
     ])
 
     /// The size that counts against `Hook.Limits.contentBytes`.
     var bytes: Int {
-        ([text, fileName, failure] + tagsBefore + tags + changedFields).reduce(0) {
+        ([text, fileName, failure, transactionID] + tagsBefore + tags + changedFields).reduce(0) {
             $0 + $1.utf8.count
         }
     }

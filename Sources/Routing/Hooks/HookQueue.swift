@@ -80,6 +80,7 @@ extension HookDelivery.Kind {
             .activity
         case .rated: .activity
         case .ratedPoor: .routing
+        case .outcomeRecorded, .outcomeCorrected: .routing
         case .assigned, .completed, .overdue, .unassigned, .handover, .returnedToBot: .routing
         }
     }

@@ -73,6 +73,7 @@ private enum HistoryTag: UInt8 {
     case bot = 123
     case menu = 129
     case rating = 134
+    case outcome = 138
 }
 
 extension ByteWriter {
@@ -155,6 +156,7 @@ extension HistoryItem.What: Coded {
         case .returnedToBot(let agent): writer.put(.returnedToBot, agent)
         case .botEnded(let agent): writer.put(.botEnded, agent)
         case .rating(let rating): writer.put(.rating, rating)
+        case .outcome(let outcome): writer.put(.outcome, outcome)
         case .tagged(let agent, let added, let removed):
             writer.put(.tagged, agent, added, removed)
         case .moderated(let agent, let verdict): writer.put(.moderated, agent, verdict)
@@ -254,6 +256,7 @@ extension HistoryItem.What: Coded {
         case .returnedToBot: self = .returnedToBot(by: try r.take())
         case .botEnded: self = .botEnded(by: try r.take())
         case .rating: self = .rating(try r.take())
+        case .outcome: self = .outcome(try r.take())
         case .tagged:
             self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
         case .moderated: self = .moderated(by: try r.take(), try r.take())

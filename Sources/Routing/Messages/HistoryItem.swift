@@ -77,6 +77,8 @@ public struct HistoryItem: Hashable, Sendable {
         case menu(MenuVisit)
         /// The customer was asked for a rating, gave a score or commented (level 4).
         case rating(RatingItem)
+        /// An outcome was recorded or corrected (level 4).
+        case outcome(OutcomeItem)
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {

@@ -149,4 +149,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case menu = 168
     /// The published menus that are in use: (project, version).
     case menuVersion = 169
+    /// Outcome types: (project).
+    case outcomeTypes = 177
+    /// Pages of the sessions with transaction IDs: (project, first hash of an ID).
+    case transactionIndex = 178
 }

@@ -136,6 +136,16 @@ extension RowTable {
                 state, row throws(WireError) in
                 state.records.schemas[ProjectID(row.major)] = try CustomerSchema(row: row.value)
             }
+        case .outcomeTypes:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.records.outcomeTypes[ProjectID(row.major)] = try OutcomeTypes(row: row.value)
+            }
+        case .transactionIndex:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                try state.records.transactions[ProjectID(row.major), default: PackedPairs()]
+                    .load(firstKey: row.minor, bytes: row.value)
+            }
         case .tags:
             .loaded(.major, journal: .omit, customerData: true) { state, row throws(WireError) in
                 state.records.tags[SessionID(row.major)] = try [Text](alone: row.value)

@@ -180,6 +180,7 @@ extension RoutingState {
         erasures.sessions.remove(session.id, of: session.chat)
         setRatingDue(nil, of: &session)
         session.rating = SessionRating(questions: session.rating.questions)
+        forgetTransactions(of: &session)
         session.forget(erasures.list[place].pseudonym)
         erasures.sessions.insert(session.id, of: session.chat)
         removeMentions(in: session.id)

@@ -92,7 +92,8 @@ extension RoutingState {
     func hasExpired(_ session: Session, at time: LogTime) -> Bool {
         guard let completedAt = session.completedAt,
             let since = project(session.project)?.settings.sessionsKeptSince(at: time),
-            completedAt < since, session.profile.changedAt ?? completedAt < since
+            completedAt < since, session.profile.changedAt ?? completedAt < since,
+            session.outcomes.last?.at ?? completedAt < since
         else { return false }
         return !outgoing.messages(of: session.chat).contains {
             $0.session == session.id && !$0.state.isStuck
@@ -147,6 +148,7 @@ extension RoutingState {
         }
         removeMentions(in: id)
         removeHookContent(of: session)
+        unindexTransactions(of: session)
         removeFromMemory(session)
         // Erased sessions of feature level 1 go in any order. A restart finds the newest one left.
         if latest[session.chat] == id {

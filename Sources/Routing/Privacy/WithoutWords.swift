@@ -33,6 +33,7 @@ extension HistoryItem.What {
         case .remarked(let agent, _, _): .remarked(by: agent, text: "")
         case .handover(let handover): .handover(Handover(handover.cause, by: handover.by))
         case .rating(let rating): .rating(rating.withoutWords)
+        case .outcome: self
         case .snoozed, .woke, .returnedToBot, .botEnded: self
         case .tagged(let agent, _, _): .tagged(by: agent, added: [], removed: [])
         // A rule's text was in what was said.

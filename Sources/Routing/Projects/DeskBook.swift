@@ -157,6 +157,10 @@ struct DeskRecords: Equatable, Sendable {
     var books: [ProjectID: DeskBook] = [:]
     /// Customer schemas of the projects that ever had one.
     var schemas: [ProjectID: CustomerSchema] = [:]
+    /// Outcome types of the projects that ever set them.
+    var outcomeTypes: [ProjectID: OutcomeTypes] = [:]
+    /// Hashes of transaction IDs and their sessions, for the projects that have some.
+    var transactions: [ProjectID: PackedPairs] = [:]
     /// What is not to be said, where somebody has said so.
     var moderation: [ProjectID: Moderation] = [:]
     /// Console preferences of the accounts that have some.

@@ -27,6 +27,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case customerSchema = 16
         /// A saved filter of customers.
         case segment = 17
+        /// A project's outcome types.
+        case outcomeTypes = 18
     }
     /// Which sort.
     public let kind: Kind

@@ -28,6 +28,9 @@ extension RoutingState {
             var arrival = Arrival(
                 message: message, verdict: update.verdict, update: update.updateID,
                 isPayment: isPayment, reading: update.reading)
+            if let payment = update.payment {
+                return .done(id: receive(&arrival, paying: payment, in: slot).rawValue)
+            }
             return .done(id: receive(&arrival, in: slot).rawValue)
         case .edit(let message):
             if let verdict = update.verdict, verdict.action == .block {
@@ -64,7 +67,7 @@ extension RoutingState {
     private static let startWord: Text = "/start"
 
     /// A message opens a session, opens a completed one again, or joins the open one.
-    private mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
+    mutating func receive(_ arrival: inout Arrival, in slot: Int) -> SessionID {
         let chat = Chat(project: rooms[slot].project.id, user: arrival.message.user)
         let isBarred = !rooms[slot].barred.isEmpty && rooms[slot].barred.contains(chat.user)
         if case .click(let link, let key, let clickedAt, _, _, let project) = arrival.message.start
@@ -147,6 +150,7 @@ extension RoutingState {
         {
             return false
         }
+        guard !session.isCrowdedWithOutcomes else { return false }
         let span = rooms[slot].project.settings.reopenMilliseconds
         // A session is completed in the future only after `resetTime`; when it really was is lost.
         return session.completedAt! <= now.time

@@ -95,6 +95,7 @@ extension Session {
         static let menu = Extras(rawValue: 1 << 13)
         static let rating = Extras(rawValue: 1 << 15)
         static let previousAgent = Extras(rawValue: 1 << 20)
+        static let outcomes = Extras(rawValue: 1 << 21)
     }
 
     private var extras: Extras {
@@ -115,6 +116,7 @@ extension Session {
         if case .some = menuProgress { extras.insert(.menu) }
         if hasRating { extras.insert(.rating) }
         if previousAgent != nil { extras.insert(.previousAgent) }
+        if hasOutcomes { extras.insert(.outcomes) }
         return extras
     }
 
@@ -135,6 +137,7 @@ extension Session {
         if let menuProgress { writer.put(menuProgress) }
         if hasRating { writer.put(rating) }
         if let previousAgent { writer.put(previousAgent) }
+        if hasOutcomes { writer.text(Text(packedOutcomes)) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -155,6 +158,7 @@ extension Session {
         if found.contains(.menu) { menuProgress = try MenuProgress(from: &reader) }
         if found.contains(.rating) { rating = try reader.take() }
         if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
+        if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

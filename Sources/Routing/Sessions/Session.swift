@@ -163,6 +163,8 @@ public struct Session: Hashable, Sendable {
     var menuProgress: MenuProgress?
     /// The encoded `profile`, which most messages only copy; empty if there is none.
     var packedProfile: [UInt8] = []
+    /// The encoded `outcomes`, likewise.
+    var packedOutcomes: [UInt8] = []
     /// The number of the customer tag that `pool` and `prefer` come from.
     public internal(set) var routingTag: UInt32?
     /// The storage of `rating`.

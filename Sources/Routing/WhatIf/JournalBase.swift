@@ -105,6 +105,7 @@ extension Session {
         session.name = ""
         session.username = ""
         if hasProfile { session.profile.values = [] }
+        session.packedOutcomes = []
         // When it was says since when an answered session rests.
         session.last?.text = ""
         session.last?.isForwarded = false

@@ -69,7 +69,7 @@ struct NumbersWalk: Sendable {
             owning = Owning(agent: agent, since: at)
         case .handover: if !undone.contains(item.index) { open(at, item.decision, &numbers) }
         case .returnedToBot: if !undone.contains(item.index) { resolve(at, &numbers) }
-        case .rating: return
+        case .rating, .outcome: return
         case .botEnded: end(at, &numbers)
         case .inbound(let inbound):
             guard inbound.opening != .none, inbound.opening != .bot else { return }

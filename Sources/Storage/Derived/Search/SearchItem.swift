@@ -72,7 +72,7 @@ extension HistoryItem.What {
                 message.text.joined(message.file?.attachment.name ?? "")
             )
         // No words of people are in these; of a private note the history has none.
-        case .snoozed, .woke, .returnedToBot, .botEnded, .menu: nil
+        case .snoozed, .woke, .returnedToBot, .botEnded, .menu, .outcome: nil
         case .callback, .assigned, .claimed, .gaveBack, .requeued, .rerouted, .alerted,
             .replyTarget,
             .autoCompleted, .tookOver, .handedOver, .barred, .flooded, .completed, .reopened,

@@ -57,6 +57,7 @@ extension AssignmentRecord {
         case .handedOver(let from, _): (cause, previous) = (.leaving, from)
         case .gaveBack(let from), .requeued(let from), .rerouted(let from, _): previous = from
         case .snoozed, .woke, .handover, .returnedToBot, .botEnded, .menu, .rating: break
+        case .outcome: break
         case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted,
             .replyTarget,
             .barred, .flooded, .autoCompleted, .completed, .blocked, .unreachable, .noted,

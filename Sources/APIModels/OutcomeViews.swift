@@ -1,0 +1,67 @@
+import Routing
+import Wire
+
+extension API {
+    /// A customer's outcome.
+    package struct OutcomeView: Encodable, Sendable {
+        var id: String
+        var sessionId: String
+        var type: String
+        var name: String
+        var kind: String
+        @Null var amount: String?
+        @Null var currency: String?
+        @Null var transactionId: String?
+        var at: String
+        var source: String
+        @Null var agentId: String?
+        var voided: Bool
+
+        package init(_ outcome: CustomerOutcome, in session: SessionID, _ types: OutcomeTypes) {
+            let known = types.type(number: outcome.type)
+            (id, sessionId) = ("\(outcome.id)", "\(session)")
+            type = known?.key.string ?? ""
+            name = known?.name.string ?? ""
+            kind = outcome.kind.word
+            at = outcome.at.text
+            source = outcome.source.word
+            voided = outcome.isVoided
+            amount = outcome.amount?.decimal
+            currency = outcome.amount?.currency.code.string
+            transactionId = outcome.transactionID.isEmpty ? nil : outcome.transactionID.string
+            agentId = outcome.recordedBy.map { "\($0)" }
+        }
+    }
+
+    /// An outcome in a history item, with the values that it had then.
+    struct OutcomeDetails: Encodable, Sendable {
+        var id: String
+        var type: String
+        var name: String
+        var kind: String
+        @Null var amount: String?
+        @Null var currency: String?
+        var source: String
+        var voided: Bool
+        var corrected: Bool
+
+        init(_ item: OutcomeItem) {
+            let outcome = item.outcome
+            (id, type, name) = ("\(outcome.id)", item.key.string, item.name.string)
+            (kind, source) = (outcome.kind.word, outcome.source.word)
+            (voided, corrected) = (outcome.isVoided, item.correctedBy != nil)
+            amount = outcome.amount?.decimal
+            currency = outcome.amount?.currency.code.string
+        }
+    }
+}
+
+extension CustomerOutcome.Source {
+    fileprivate var word: String {
+        switch self {
+        case .agent: "agent"
+        case .api: "api"
+        case .telegram: "telegram"
+        }
+    }
+}

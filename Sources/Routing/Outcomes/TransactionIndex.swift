@@ -1,0 +1,58 @@
+import Wire
+
+// Each project has an index from a short hash of a transaction ID to the sessions with that ID, in
+// memory or evicted. The sessions have the IDs themselves, so a collision only costs a read.
+extension RoutingState {
+    private static let transactionHashBits: UInt64 = 40
+
+    private static func hash(ofTransaction id: Text) -> Int64 {
+        var digest = Digest64()
+        digest.absorb(id.utf8)
+        return Int64(digest.value >> (64 - transactionHashBits))
+    }
+
+    /// The sessions that may have an outcome with a transaction ID, oldest first.
+    public func sessions(withTransaction id: Text, in project: ProjectID) -> [SessionID] {
+        guard !id.isEmpty, let index = records.transactions[project] else { return [] }
+        return index.values(of: Self.hash(ofTransaction: id)).map(SessionID.init)
+    }
+
+    /// The outcomes with a transaction ID, with their chats: at most a refund and one other.
+    /// Evicted sessions must be restored first.
+    func outcomes(withTransaction id: Text, in project: ProjectID)
+        -> [(outcome: CustomerOutcome, chat: Chat)]
+    {
+        sessions(withTransaction: id, in: project).compactMap { sessions[$0] }.flatMap { session in
+            session.outcomes.filter { $0.transactionID == id }.map { ($0, session.chat) }
+        }
+    }
+
+    mutating func indexTransaction(_ id: Text, of session: Session) {
+        changeIndex(of: session, [id]) { $0.insert($1, changed: $2) }
+    }
+
+    /// Removes a session's transaction IDs from the index, when it is erased or deleted.
+    mutating func unindexTransactions(of session: Session) {
+        guard session.hasOutcomes else { return }
+        changeIndex(of: session, session.outcomes.map(\.transactionID)) {
+            $0.remove($1, changed: $2)
+        }
+    }
+
+    private mutating func changeIndex(
+        of session: Session, _ ids: [Text],
+        _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void
+    ) {
+        var index = records.transactions.removeValue(forKey: session.project) ?? PackedPairs()
+        var pages: [Int64: [UInt8]?] = [:]
+        for id in ids where !id.isEmpty {
+            change(&index, (Self.hash(ofTransaction: id), session.id.rawValue)) {
+                pages[$0] = .some($1)
+            }
+        }
+        if !index.isEmpty { records.transactions[session.project] = index }
+        for (key, bytes) in pages.sorted(by: { $0.key < $1.key }) {
+            draft.applied.write(.transactionIndex, session.project.rawValue, key, as: bytes)
+        }
+    }
+}
