@@ -113,6 +113,10 @@ extension API.AuditView.Subject {
         case .createdHook, .changedHook, .removedHook:
             kind = "hook"
             known = state.hook(HookID(number))?.settings.url.string
+        case .createdDestination, .changedDestination, .removedDestination:
+            kind = "conversionDestination"
+            known =
+                state.conversionDestination(ConversionDestinationID(number))?.settings.name.string
         case .erasedCustomer: kind = "erasure"
         case .raisedLevel, .rotatedKey: kind = "cluster"
         }
@@ -183,6 +187,9 @@ extension AuditLine.Act {
         case .createdHook: "createdHook"
         case .changedHook: "changedHook"
         case .removedHook: "removedHook"
+        case .createdDestination: "createdDestination"
+        case .changedDestination: "changedDestination"
+        case .removedDestination: "removedDestination"
         case .erasedCustomer: "erasedCustomer"
         }
     }

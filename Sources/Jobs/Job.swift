@@ -27,6 +27,7 @@ extension Job {
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
     case session, assignment, history, agent, project, link, outbox, hook, botUsage, program
+    case conversion
 
     init(_ event: Event) {
         switch event {
@@ -39,6 +40,7 @@ package enum EventKind: Int, CaseIterable {
         case .botUsed: self = .botUsage
         case .outboxQueued, .outboxChanged: self = .outbox
         case .hookChanged: self = .hook
+        case .conversionDue: self = .conversion
         case .programChanged: self = .program
         }
     }

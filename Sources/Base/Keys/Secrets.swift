@@ -54,6 +54,7 @@ package struct Secrets: Sendable {
         case botToken = "bot token"
         case webhookSecret = "webhook secret"
         case hookSecret = "hook secret"
+        case conversionSecret = "conversion secret"
         case programWebhook = "bot program webhook"
         case twoFactorSecret = "two-factor secret"
     }

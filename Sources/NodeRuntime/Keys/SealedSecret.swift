@@ -31,7 +31,8 @@ package struct SealedSecret {
     static func state(inFile file: String) -> RoutingState {
         var state = RoutingState()
         try? DirectoryInspection.visitRows(
-            of: [.project, .hook, .program, .twoFactor, .keyRotation], in: file
+            of: [.project, .hook, .program, .twoFactor, .keyRotation, .conversionDestination],
+            in: file
         ) {
             try? state.load(table: $0, major: $1, minor: $2, value: $3)
         }
@@ -50,7 +51,12 @@ package struct SealedSecret {
                     owner: .program, id: id.rawValue, purpose: .programWebhook, bytes: $0.sealed)
             }
         }
-        return factors + webhooks
+        let destinations = state.projects.flatMap { state.conversionDestinations(of: $0.id) }.map {
+            SealedSecret(
+                owner: .destination, id: $0.id.rawValue, purpose: .conversionSecret,
+                bytes: $0.sealedSecret)
+        }
+        return factors + webhooks + destinations.filter { !$0.bytes.isEmpty }
             + state.projects.flatMap { project in
                 all(
                     in: project.settings, replaced: project.intake.oldSecrets,

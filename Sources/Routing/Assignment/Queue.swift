@@ -83,6 +83,7 @@ extension RoutingState {
         draft.loads.note(desk)
         if isLimited { scheduleWindow(desk) }
         tellHooks(assigned: session, to: agent)
+        noteAgentOrLink(of: session)
     }
 
     /// Takes a session from its owner; whoever calls says what becomes of it.

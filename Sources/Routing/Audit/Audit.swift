@@ -8,6 +8,7 @@ enum AuditSubject {
     case link(LinkID?)
     case token(APITokenID?)
     case hook(HookID?)
+    case destination(ConversionDestinationID?)
     case erasure(ErasureID?)
     case outcome(OutcomeID, in: SessionID)
     case cluster
@@ -21,6 +22,7 @@ enum AuditSubject {
         case .link(let known): .link(known ?? LinkID(id))
         case .token(let known): .token(known ?? APITokenID(id))
         case .hook(let known): .hook(known ?? HookID(id))
+        case .destination(let known): .destination(known ?? ConversionDestinationID(id))
         case .erasure(let known): .erasure(known ?? ErasureID(id))
         case .outcome: self
         case .cluster: .cluster
@@ -36,6 +38,7 @@ enum AuditSubject {
         case .link(let id): id?.rawValue ?? 0
         case .token(let id): id?.rawValue ?? 0
         case .hook(let id): id?.rawValue ?? 0
+        case .destination(let id): id?.rawValue ?? 0
         case .erasure(let id): id?.rawValue ?? 0
         case .outcome(_, let session): session.rawValue
         case .cluster: 0
@@ -106,6 +109,7 @@ extension RoutingState {
         case .pool(let id): id.flatMap { pool($0) }?.project
         case .link(let id): id.flatMap { link($0) }?.settings.project
         case .hook(let id): id.flatMap { hook($0) }?.project
+        case .destination(let id): id.flatMap { conversionDestination($0) }?.project
         case .erasure(let id): id.flatMap { erasure($0) }?.project
         case .outcome(_, let session): sessions.project(of: session)
         case .agent, .token, .cluster: nil

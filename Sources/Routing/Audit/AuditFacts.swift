@@ -97,6 +97,8 @@ extension RoutingState {
                 facts.add("token", secret: token.tokenHash)
             }
         case .hook(let id): id.flatMap { hook($0) }.map { add($0, to: &facts) }
+        case .destination(let id):
+            facts.list += id.flatMap { conversionDestination($0) }.map(auditFacts) ?? []
         case .erasure(let id):
             id.flatMap { erasure($0) }.map { facts.add("customer", $0.pseudonym.rawValue) }
         case .cluster:
@@ -111,7 +113,7 @@ extension RoutingState {
         case .agent(let id): id.flatMap { agent($0) }?.lifecycle
         case .project(let id): id.flatMap { project($0) }?.lifecycle
         case .link(let id): id.flatMap { link($0) }?.lifecycle
-        case .pool, .token, .hook, .erasure, .outcome, .cluster: nil
+        case .pool, .token, .hook, .destination, .erasure, .outcome, .cluster: nil
         }
     }
 

@@ -103,6 +103,12 @@ public struct AuditLine: Hashable, Sendable {
         case changedHook = 41
         /// A hook is no more.
         case removedHook = 42
+        /// A conversion destination was created.
+        case createdDestination = 124
+        /// A conversion destination was changed.
+        case changedDestination = 125
+        /// A conversion destination was deleted.
+        case removedDestination = 126
     }
     /// A field that is otherwise since.
     public struct Change: Hashable, Sendable {

@@ -31,6 +31,7 @@ public struct FamilyCommand: Hashable, Sendable {
         BotCallCommand.self,
         BotCommand.self,
         CommandListCommand.self,
+        ConversionCommand.self,
         ErasureCommand.self,
         EvictionCommand.self,
         FileCommand.self,

@@ -7,7 +7,8 @@ public enum AttemptResult: Hashable, Sendable {
     /// The delivery is retried. The reason is replicated and shown to managers, so it must contain
     /// no secret and no customer data.
     case failed(reason: Text)
-    /// The service wants no further deliveries.
+    /// The service wants no further deliveries. If no request was made, only this delivery is
+    /// skipped.
     case gone(reason: Text)
 
     /// Why the attempt failed; nil if it did not.
@@ -16,6 +17,10 @@ public enum AttemptResult: Hashable, Sendable {
         case .delivered: nil
         case .failed(let reason), .gone(let reason): reason
         }
+    }
+
+    func isSkipped(milliseconds: UInt32?) -> Bool {
+        if case .gone = self { milliseconds == nil } else { false }
     }
 }
 
@@ -48,6 +53,9 @@ public struct AttemptReport: Hashable, Sendable {
     public func limited(to level: FeatureLevel) -> AttemptReport {
         level >= .fourth ? self : .init(sequence: sequence, failures: failures, result: result)
     }
+
+    /// Whether the delivery ended without a request. Needs level 4.
+    public var isSkipped: Bool { result.isSkipped(milliseconds: milliseconds) }
 
     /// Whether a field of level 4 is set.
     var hasExtras: Bool { !Self.extras.areDefault(in: self) }

@@ -21,12 +21,15 @@ public struct DeliveryHistory: Hashable, Sendable {
         public let milliseconds: UInt32?
         /// When the delivery was due again; nil if it was not to be retried.
         public let retryAt: LogTime?
+
+        /// Whether the delivery ended without a request.
+        public var isSkipped: Bool { result.isSkipped(milliseconds: milliseconds) }
     }
 
     /// Bounds of a history.
     public enum Limits {
-        /// Successes and failures are each limited to this number, so that a burst of successes
-        /// does not hide the failures before it.
+        /// Successes, skips and failures are each limited to this number, so that a burst of
+        /// successes does not hide the failures before it.
         public static let attempts = 30
         /// Bytes of a failure's reason.
         public static let reason = 300
@@ -38,7 +41,7 @@ public struct DeliveryHistory: Hashable, Sendable {
     /// An empty history.
     public init() {}
 
-    /// Adds an attempt, and drops the oldest success or failure if there are too many.
+    /// Adds an attempt, and drops the oldest success, skip or failure if there are too many.
     public mutating func record(
         _ report: AttemptReport, kind: UInt8, at now: LogTime, retryAt: LogTime?
     ) {
@@ -55,7 +58,9 @@ public struct DeliveryHistory: Hashable, Sendable {
                 result: result, status: report.status, milliseconds: report.milliseconds,
                 retryAt: retryAt))
         let isSuccess = result == .delivered
-        let isAlike = { (attempt: Attempt) in (attempt.result == .delivered) == isSuccess }
+        let isAlike = { (attempt: Attempt) in
+            (attempt.result == .delivered) == isSuccess && attempt.isSkipped == report.isSkipped
+        }
         if attempts.count(where: isAlike) > Limits.attempts,
             let oldest = attempts.firstIndex(where: isAlike)
         {

@@ -47,6 +47,7 @@ extension RoutingState {
         }
         let ids = completedInMemory(in: slot, after: after, limit: Self.maxEvictionCandidates)
         lazy var announced = sessionsWithPendingHooks(in: project)
+            .union(sessionsWithPendingConversions(in: project))
         var found: [SessionID] = []
         for id in ids {
             let session = sessions[id]!

@@ -45,6 +45,8 @@ public struct Resealing: Hashable, Sendable {
         case agent = 2
         /// The webhook of a project's bot program.
         case program = 3
+        /// A conversion destination's URL template or access token.
+        case destination = 4
     }
     /// The most secrets in one command.
     public static let maxCount = 64
@@ -101,6 +103,11 @@ extension RoutingState {
             guard hooks.all[id]?.sealedSecret == secret.old else { return }
             hooks.all[id]?.sealedSecret = secret.new
             draft.hooks.note(id)
+        case .destination:
+            let id = ConversionDestinationID(secret.id)
+            guard conversions.destinations[id]?.sealedSecret == secret.old else { return }
+            conversions.destinations[id]?.sealedSecret = secret.new
+            writeDestination(id)
         case .program:
             let id = ProjectID(secret.id)
             guard programs[id]?.webhook?.sealed == secret.old else { return }

@@ -26,6 +26,7 @@ extension RoutingState {
         case .project(let id):
             return (state != .active && openCount(in: id) + botSessionCount(in: id) > 0)
                 || (state == .deleted && hooks.ofProject[id] != nil)
+                || (state == .deleted && hasDestinations(id))
         case .link: return false
         case .agent(let id): return state == .deleted && !desks[deskSlots[id]!].rooms.isEmpty
         }
@@ -46,6 +47,9 @@ extension RoutingState {
             case .project(let id):
                 completeSessions(in: roomSlots[id]!, &budget.sessions)
                 if lifecycle(of: target) == .deleted { removeHooks(of: id, &budget.deliveries) }
+                if lifecycle(of: target) == .deleted {
+                    removeDestinations(of: id, &budget.deliveries)
+                }
             case .link: break
             case .agent(let id): removeMemberships(of: deskSlots[id]!, &budget.members)
             }

@@ -76,7 +76,7 @@ extension [Click] {
 extension RoutingState {
     /// Whether clicks that lead to a project keep their click IDs and `Sec-GPC`.
     public func keepsClickIDs(of id: ProjectID) -> Bool {
-        project(id)?.settings.clickIDParameter.isEmpty == false
+        hasDestinations(id) || project(id)?.settings.clickIDParameter.isEmpty == false
     }
 
     /// Whether click retention spares the tracking of a click at a moment: the click led to a

@@ -180,6 +180,7 @@ extension RoutingState {
         let slot = linkSlots[touch.link]!
         linkList[slot].starts += 1
         draft.links.note(slot)
+        convert(start: touch, in: session)
     }
 }
 

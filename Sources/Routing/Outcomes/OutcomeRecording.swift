@@ -170,6 +170,7 @@ extension RoutingState {
             (event.agent, event.outcome) = (agent, new.withoutTransaction)
             content.transactionID = new.transactionID
         }
+        convert(from: old, to: new, in: session)
     }
 
     /// Removes the transaction IDs of a session that is erased. The amounts stay for reports.

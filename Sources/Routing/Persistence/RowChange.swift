@@ -153,4 +153,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case outcomeTypes = 177
     /// Pages of the sessions with transaction IDs: (project, first hash of an ID).
     case transactionIndex = 178
+    /// Conversion destinations: (destination).
+    case conversionDestination = 184
+    /// Conversions that wait to be sent: (destination, sequence).
+    case conversion = 185
+    /// The latest attempts to send conversions: (destination).
+    case conversionHistory = 186
 }

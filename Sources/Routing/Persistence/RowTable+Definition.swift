@@ -197,6 +197,22 @@ extension RowTable {
                 state.hooks.queues[HookID(row.major), default: HookQueue()].contents.insert(
                     try HookContent(alone: row.value), for: row.minor)
             }
+        case .conversionDestination:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                let id = ConversionDestinationID(row.major)
+                state.conversions.add(try ConversionDestination(id: id, value: row.value))
+            }
+        case .conversion:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                state.conversions.queues[ConversionDestinationID(row.major), default: .init()]
+                    .put(try Conversion(sequence: row.minor, value: row.value))
+            }
+        case .conversionHistory:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.conversions.histories[ConversionDestinationID(row.major)] =
+                    try DeliveryHistory(alone: row.value)
+            }
         // A row has the user ID only until its own erasure has finished.
         case .erasure:
             .loaded(.major, journal: .copy, customerData: false) { state, row throws(WireError) in

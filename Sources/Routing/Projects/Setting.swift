@@ -29,6 +29,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case segment = 17
         /// A project's outcome types.
         case outcomeTypes = 18
+        /// A platform that conversions are sent to.
+        case conversionDestination = 21
     }
     /// Which sort.
     public let kind: Kind
@@ -130,6 +132,8 @@ extension RoutingState {
             switch setting.kind {
             case .pool: pool(PoolID(setting.number)) == nil
             case .hook: hook(HookID(setting.number)) == nil
+            case .conversionDestination:
+                conversionDestination(ConversionDestinationID(setting.number)) == nil
             case .segment: records.segments[SegmentID(setting.number)] == nil
             default: false  // Nothing else is ever removed.
             }

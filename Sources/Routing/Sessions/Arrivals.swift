@@ -171,6 +171,7 @@ extension RoutingState {
         if let previous {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
+            session.reportedClickAt = previous.reportedClickAt
             if previous.hasRating { session.rating.request = previous.rating.request }
             carryProfile(from: previous, to: &session)
             if level >= .second {

@@ -95,6 +95,7 @@ extension Session {
         static let menu = Extras(rawValue: 1 << 13)
         static let rating = Extras(rawValue: 1 << 15)
         static let previousAgent = Extras(rawValue: 1 << 20)
+        static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
     }
 
@@ -117,6 +118,7 @@ extension Session {
         if hasRating { extras.insert(.rating) }
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
+        if reportedClickAt != nil { extras.insert(.reportedClickAt) }
         return extras
     }
 
@@ -137,6 +139,7 @@ extension Session {
         if let menuProgress { writer.put(menuProgress) }
         if hasRating { writer.put(rating) }
         if let previousAgent { writer.put(previousAgent) }
+        if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
     }
 
@@ -158,6 +161,7 @@ extension Session {
         if found.contains(.menu) { menuProgress = try MenuProgress(from: &reader) }
         if found.contains(.rating) { rating = try reader.take() }
         if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
+        if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {

@@ -171,6 +171,8 @@ public struct Session: Hashable, Sendable {
     var ratingBox = SessionRating.Box.none
     /// The agent who last served the customer before this session, if the project prefers them.
     var previousAgent: AgentID?
+    /// The time of the customer's latest click that was reported as having reached a person.
+    var reportedClickAt: LogTime?
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

@@ -40,6 +40,12 @@ struct Draft: Sendable {
     var hooked: [HookID] = []
     /// Deliveries made so far.
     var deliveries: Int64 = 0
+    /// Sessions whose customers may have reached a person after a click.
+    var converting: [SessionID] = []
+    /// Conversions queued so far.
+    var conversions: Int64 = 0
+    /// Destinations whose full queues refused a conversion.
+    var droppedConversions: [ConversionDestinationID] = []
     /// Whether an API token gave the command that is being performed.
     var isThroughToken = false
 }
@@ -126,6 +132,7 @@ extension RoutingState {
         writeOutboxRows()
         if !draft.waits.isEmpty { writeWaits() }
         if !draft.hooks.isEmpty || !draft.hooked.isEmpty { writeHookRows() }
+        if draft.conversions > 0 || !draft.droppedConversions.isEmpty { writeConversionRows() }
         if draft.isQuiet { return }
         writeRareRows()
     }

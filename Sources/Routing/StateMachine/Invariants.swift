@@ -4,6 +4,7 @@ extension RoutingState {
         precondition(draft.isQuiet && draft.sessions.isEmpty && draft.messages.isEmpty)
         precondition(draft.hooks.isEmpty && draft.hooked.isEmpty && draft.deliveries == 0)
         checkHooks()
+        checkConversions()
         checkPrograms()
         checkMenus()
         checkStoredFiles()

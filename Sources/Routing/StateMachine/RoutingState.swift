@@ -50,6 +50,7 @@ public struct RoutingState: Sendable {
     var frontDoor = FrontDoor()
     var trail = AuditTrail()
     var hooks = Hooks()
+    var conversions = Conversions()
     var programs: [ProjectID: Program] = [:]
     /// Only for projects that have saved a menu.
     var menus: [ProjectID: ProjectMenu] = [:]
@@ -120,6 +121,7 @@ public struct RoutingState: Sendable {
         if case .advance = command, isTellingDue { tellUntold() }
         if !ratingsDue.isEmpty { askForRatings() }
         for slot in draft.candidates { runGone(slot) }
+        if !draft.converting.isEmpty { convertReachedPersons() }
         writeRows()
         swap(&draft.applied, &applied)
         return outcome
@@ -246,6 +248,7 @@ extension RoutingState: Equatable {
             && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.programs == b.programs && a.menus == b.menus
             && a.ratingsDue == b.ratingsDue
+            && a.conversions == b.conversions
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

@@ -26,6 +26,7 @@ extension RoutingState {
             hooks.all[id]!.retry.notBefore = nil
             draft.hooks.note(id)
         }
+        for id in conversions.queues.keys.sorted() { endBackoffs(of: id) }
         for place in erasures.list.indices
         where erasures.list[place].finishedAt ?? now.time > now.time {
             erasures.list[place].finishedAt = now.time

@@ -111,6 +111,7 @@ extension Session {
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         session.menuProgress = menuProgress?.forJournal
+        session.reportedClickAt = nil
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session

@@ -1,0 +1,115 @@
+import Wire
+
+/// The result of one attempt to send a conversion.
+public struct ConversionReport: Hashable, Sendable {
+    /// The destination.
+    public var destination: ConversionDestinationID
+    /// The conversion and its result.
+    public var attempt: AttemptReport
+
+    /// A report of these parts.
+    public init(_ destination: ConversionDestinationID, _ attempt: AttemptReport) {
+        (self.destination, self.attempt) = (destination, attempt)
+    }
+}
+
+extension ConversionReport: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(destination)
+        writer.put(attempt)
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(try reader.take(), try reader.take())
+    }
+}
+
+/// The commands for conversion destinations. Their secrets are encrypted.
+public enum ConversionCommand: Hashable, Sendable {
+    /// Adds a destination to a project. The outcome has its ID.
+    case create(ProjectID, by: AgentID?, ConversionSettings, sealedSecret: [UInt8])
+    /// Replaces a destination's settings, and its secret unless that is empty.
+    case update(ConversionDestinationID, by: AgentID?, ConversionSettings, sealedSecret: [UInt8])
+    /// Deletes a destination with its queue and history.
+    case remove(ConversionDestinationID, by: AgentID?)
+    /// Queues a test event. The outcome has its sequence number.
+    case test(ConversionDestinationID, by: AgentID?)
+    /// Records the results of attempts. Idempotent by sequence number and failure count.
+    case finish([ConversionReport])
+}
+
+extension Command {
+    /// A command for conversion destinations.
+    public static func conversions(_ command: ConversionCommand) -> Command { Command(command) }
+}
+
+extension ConversionCommand: CommandFamily {
+    var traits: CommandTraits {
+        switch self {
+        case .create(_, let by, _, _):
+            CommandTraits(.fourth, by: by, audit: (.createdDestination, .destination(nil)))
+        case .update(let id, let by, _, _):
+            CommandTraits(
+                .fourth, by: by, audit: (.changedDestination, .destination(id)),
+                on: .setting(Setting(.conversionDestination, of: id)))
+        case .remove(let id, let by):
+            CommandTraits(
+                .fourth, by: by, audit: (.removedDestination, .destination(id)),
+                on: .setting(Setting(.conversionDestination, of: id)))
+        case .test(_, let by): CommandTraits(.fourth, by: by)
+        case .finish: CommandTraits(.fourth, isIdempotent: true)
+        }
+    }
+
+    var forJournal: Command {
+        switch self {
+        case .create, .update, .remove, .test, .finish: .advance
+        }
+    }
+
+    var customerTraces: [CustomerTrace] { [] }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .create(let project, let by, let settings, let secret):
+            state.createDestination(in: project, by: by, settings, secret)
+        case .update(let id, let by, let settings, let secret):
+            state.updateDestination(id, by: by, settings, secret)
+        case .remove(let id, let by): state.removeDestination(id, by: by)
+        case .test(let id, let by): state.testDestination(id, by: by)
+        case .finish(let reports): state.finishConversions(reports)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case create = 53
+        case update = 54
+        case remove = 55
+        case test = 56
+        case finish = 57
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .create(let project, let by, let settings, let secret):
+            put(.create, project, by, settings, Text(secret), into: &writer)
+        case .update(let id, let by, let settings, let secret):
+            put(.update, id, by, settings, Text(secret), into: &writer)
+        case .remove(let id, let by): put(.remove, id, by, into: &writer)
+        case .test(let id, let by): put(.test, id, by, into: &writer)
+        case .finish(let reports): put(.finish, reports, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .create:
+            self = .create(try r.take(), by: try r.take(), try r.take(), sealedSecret: try r.blob())
+        case .update:
+            self = .update(try r.take(), by: try r.take(), try r.take(), sealedSecret: try r.blob())
+        case .remove: self = .remove(try r.take(), by: try r.take())
+        case .test: self = .test(try r.take(), by: try r.take())
+        case .finish: self = .finish(try r.take())
+        }
+    }
+}
