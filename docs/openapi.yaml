@@ -7022,6 +7022,26 @@ components:
       required: [rules]
       properties:
         rules: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/ModerationRule'}}
+        wallets: {$ref: '#/components/schemas/WalletRule'}
+    WalletRule:
+      description: >-
+        The rule for TRON, Ethereum, Bitcoin and TON addresses in texts to customers. A request without it leaves it
+        unchanged, and a response omits it while it is off and has no addresses. A match is recorded as the rule
+        `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It needs feature level 4.
+      type: object
+      required: [action]
+      properties:
+        action:
+          type: string
+          enum: ['off', flag, confirm, block]
+          description: What happens to a text with an address that is not approved, as for a `ModerationRule`.
+        approved:
+          type: array
+          maxItems: 100
+          items: {type: string, maxLength: 67}
+          description: >-
+            The project's addresses, whose checksums must be right. Each also approves the other spellings of its
+            account, such as the bounceable, non-bounceable and raw forms on TON.
     Moderation:
       type: object
       required: [version, rules]
@@ -7031,6 +7051,7 @@ components:
           $ref: '#/components/schemas/Index'
           description: The log index of the last change to the rules, or `"0"` if they have never changed.
         rules: {type: array, items: {$ref: '#/components/schemas/ModerationRule'}}
+        wallets: {$ref: '#/components/schemas/WalletRule'}
     Buttons:
       type: array
       description: The rows of buttons.

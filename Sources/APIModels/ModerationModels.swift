@@ -1,3 +1,4 @@
+import Base
 import Routing
 import Wire
 
@@ -26,16 +27,48 @@ extension API {
         }
     }
 
+    /// The rule for wallet addresses.
+    package struct WalletRule: Codable {
+        var action: String
+        var approved: [String]?
+
+        /// Nil if the rule is off and has no addresses.
+        init?(_ rule: Routing.WalletRule) {
+            guard rule != Routing.WalletRule() else { return nil }
+            action = rule.action?.word ?? "off"
+            approved = rule.approved.map(\.string)
+        }
+
+        package func checked() throws(Problem) -> Routing.WalletRule {
+            let actions: [Routing.ModerationRule.Action?] = [nil, .flag, .confirm, .block]
+            let action = try API.choice(action, "wallets.action", actions) { $0?.word ?? "off" }
+            let approved = (approved ?? []).map { Text($0) }
+            guard approved.count <= Routing.WalletRule.limit else {
+                throw .invalidField(
+                    "wallets.approved", .count,
+                    "can have at most \(Routing.WalletRule.limit) addresses.")
+            }
+            if let index = approved.firstIndex(where: { WalletAddress($0) == nil }) {
+                throw .invalidField(
+                    "wallets.approved[\(index)]", .format,
+                    "is not a TRON, Ethereum, Bitcoin or TON address, or its checksum is wrong.")
+            }
+            return Routing.WalletRule(action: action, approved: approved)
+        }
+    }
+
     /// What a project does not want said.
     package struct ModerationView: Encodable {
         /// The log index of the last change; "0": there never was one.
         var version: String
         var rules: [ModerationRule]
+        var wallets: WalletRule?
         var etag: String?
 
         package init(_ moderation: Moderation, etag: String?) {
             version = "\(moderation.version)"
             rules = moderation.rules.map(ModerationRule.init)
+            wallets = WalletRule(moderation.wallets)
             self.etag = etag
         }
     }
@@ -43,6 +76,7 @@ extension API {
     /// `PUT .../moderation`.
     package struct ModerationBody: Decodable {
         var rules: [ModerationRule]
+        package var wallets: WalletRule?
 
         package func checked() throws(Problem) -> [Routing.ModerationRule] {
             guard rules.count <= Moderation.limit else {

@@ -41,7 +41,7 @@ package final class APIServer: NodeDelegate, @unchecked Sendable {
     /// The `pendingSync` of projects whose new secret the cluster cannot register itself.
     var unconfirmedSyncs: [ProjectID: UInt64] = [:]
     /// The rules about texts, by project; dropped when the project changes.
-    var moderators: [ProjectID: Moderator] = [:]
+    var moderators: [ProjectID: ProjectModerator] = [:]
     /// Links clicked lately, by path; all dropped when a link or a project changes.
     var preparedLinks: [[UInt8]: PreparedLink] = [:]
     /// Each link as it was at its last event.

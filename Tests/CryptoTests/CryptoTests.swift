@@ -13,6 +13,17 @@ import Testing
         return bytes
     }
 
+    /// The digests are pycryptodome's.
+    @Test(arguments: [
+        (0, "c5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470"),
+        (135, "34367dc248bbd832f4e3e69dfaac2f92638bd0bbd18f2912ba4ef454919cf446"),
+        (136, "a6c4d403279fe3e0af03729caada8374b5ca54d8065329a3ebcaeb4b60aa386e"),
+        (300, "5b7e0e47a96f32a88b4f14ca177982790807c40e1a105742ba0fc1babe1ef826"),
+    ])
+    func `Keccak-256 pads messages around its block size`(count: Int, digest: String) {
+        #expect(Keccak256.hash(Array(repeating: UInt8(ascii: "a"), count: count)) == hex(digest))
+    }
+
     @Test func `random bytes have their length and differ`() {
         #expect(SecureRandom.bytes(0).isEmpty)
         #expect(SecureRandom.bytes(33).count == 33)

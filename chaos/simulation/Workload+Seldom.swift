@@ -68,7 +68,11 @@ extension Workload {
     private func judge(_ project: ProjectID) throws {
         let actions = ModerationRule.Action.allCases
         let rules = [ModerationRule("spam", .word, .both, cluster.chance.pick(actions))]
-        try submit(.setModeration(project, by: agents[0], rules))
+        guard senderLevel >= .fourth, cluster.chance.happens(permille: 500) else {
+            return try submit(.setModeration(project, by: agents[0], rules))
+        }
+        let wallets = WalletRule(action: cluster.chance.pick([nil, .block]), approved: ["T1"])
+        try submit(.moderation(.set(project, by: agents[0], rules, wallets)))
     }
 
     /// The author changes or takes back a message, as a console there shows it. Texts that clients

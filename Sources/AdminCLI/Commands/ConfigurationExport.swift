@@ -102,7 +102,8 @@ struct ConfigurationExport {
         let translations = desk.member("translations", none: [:])
         members.append(.init("desk", .object(deskMembers + [translations])))
         let moderation = try client.get("/api/v1/projects/\(id)/moderation")
-        members.append(.init("moderation", .object([moderation.member("rules")])))
+        let wallets = moderation["wallets"] == nil ? [] : [moderation.member("wallets")]
+        members.append(.init("moderation", .object([moderation.member("rules")] + wallets)))
         do {
             members.append(.init("customerSchema", try exportedCustomerSchema(of: id, client)))
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {

@@ -195,6 +195,9 @@ extension RoutingState {
             let words = "\(rule.form), \(rule.way), \(rule.action)"
             facts.add(Text("rule \(rule.text)"), Text(words))
         }
+        let wallets = moderation(of: project.id).wallets
+        wallets.action.map { facts.add("walletAction", Text("\($0)")) }
+        for address in wallets.approved { facts.add(Text("wallet \(address)"), "approved") }
     }
 
     private func add(_ book: DeskBook, to facts: inout Facts) {

@@ -41,6 +41,7 @@ public struct FamilyCommand: Hashable, Sendable {
         LifecycleCommand.self,
         MentionCommand.self,
         MenuCommand.self,
+        ModerationCommand.self,
         OutcomeCommand.self,
         PreferenceCommand.self,
         ProfileCommand.self,

@@ -9,6 +9,8 @@ public struct Moderation: Hashable, Sendable {
     public var version: Int64 = 0
     /// The rules, in the order of display.
     public var rules: [ModerationRule] = []
+    /// The rule for wallet addresses.
+    public var wallets = WalletRule()
 
     /// The most rules of a project.
     public static let limit = 200
@@ -85,17 +87,24 @@ extension RoutingState {
         records.moderation[project] ?? Moderation()
     }
 
-    /// Replaces a project's rules.
+    /// Replaces a project's rules, and its wallet rule unless that is nil.
     mutating func setModeration(
-        _ id: ProjectID, by: AgentID?, _ rules: [ModerationRule]
+        _ id: ProjectID, by: AgentID?, _ rules: [ModerationRule], _ wallets: WalletRule? = nil
     ) -> Outcome {
         guard roomSlots[id] != nil else { return .refused(.notFound) }
         guard isManager(by, of: id) else { return .refused(.forbidden) }
         guard rules.count <= Moderation.limit, rules.allSatisfy({ Moderator.takes($0) }) else {
             return .refused(.invalid("rules"))
         }
-        guard rules != moderation(of: id).rules else { return .done(id: id.rawValue) }
-        let moderation = Moderation(version: now.index, rules: rules)
+        let before = moderation(of: id)
+        let wallets = wallets ?? before.wallets
+        guard wallets.approved.count <= WalletRule.limit,
+            wallets.approved.allSatisfy({ $0.utf8.count <= WalletRule.maxBytes })
+        else { return .refused(.invalid("wallets.approved")) }
+        guard rules != before.rules || wallets != before.wallets else {
+            return .done(id: id.rawValue)
+        }
+        let moderation = Moderation(version: now.index, rules: rules, wallets: wallets)
         records.moderation[id] = moderation
         draft.applied.write(.moderation, id.rawValue, as: moderation.encodedAlone())
         draft.applied.events.append(.projectChanged(id))
@@ -117,10 +126,12 @@ extension Moderation: Coded {
     func encode(into writer: inout ByteWriter) {
         writer.put(version)
         writer.put(rules)
+        if wallets != WalletRule() { writer.put(wallets) }
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         self.init(version: try reader.take(), rules: try reader.take())
+        if !reader.isAtEnd { wallets = try reader.take() }
     }
 }
 

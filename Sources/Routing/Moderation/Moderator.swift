@@ -33,9 +33,6 @@ public struct Moderator: Sendable {
         }
     }
 
-    /// Whether there are no rules.
-    public var isEmpty: Bool { rules.isEmpty }
-
     /// What the rules say of a text that goes this way; nil: nothing.
     public func verdict(on text: Text, _ way: ModerationRule.Way) -> Verdict? {
         guard !rules.isEmpty, !text.isEmpty else { return nil }

@@ -14,10 +14,16 @@ extension APIServer {
         }
         api(.put, "/api/v1/projects/*/moderation", &routes) { server, call throws(Problem) in
             let id = try server.managedProject(call).id
-            let rules = try call.body(API.ModerationBody.self).checked()
-            call.submit(.setModeration(id, by: call.caller.agent, rules)) { _ in
-                server.respondModeration(id, call)
+            let body = try call.body(API.ModerationBody.self)
+            let (rules, agent) = (try body.checked(), call.caller.agent)
+            var command = Command.setModeration(id, by: agent, rules)
+            // Below level 4 the wallet rule is always off, so turning it off needs no new command.
+            if let wallets = try body.wallets?.checked(),
+                wallets != WalletRule() || server.node.level >= .fourth
+            {
+                command = .moderation(.set(id, by: agent, rules, wallets))
             }
+            call.submit(command) { _ in server.respondModeration(id, call) }
         }
     }
 

@@ -15,17 +15,14 @@ extension APIServer {
     }
 
     /// False if the project is known to have no rules.
-    func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasRules ?? true }
+    func mayModerate(_ project: ProjectID) -> Bool { moderators[project]?.hasWordRules ?? true }
 
-    private func moderator(of project: ProjectID) -> Moderator {
+    private func moderator(of project: ProjectID) -> ProjectModerator {
         if let known = moderators[project] { return known }
-        let moderator = Moderator(state.moderation(of: project))
+        let moderator = ProjectModerator(state.moderation(of: project))
         moderators[project] = moderator
         return moderator
     }
-
-    /// A longer reply is moderated on the query thread.
-    private static let maxModeratedOnLoopBytes = 16 << 10
 
     private func count(_ verdict: Verdict?) -> Verdict? {
         if verdict != nil { metrics.count(.textsModerated) }
@@ -51,7 +48,7 @@ extension APIServer {
             }
         }
         let (moderator, whole) = (moderator(of: project), text.withAddresses(of: entities))
-        guard whole.utf8.count > Self.maxModeratedOnLoopBytes, !moderator.isEmpty else {
+        guard whole.utf8.count > moderator.maxBytesOnLoop else {
             return try judge(moderator.verdict(on: whole, .outbound))
         }
         call.offLoop({ moderator.verdict(on: whole, .outbound) }, completion: judge)
@@ -64,7 +61,8 @@ extension APIServer {
     ) throws(Problem) {
         let problem = Problem(
             422, "confirm_text", "Confirmation required",
-            detail: "The message matches the moderation rule \"\(verdict.rule)\".",
+            detail: verdict.walletFinding
+                ?? "The message matches the moderation rule \"\(verdict.rule)\".",
             hint: "Change the text, or send it again with \"confirm\": true. The confirmation "
                 + "is recorded.", rule: .moderation, verdict: verdict)
         guard let key = try call.requestKey else { throw problem }
@@ -85,7 +83,8 @@ extension Problem {
             if case .refuseReply(_, _, let verdict) = command { verdict } else { nil }
         return Problem(
             422, "text_blocked", "Message blocked",
-            detail: verdict.map { "The moderation rule \"\($0.rule)\" blocks this message." }
+            detail: verdict?.walletFinding
+                ?? verdict.map { "The moderation rule \"\($0.rule)\" blocks this message." }
                 ?? "A moderation rule blocked this message when it was first submitted.",
             hint: "Change the text. The attempt is recorded in the session.",
             rule: .moderation, verdict: verdict)

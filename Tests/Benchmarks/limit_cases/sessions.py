@@ -39,7 +39,7 @@ def own_sign_in(world: World, op: Operation) -> None:
 
 @case("cancelRequest")
 def cancel_request(_world: World, op: Operation) -> None:
-    op.worst("the longest key", body={"key": "k" * 128})
+    op.worst("the longest key", body={"key": "c" * 128})
     op.over("a key of 129 bytes", body={"key": "k" * 129})
 
 
@@ -126,6 +126,13 @@ def reply(world: World, op: Operation) -> None:
              body={"text": "a" * REPLY_BYTES, "entities": links})
     op.over("64 KiB + 1", session, body={"text": "a" * (REPLY_BYTES + 1)})
     op.over("101 entities", session, body={"text": "a" * 200, "entities": links_in_text(101, 30)})
+    path = f"/projects/{world.project}/moderation"
+    rules = world.get(path)["rules"]
+    world.call("PUT", path, {"rules": rules, "wallets": {"action": "flag"}})
+    for length in (4 << 10, REPLY_BYTES):
+        op.worst(f"{length >> 10} KiB of near wallet addresses", session,
+                 body={"text": ("TR" * length)[:length - 3] + "%41"})
+    world.call("PUT", path, {"rules": rules, "wallets": {"action": "off"}})
 
 
 def sent_message(world: World) -> tuple[str, str]:

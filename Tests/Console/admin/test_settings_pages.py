@@ -275,6 +275,19 @@ def test_messages_tags_and_moderation_rules_are_edited(office):
     assert stored(office, "/moderation")["rules"] == []
 
 
+def test_wallet_addresses_are_approved_and_a_mistyped_one_is_marked(office):
+    address = "TRqUrxAxPuiJEAhAqoFFaR4N94kLiNV1fw"
+    page = open_tab(office, "moderation")
+    field(page, "Other addresses").select_option("Block")
+    button(page, "Add approved address").click()
+    page.keyboard.type(address[:-1] + "x")
+    refused(page, field(page, "Approved address"), "typing error")
+    assert violations(page) == []
+    field(page, "Approved address").fill(f" {address} ")
+    save(page)
+    assert stored(office, "/moderation")["wallets"] == {"action": "block", "approved": [address]}
+
+
 def test_an_automatic_message_gets_and_loses_a_language(office):
     office.admin.put(f"/api/v1/projects/{office.project}/desk", {
         "welcome": "Hello", "translations": {"outOfHours": {"de": "Geschlossen"}}})

@@ -116,6 +116,7 @@ enum Samples {
             retention, security, botCalls, handovers, menus, profiles, programUpdates,
             snoozesAndMentions,
             segments,
+            [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
             sends,
             zonesAndBots,
         ]

@@ -71,7 +71,7 @@ const FORMATS = new Map([
         'tagged', 'messageReceived', 'messageSent', 'messageFailed', 'handover', 'returnedToBot',
         'botCompleted', 'customerUpdated', 'rated', 'ratedPoor']), ['events']],
     [(id) => state.me.projects.find((each) => each.id === id)?.name ?? id, ['project']],
-    [(value) => LIST.format(value.split(', ').map(word)), ['rule']],
+    [(value) => LIST.format(value.split(', ').map(word)), ['rule', 'wallet', 'walletAction']],
     [(value) => LIST.format(value.split(' ')
         .map((each) => (PERMISSIONS.includes(each) ? word(each) : each))), ['member']],
 ].flatMap(([format, fields]) => fields.map((name) => [name, format])));

@@ -9,6 +9,12 @@ const known = (key, fallback, values) => (has(key) ? t(key, values) : fallback);
 /** The time of a moment, with its date unless that is today. */
 export const moment = (at) => (isToday(at) ? clock(at) : full(at));
 
+/** The name of the moderation rule that matched a text. */
+export function ruleName(rule = '') {
+    const [, network] = /^wallet:(TRON|Ethereum|Bitcoin|TON)$/.exec(rule) ?? [];
+    return network ? t('rule.wallet', { network }) : rule;
+}
+
 /** The name of a routing mode. */
 export const modeName = (mode) => known(`why.mode.${mode}`, mode);
 

@@ -3,7 +3,7 @@
 import { h } from '../../lib/dom.js';
 import { dayAndTime } from '../../lib/format.js';
 import { has, parts, t } from '../../lib/i18n.js';
-import { kindName, reachOf } from '../../lib/words.js';
+import { kindName, reachOf, ruleName } from '../../lib/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { eventLine, nameOf } from './events.js';
@@ -126,7 +126,7 @@ function note(tag) {
 }
 
 function moderated({ agent, moderation: { action, rule } }) {
-    const values = { agent: nameOf(agent), rule };
+    const values = { agent: nameOf(agent), rule: ruleName(rule) };
     if (action === 'block') {
         return agent ? t('event.rule.blockedReply', values) : t('event.rule.blocked', values);
     }

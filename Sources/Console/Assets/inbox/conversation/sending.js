@@ -4,6 +4,7 @@
 import { call } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
+import { ruleName } from '../../lib/words.js';
 import { loadTalk, reply } from '../../state/load.js';
 import { alertOf, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
@@ -11,7 +12,7 @@ import { changed, talk } from '../../state/store.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
-    return t('composer.rule.text', { rule: problem.body.moderation?.rule });
+    return t('composer.rule.text', { rule: ruleName(problem.body.moderation?.rule) });
 }
 
 /** Asks whether to send a text that matches a moderation rule. */
