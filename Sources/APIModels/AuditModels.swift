@@ -100,6 +100,10 @@ extension API.AuditView.Subject {
             lifecycle = state.lifecycle(of: .project(ProjectID(number)))
             known = state.project(ProjectID(number))?.settings.name.string
         case .correctedOutcome: kind = "session"
+        case .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
+            .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial:
+            kind = "broadcast"
+            known = state.broadcast(BroadcastID(number))?.content.name.string
         case .createdPool, .changedPool, .removedPool:
             kind = "pool"
             known = state.pool(PoolID(number))?.settings.name.string
@@ -151,6 +155,14 @@ extension AuditLine.Act {
         case .changedMenuDraft: "changedMenuDraft"
         case .publishedMenu: "publishedMenu"
         case .unpublishedMenu: "unpublishedMenu"
+        case .createdBroadcast: "createdBroadcast"
+        case .changedBroadcast: "changedBroadcast"
+        case .removedBroadcast: "removedBroadcast"
+        case .startedBroadcast: "startedBroadcast"
+        case .pausedBroadcast: "pausedBroadcast"
+        case .resumedBroadcast: "resumedBroadcast"
+        case .cancelledBroadcast: "cancelledBroadcast"
+        case .sentBroadcastTrial: "sentBroadcastTrial"
         case .createdSegment: "createdSegment"
         case .changedSegment: "changedSegment"
         case .removedSegment: "removedSegment"

@@ -411,6 +411,7 @@ package enum API {
         var handover: HandoverDetails?
         var menu: MenuDetails?
         var rating: RatingDetails?
+        var broadcast: BroadcastDetails?
         var outcome: OutcomeDetails?
         var bot: BotDetails?
         /// The buttons of an automatic message, row by row.
@@ -464,6 +465,7 @@ package enum API {
             json.field("handover", encoding: handover)
             json.field("menu", encoding: menu)
             json.field("rating", encoding: rating)
+            json.field("broadcast", encoding: broadcast)
             json.field("outcome", encoding: outcome)
             json.field("bot", encoding: bot)
             json.field("buttons", encoding: buttons)

@@ -27,7 +27,7 @@ extension Job {
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
     case session, assignment, history, agent, project, link, outbox, hook, botUsage, program
-    case conversion
+    case conversion, broadcast
 
     init(_ event: Event) {
         switch event {
@@ -42,6 +42,7 @@ package enum EventKind: Int, CaseIterable {
         case .hookChanged: self = .hook
         case .conversionDue: self = .conversion
         case .programChanged: self = .program
+        case .broadcastChanged: self = .broadcast
         }
     }
 }

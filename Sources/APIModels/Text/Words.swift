@@ -72,6 +72,7 @@ extension Decision.Way {
 extension Permissions {
     private static let names: [(Permissions, String)] = [
         (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
+        (.broadcast, "broadcast"),
     ]
     var words: [String] { Permissions.names.filter { contains($0.0) }.map(\.1) }
     init?(words: [String]) {

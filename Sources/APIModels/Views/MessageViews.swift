@@ -96,6 +96,9 @@ extension RoutingState {
         if let rows = message.keyboard?.buttons, !rows.isEmpty {
             view.buttons = API.BotDetails.Button.rows(rows)
         }
+        view.broadcast = message.broadcast.map {
+            details(of: $0.id, event: $0.isTrial ? "trial" : "sent")
+        }
         if case .sent(let messageID) = message.state { view.number = number(messageID) }
         view.outbox = "\(message.outbox)"
         // The row is written anew once a state is reached that lasts; until then memory knows more.

@@ -227,6 +227,9 @@ extension RoutingState {
         case .menu(let visit):
             view.kind = "menu"
             view.menu = API.MenuDetails(visit)
+        case .broadcast(let item):
+            (view.kind, view.text) = ("broadcast", item.text.isEmpty ? nil : item.text.string)
+            view.broadcast = details(of: item.broadcast, event: item.event.word)
         case .returnedToBot(let agent): (view.kind, view.agent) = ("returnedToBot", named(agent))
         case .botEnded(let agent): (view.kind, view.agent) = ("botEnded", agent.map { named($0) })
         case .rating(let rating):

@@ -50,7 +50,7 @@ struct BotBudget {
     func pause(of lane: OutboxLane, isCallWaiting: Bool, now: Int64) -> Int64? {
         switch lane {
         case .agent: return pause(leaving: 0, now: now)
-        case .automatic:
+        case .automatic, .broadcast:
             if isCallWaiting || rivals(now: now) > 0 { return Limits.span / 4 }
             return pause(leaving: Limits.reserved, now: now)
         }

@@ -9,6 +9,7 @@ enum AuditSubject {
     case token(APITokenID?)
     case hook(HookID?)
     case destination(ConversionDestinationID?)
+    case broadcast(BroadcastID?)
     case erasure(ErasureID?)
     case outcome(OutcomeID, in: SessionID)
     case cluster
@@ -23,6 +24,7 @@ enum AuditSubject {
         case .token(let known): .token(known ?? APITokenID(id))
         case .hook(let known): .hook(known ?? HookID(id))
         case .destination(let known): .destination(known ?? ConversionDestinationID(id))
+        case .broadcast(let known): .broadcast(known ?? BroadcastID(id))
         case .erasure(let known): .erasure(known ?? ErasureID(id))
         case .outcome: self
         case .cluster: .cluster
@@ -39,6 +41,7 @@ enum AuditSubject {
         case .token(let id): id?.rawValue ?? 0
         case .hook(let id): id?.rawValue ?? 0
         case .destination(let id): id?.rawValue ?? 0
+        case .broadcast(let id): id?.rawValue ?? 0
         case .erasure(let id): id?.rawValue ?? 0
         case .outcome(_, let session): session.rawValue
         case .cluster: 0
@@ -110,6 +113,7 @@ extension RoutingState {
         case .link(let id): id.flatMap { link($0) }?.settings.project
         case .hook(let id): id.flatMap { hook($0) }?.project
         case .destination(let id): id.flatMap { conversionDestination($0) }?.project
+        case .broadcast(let id): id.flatMap { broadcast($0) }?.project
         case .erasure(let id): id.flatMap { erasure($0) }?.project
         case .outcome(_, let session): sessions.project(of: session)
         case .agent, .token, .cluster: nil

@@ -99,6 +99,7 @@ extension RoutingState {
         case .hook(let id): id.flatMap { hook($0) }.map { add($0, to: &facts) }
         case .destination(let id):
             facts.list += id.flatMap { conversionDestination($0) }.map(auditFacts) ?? []
+        case .broadcast(let id): facts.list = id.flatMap { broadcast($0) }?.auditFacts ?? []
         case .erasure(let id):
             id.flatMap { erasure($0) }.map { facts.add("customer", $0.pseudonym.rawValue) }
         case .cluster:
@@ -114,6 +115,7 @@ extension RoutingState {
         case .project(let id): id.flatMap { project($0) }?.lifecycle
         case .link(let id): id.flatMap { link($0) }?.lifecycle
         case .pool, .token, .hook, .destination, .erasure, .outcome, .cluster: nil
+        case .broadcast: nil
         }
     }
 
@@ -295,6 +297,7 @@ extension Permissions {
     fileprivate var auditWords: [String] {
         let all: [(Permissions, String)] = [
             (.view, "view"), (.reply, "reply"), (.transfer, "transfer"), (.manage, "manage"),
+            (.broadcast, "broadcast"),
         ]
         return all.filter { contains($0.0) }.map(\.1)
     }
@@ -302,7 +305,7 @@ extension Permissions {
 
 extension Localized {
     /// The default text, then a line for each version.
-    fileprivate var auditText: Text {
+    var auditText: Text {
         versions.reduce(standard) { Text("\($0)\n\($1.language): \($1.text)") }
     }
 }

@@ -27,6 +27,22 @@ public struct AuditLine: Hashable, Sendable {
         case storedFile = 241
         /// A file was deleted from a project's store.
         case deletedFile = 242
+        /// A broadcast was created.
+        case createdBroadcast = 129
+        /// The draft of a broadcast was changed.
+        case changedBroadcast = 130
+        /// A broadcast was deleted.
+        case removedBroadcast = 131
+        /// A broadcast was started or scheduled.
+        case startedBroadcast = 132
+        /// A broadcast was paused.
+        case pausedBroadcast = 133
+        /// A broadcast was resumed.
+        case resumedBroadcast = 134
+        /// A broadcast was cancelled.
+        case cancelledBroadcast = 135
+        /// A broadcast was sent to one customer as a trial.
+        case sentBroadcastTrial = 136
         /// A filter of customers was saved.
         case createdSegment = 105
         /// A segment was changed.

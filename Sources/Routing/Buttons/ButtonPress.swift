@@ -1,6 +1,6 @@
 import Wire
 
-/// The callback data of a menu or rating button, such as `roundhouse:r:812:1:5`.
+/// The callback data of a menu, rating or broadcast button, such as `roundhouse:r:812:1:5`.
 ///
 /// A modified Telegram client can send any data, so a handler must check every number, including
 /// that a session belongs to the customer who pressed.
@@ -11,6 +11,10 @@ public struct ButtonPress: Hashable, Sendable {
         case menu = 0x6d
         /// `r`.
         case rating = 0x72
+        /// `b`.
+        case broadcast = 0x62
+        /// `u`: unsubscribing from broadcasts, or subscribing again.
+        case subscription = 0x75
     }
 
     /// The feature that handles the press.
@@ -63,10 +67,14 @@ extension RoutingState {
     /// Passes a press to its feature, which records in the history whatever it accepts.
     mutating func receive(_ press: ButtonPress, from user: TelegramID, in slot: Int) -> PressResult
     {
-        guard !rooms[slot].barred.contains(user) else { return .outdated }
+        guard press.feature == .subscription || !rooms[slot].barred.contains(user) else {
+            return .outdated
+        }
         switch press.feature {
         case .menu: return pressMenuButton(press.numbers, from: user, in: slot)
         case .rating: return rate(press.numbers, from: user, in: slot)
+        case .broadcast: return pressBroadcastButton(press, from: user, in: slot)
+        case .subscription: return pressSubscriptionButton(press.numbers, from: user, in: slot)
         }
     }
 }

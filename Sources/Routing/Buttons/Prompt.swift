@@ -68,6 +68,7 @@ extension RoutingState {
         switch feature {
         case .menu: menuPromptSettled(message)
         case .rating: ratingPromptSettled(message)
+        case .broadcast, .subscription: break
         }
     }
 }

@@ -61,6 +61,8 @@ struct PackedPairs: Equatable, Sendable {
 
     var isEmpty: Bool { pages.isEmpty }
     var firstKey: Int64? { pages.first?.firstKey }
+    /// The first key of each page.
+    var pageKeys: [Int64] { pages.map(\.firstKey) }
 
     /// The values of a key, ascending.
     func values(of key: Int64) -> [Int64] {

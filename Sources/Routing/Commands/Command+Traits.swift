@@ -64,7 +64,10 @@ extension Command {
                 on: .setting(Setting(.project, of: id)))
         case .setMembers(let id, let by, let members, let successor):
             Traits(
-                successor == nil && members.allSatisfy(\.tags.isEmpty) ? .first : .second, by: by,
+                members.contains { $0.permissions.contains(.broadcast) }
+                    ? .fourth
+                    : successor == nil && members.allSatisfy(\.tags.isEmpty) ? .first : .second,
+                by: by,
                 audit: (.changedMembers, .project(id)), on: .setting(Setting(.members, of: id)))
         case .setDeskBook(let id, let by, let book):
             Traits(

@@ -184,7 +184,9 @@ public struct Permissions: OptionSet, Hashable, Sendable {
     public static let transfer = Permissions(rawValue: 4)
     /// Manage the project.
     public static let manage = Permissions(rawValue: 8)
-    /// All of them.
+    /// Send broadcasts (level 4). Managing the project does not include it.
+    public static let broadcast = Permissions(rawValue: 16)
+    /// Those that every feature level has.
     public static let all: Permissions = [.view, .reply, .transfer, .manage]
 }
 

@@ -30,6 +30,7 @@ public struct FamilyCommand: Hashable, Sendable {
     static let families: [any CommandFamily.Type] = [
         BotCallCommand.self,
         BotCommand.self,
+        BroadcastCommand.self,
         CommandListCommand.self,
         ConversionCommand.self,
         ErasureCommand.self,

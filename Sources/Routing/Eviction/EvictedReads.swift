@@ -50,6 +50,7 @@ extension RoutingState {
             if case .mention(let id, _, _, _)? = family.base as? MentionCommand {
                 return [id].filter(isEvicted)
             }
+            if let command = command.asBroadcast { return evictedSessions(forBroadcast: command) }
             if let ids = command.asBot?.evictedSessions(in: self) { return ids }
             if let command = command.asProfile { return command.evictedSessions(in: self) }
             if let command = family.base as? OutcomeCommand {

@@ -20,6 +20,7 @@ extension RoutingState {
 
     private func filesInUse(in project: ProjectID) -> Set<StoredFileID> {
         Set(deskBook(of: project).canned.flatMap(\.files) + menu(of: project).pictures)
+            .union(broadcasts(of: project).compactMap { $0.state.hasEnded ? nil : $0.content.file })
     }
 
     /// Starts or stops the expiry of the files whose use has changed.
@@ -38,7 +39,9 @@ extension RoutingState {
         in project: ProjectID, by: AgentID?, name: Text, mimeType: Text, size: Int64
     ) -> Outcome {
         guard let state = lifecycle(of: .project(project)) else { return .refused(.notFound) }
-        guard isManager(by, of: project) else { return .refused(.forbidden) }
+        guard isManager(by, of: project) || mayBroadcast(by, in: project) else {
+            return .refused(.forbidden)
+        }
         guard state != .deleted else { return .refused(.invalid("deleted")) }
         guard (1...StoredFile.Limits.fileBytes).contains(size) else {
             return .refused(.invalid("the size of the file"))

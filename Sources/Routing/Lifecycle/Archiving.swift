@@ -64,6 +64,7 @@ extension RoutingState {
         switch new {
         case .active, .archived:
             project.archivedBy = new == .archived ? by : nil
+            if new == .archived { haltBroadcasts(of: project.id) }
             (project.intake.syncFailure, project.intake.pollFailure) = (nil, nil)
             // The leader removes the webhook and records its URL, or registers that URL again.
             let mayHaveWork =
@@ -75,6 +76,7 @@ extension RoutingState {
         case .deleted:
             (project.settings.sealedToken, project.settings.sealedSecret) = ([], [])
             project.intake = IntakeState()
+            removeBroadcasts(of: project.id)
             removeMenus(of: project.id)
             removeFiles(of: project.id)
             removeProgram(of: project.id)

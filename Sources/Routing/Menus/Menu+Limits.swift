@@ -80,13 +80,13 @@ extension Menu {
     public var violation: Violation? {
         do {
             try checkStarts()
-            try require(steps.count, atMost: Limits.steps, "steps")
+            try Self.require(steps.count, atMost: Limits.steps, "steps")
             for (number, step) in steps.enumerated() {
                 try check(step, "steps[\(number)]")
-                try require(
+                try Self.require(
                     index(of: step.id) == number, "steps[\(number)].id", "must be unique", .unique)
             }
-            try require(
+            try Self.require(
                 encodedAlone().count <= Limits.bytes, "steps",
                 "must have at most \(Limits.bytes >> 10) KiB of text together", .length)
             return nil
@@ -96,86 +96,90 @@ extension Menu {
     }
 
     private func checkStarts() throws(Violation) {
-        try require(target: start, "start")
-        try require(
+        try Self.require(target: start, "start")
+        try Self.require(
             Limits.timeoutSeconds.contains(timeoutSeconds), "timeoutSeconds",
             "must be between \(Limits.timeoutSeconds.lowerBound) and \(Limits.idleSeconds)", .range)
-        try require(back, atMost: Limits.label, "back")
-        try require(commands.count, atMost: Limits.commands, "commands")
+        try Self.require(back, atMost: Limits.label, "back")
+        try Self.require(commands.count, atMost: Limits.commands, "commands")
         for (number, entry) in commands.enumerated() {
             let path = "commands[\(number)]"
-            try require(
+            try Self.require(
                 Self.isCommand(entry.command), "\(path).command",
                 "must be 1 to \(Limits.id) lower-case Latin letters, digits or underscores")
-            try require(
+            try Self.require(
                 commands.firstIndex { $0.command == entry.command } == number, "\(path).command",
                 "must be unique", .unique)
-            try require(entry.description, atMost: Limits.description, "\(path).description")
-            try require(target: entry.step, "\(path).step")
+            try Self.require(entry.description, atMost: Limits.description, "\(path).description")
+            try Self.require(target: entry.step, "\(path).step")
         }
-        try require(links.count, atMost: Limits.links, "links")
+        try Self.require(links.count, atMost: Limits.links, "links")
         for (number, entry) in links.enumerated() {
-            try require(
+            try Self.require(
                 links.firstIndex { $0.link == entry.link } == number, "links[\(number)].linkId",
                 "must be unique", .unique)
-            try require(target: entry.step, "links[\(number)].step")
+            try Self.require(target: entry.step, "links[\(number)].step")
         }
     }
 
     private func check(_ step: Step, _ path: String) throws(Violation) {
-        try require(Self.isStepID(step.id), "\(path).id", Self.idRule)
+        try Self.require(Self.isStepID(step.id), "\(path).id", Self.idRule)
         let length = step.picture == nil ? Limits.text : Limits.caption
-        try require(step.text, atMost: length, "\(path).text")
+        try Self.require(step.text, atMost: length, "\(path).text")
         switch step.action {
         case .buttons(let buttons):
-            try require(buttons.count, atMost: Limits.buttons, "\(path).buttons")
+            try Self.require(buttons.count, atMost: Limits.buttons, "\(path).buttons")
             for (number, button) in buttons.enumerated() {
-                let path = "\(path).buttons[\(number)]"
-                try require(button.label, atMost: Limits.label, "\(path).label")
-                try require(target: button.step, "\(path).step")
-                guard !button.url.isEmpty else { continue }
-                try require(
-                    button.step.isEmpty, "\(path).url", "cannot be combined with a step", .conflict)
-                try require(
-                    Self.isURL(button.url), "\(path).url",
-                    "must be an https, http or tg URL of at most \(Limits.url) bytes")
+                try Self.check(button, "\(path).buttons[\(number)]")
             }
         case .question(let question):
-            try require(
+            try Self.require(
                 question.field.utf8.count <= Limits.field, "\(path).field", "must be a field's key")
-            try require(target: question.next, "\(path).next")
-            try require(question.retry, atMost: Limits.text, "\(path).retry")
-            try require(question.contactLabel, atMost: Limits.label, "\(path).contactLabel")
+            try Self.require(target: question.next, "\(path).next")
+            try Self.require(question.retry, atMost: Limits.text, "\(path).retry")
+            try Self.require(question.contactLabel, atMost: Limits.label, "\(path).contactLabel")
         case .handover(let to):
-            try require(to.tags.count, atMost: DeskBook.Limits.tagsPerSession, "\(path).tags")
-            try require(
+            try Self.require(to.tags.count, atMost: DeskBook.Limits.tagsPerSession, "\(path).tags")
+            try Self.require(
                 to.tags.allSatisfy { (1...DeskBook.Limits.name).contains($0.utf8.count) },
                 "\(path).tags", "must be tags of the project")
-            try require(
+            try Self.require(
                 to.language.isEmpty || Localized.isLanguage(to.language), "\(path).language",
                 "must be a language tag in lower case, such as en or pt-br")
-            try require(target: to.whenClosed, "\(path).whenClosed")
+            try Self.require(target: to.whenClosed, "\(path).whenClosed")
         case .end: break
         }
     }
 
+    /// Checks a button of a menu or a broadcast.
+    static func check(_ button: Button, _ path: String) throws(Violation) {
+        try require(button.label, atMost: Limits.label, "\(path).label")
+        try require(target: button.step, "\(path).step")
+        guard !button.url.isEmpty else { return }
+        try require(
+            button.step.isEmpty, "\(path).url", "cannot be combined with a step", .conflict)
+        try require(
+            Self.isURL(button.url), "\(path).url",
+            "must be an https, http or tg URL of at most \(Limits.url) bytes")
+    }
+
     private static let idRule = "must be 1 to \(Limits.id) Latin letters, digits, _ or -"
 
-    private func require(
+    static func require(
         _ holds: Bool, _ field: String, _ rule: String, _ kind: Violation.Kind = .format
     ) throws(Violation) {
         guard holds else { throw Violation(kind: kind, field: field, rule: rule) }
     }
 
-    private func require(target id: Text, _ field: String) throws(Violation) {
+    static func require(target id: Text, _ field: String) throws(Violation) {
         try require(id.isEmpty || Self.isStepID(id), field, Self.idRule)
     }
 
-    private func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
+    static func require(_ count: Int, atMost limit: Int, _ field: String) throws(Violation) {
         try require(count <= limit, field, "must have at most \(limit) entries", .count)
     }
 
-    private func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
+    static func require(_ text: Localized, atMost limit: Int, _ field: String) throws(Violation) {
         try require(
             text.texts.allSatisfy { $0.utf8.count { $0 & 0xc0 != 0x80 } <= limit }, field,
             "must have at most \(limit) characters", .length)

@@ -13,6 +13,10 @@ extension RoutingState {
     /// does, and any other message only if `isNew`.
     func menuStart(for arrival: Arrival, in project: ProjectID, isNew: Bool) -> MenuStart? {
         guard let menu = activeMenu(of: project) else { return nil }
+        if let choice = arrival.choice {
+            guard menu.index(of: choice.step) != nil else { return nil }
+            return MenuStart(step: choice.step, via: .broadcast)
+        }
         if let touch = arrival.touch, touch.via != .foreignToken,
             let entry = menu.links.first(where: { $0.link == touch.link })
         {
@@ -71,6 +75,7 @@ extension RoutingState {
         {
             return begin(at: start, arrival, &session, in: slot)
         }
+        if arrival.choice != nil { return route(&session, Handover(.button), in: slot) }
         guard var run = menuRun(of: session, in: slot) else {
             let cause: HandoverCause = session.menuPlace == nil ? .freeText : .disabled
             return route(&session, Handover(cause), in: slot)
@@ -156,6 +161,6 @@ extension RoutingState.Arrival {
 
     /// Whether a person could answer it, as with `/help my parcel is lost`.
     fileprivate var hasWords: Bool {
-        isFreeText || (message.start == nil && reading?.answers.isEmpty == false)
+        choice == nil && (isFreeText || (message.start == nil && reading?.answers.isEmpty == false))
     }
 }

@@ -18,9 +18,13 @@ public struct MenuVisit: Hashable, Sendable {
         case answer = 5
         /// The previous step is a handover, and the project is closed.
         case closed = 6
+        /// A button of a broadcast.
+        case broadcast = 7
 
         /// Whether the visit begins a way through the menu.
-        public var isStart: Bool { self == .start || self == .command || self == .link }
+        public var isStart: Bool {
+            self == .start || self == .command || self == .link || self == .broadcast
+        }
 
         /// The API's name of the case.
         public var word: String {
@@ -32,6 +36,7 @@ public struct MenuVisit: Hashable, Sendable {
             case .back: "back"
             case .answer: "answer"
             case .closed: "closed"
+            case .broadcast: "broadcast"
             }
         }
     }

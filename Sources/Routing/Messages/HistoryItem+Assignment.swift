@@ -8,7 +8,7 @@ extension HistoryItem {
             agent
         case .rating, .outcome: nil
         case .snoozed, .woke, .returnedToBot, .botEnded: nil
-        case .bot, .menu: nil
+        case .bot, .menu, .broadcast: nil
         case .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred,
             .flooded,
             .autoCompleted, .completed, .blocked, .unreachable, .noted, .remarked, .tagged,

@@ -72,6 +72,7 @@ private enum HistoryTag: UInt8 {
     case botEnded = 121
     case bot = 123
     case menu = 129
+    case broadcast = 143
     case rating = 134
     case outcome = 138
 }
@@ -125,6 +126,7 @@ extension HistoryItem.What: Coded {
         case .edited(let edited): writer.put(.edited, edited.messageID, edited.text)
         case .bot(let message): writer.put(.bot, message)
         case .menu(let visit): writer.put(.menu, visit)
+        case .broadcast(let item): writer.put(.broadcast, item)
         case .callback(let data): writer.put(.callback, data)
         case .assigned: writer.put(.assigned)
         case .claimed(let agent, let isOverride): writer.put(.claimed, agent, isOverride)
@@ -226,6 +228,7 @@ extension HistoryItem.What: Coded {
                 by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
         case .bot: self = .bot(try r.take())
         case .menu: self = .menu(try r.take())
+        case .broadcast: self = .broadcast(try r.take())
         case .callback: self = .callback(data: try r.take())
         case .assigned: self = .assigned
         case .claimed: self = .claimed(try r.take(), isOverride: try r.take())
@@ -295,12 +298,12 @@ extension HistoryItem.Outbound {
     fileprivate var hasMore: Bool { !entities.isEmpty || changedAt != nil }
     /// Whether it has a combination that no form before level 4 can hold.
     fileprivate var needsFields: Bool {
-        album != nil || keyboard != nil || (file != nil && replyTo != nil)
+        album != nil || keyboard != nil || broadcast != nil || (file != nil && replyTo != nil)
     }
 
     fileprivate static let fields = ExtraFields<Self>([
         .init(1, \.entities, default: []), .init(2, \.changedAt), .init(3, \.file),
-        .init(4, \.replyTo), .init(5, \.album), .init(6, \.keyboard),
+        .init(4, \.replyTo), .init(5, \.album), .init(6, \.keyboard), .init(7, \.broadcast),
     ])
 }
 

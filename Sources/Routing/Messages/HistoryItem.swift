@@ -77,6 +77,8 @@ public struct HistoryItem: Hashable, Sendable {
         case menu(MenuVisit)
         /// The customer was asked for a rating, gave a score or commented (level 4).
         case rating(RatingItem)
+        /// The customer answered a broadcast, unsubscribed or subscribed again (level 4).
+        case broadcast(BroadcastItem)
         /// An outcome was recorded or corrected (level 4).
         case outcome(OutcomeItem)
     }
@@ -158,6 +160,8 @@ public struct HistoryItem: Hashable, Sendable {
         public var album: OutboxID?
         /// The controls of an automatic message.
         public var keyboard: Keyboard?
+        /// The broadcast that it is a message or a trial of.
+        public var broadcast: BroadcastOrigin?
     }
     /// The log index at which it happened.
     public var index: Int64

@@ -74,6 +74,10 @@ extension RoutingState {
         guard let message = outgoing[id],
             message.state == .sending(epoch: epoch) || endsDoubt(result, of: message)
         else { return .done(id: 0) }
+        guard message.origin == nil else {
+            finishSending(ofBroadcast: message, result)
+            return .done(id: id.rawValue)
+        }
         switch result {
         case .sent(let messageID):
             settle(id, .sent(messageID: messageID))
@@ -186,12 +190,14 @@ extension RoutingState {
         case .withdrawn: outgoing.remove(id)
         // Nobody repeats it any more: the history alone tells of it.
         case .failed, .uncertain:
-            if isOver(message.session) { outgoing.remove(id) } else { outgoing.put(message) }
+            let isFinal = message.origin != nil || isOver(message.session)
+            if isFinal { outgoing.remove(id) } else { outgoing.put(message) }
         case .queued, .sending: outgoing.put(message)
         }
         draft.messages.note(id)
         write(message.historyItem, message.session, ordinal: message.ordinal)
-        tellHooks(settled: message)
+        if let broadcast = message.broadcast { return broadcastSettled(message, of: broadcast) }
+        if message.origin == nil { tellHooks(settled: message) }
         if let feature = message.feature { promptSettled(message, of: feature) }
     }
 }
@@ -207,7 +213,7 @@ extension OutboxMessage {
     private var sentPicture: OutboundFile? {
         if case .sent = state, sentFile == nil { return nil }
         return OutboundFile(
-            kind: .photo, fileID: sentFile?.fileID ?? "",
+            kind: isDocument ? .document : .photo, fileID: sentFile?.fileID ?? "",
             attachment: Attachment(thumbnailID: sentFile?.thumbnailID ?? ""))
     }
     /// The message as its session's history shows it.
@@ -220,6 +226,7 @@ extension OutboxMessage {
         outbound.replyTo = replyTo?.ordinal
         outbound.album = album
         outbound.keyboard = keyboard
+        outbound.broadcast = origin
         if picture != nil { outbound.file = sentPicture }
         guard let target = act.target else { return .outbound(outbound) }
         return .revised(

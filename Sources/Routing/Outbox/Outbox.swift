@@ -48,6 +48,8 @@ struct Outbox: Equatable, Sendable {
     private var held: [UInt64: OrderedSet<OutboxID>] = [:]
     /// Messages that are queued or being sent; no set is empty.
     private var pending: [ProjectID: OrderedSet<OutboxID>] = [:]
+    /// The same for the messages of broadcasts, which are not in `pending`.
+    private var ofBroadcasts: [BroadcastID: OrderedSet<OutboxID>] = [:]
 
     /// A message.
     subscript(id: OutboxID) -> OutboxMessage? { messages[id] }
@@ -124,6 +126,14 @@ struct Outbox: Equatable, Sendable {
     /// How many of a project's messages are queued or being sent.
     func count(of project: ProjectID) -> Int { pending[project]?.count ?? 0 }
 
+    /// How many messages a broadcast has here.
+    func count(of broadcast: BroadcastID) -> Int { ofBroadcasts[broadcast]?.count ?? 0 }
+
+    /// The messages of a broadcast, in order.
+    func messages(of broadcast: BroadcastID) -> [OutboxMessage] {
+        (ofBroadcasts[broadcast]?.ascending() ?? []).map { messages[$0]! }
+    }
+
     /// The messages with files of a node that wait or are being sent, in order.
     func held(by holder: UInt64) -> [OutboxID] { held[holder]?.ascending() ?? [] }
 
@@ -178,7 +188,11 @@ struct Outbox: Equatable, Sendable {
     }
 
     private mutating func setPending(_ message: OutboxMessage, _ isPending: Bool) {
-        if isPending {
+        if let broadcast = message.broadcast {
+            var ids = ofBroadcasts.removeValue(forKey: broadcast) ?? OrderedSet()
+            if isPending { ids.insert(message.id) } else { ids.remove(message.id) }
+            if !ids.isEmpty { ofBroadcasts[broadcast] = ids }
+        } else if isPending {
             pending[message.project, default: OrderedSet()].insert(message.id)
         } else {
             pending[message.project]?.remove(message.id)
@@ -195,15 +209,29 @@ struct Outbox: Equatable, Sendable {
         }
     }
 
+    /// A chat's first queued message. Trials and then broadcasts come after all others.
+    private func next(in line: Line) -> OutboxID? {
+        var (trial, broadcast): (OutboxID?, OutboxID?)
+        for id in line.ids {
+            let message = messages[id]!
+            guard message.state == .queued, !message.isPaused else { continue }
+            guard let origin = message.origin else { return id }
+            if origin.isTrial { trial = trial ?? id } else { broadcast = broadcast ?? id }
+        }
+        return trial ?? broadcast
+    }
+
     private mutating func refresh(_ line: inout Line, _ chat: Chat) {
         var head: Ready?
-        if line.sending == nil, let id = line.ids.first(where: { messages[$0]!.state == .queued }) {
+        if line.sending == nil, let id = next(in: line) {
             let hasAgent = line.ids.contains {
                 let message = messages[$0]!
                 return message.agent != .automatic && message.state == .queued
             }
+            let lane: OutboxLane =
+                hasAgent ? .agent : messages[id]!.broadcast == nil ? .automatic : .broadcast
             head = Ready(
-                project: chat.project, lane: hasAgent ? .agent : .automatic,
+                project: chat.project, lane: lane,
                 time: messages[id]!.notBefore ?? LogTime(milliseconds: .min), id: id)
         }
         if head != line.ready {

@@ -7,6 +7,8 @@ public enum OutboxLane: Comparable, Hashable, Sendable, CaseIterable {
     case agent
     /// The chat has only automatic messages queued.
     case automatic
+    /// The chat has only a broadcast queued. Any other message overtakes that.
+    case broadcast
 }
 
 // The sender's view of the outbox. No query reads more messages than its caller rejects.
@@ -17,7 +19,7 @@ extension RoutingState {
     /// Whether a project has a chat whose next message is queued.
     public func hasQueuedMessages(_ project: ProjectID) -> Bool { outgoing.hasQueued(project) }
 
-    /// How many of a project's messages are queued or being sent.
+    /// How many of a project's messages are queued or being sent, apart from broadcasts.
     public func outboxCount(of project: ProjectID) -> Int { outgoing.count(of: project) }
 
     /// The first message of a lane that is due, is its chat's next, and is accepted. Retries come

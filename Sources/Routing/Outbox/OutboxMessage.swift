@@ -46,6 +46,12 @@ public struct OutboxMessage: Hashable, Sendable {
     public internal(set) var picture: StoredFileID?
     /// The feature that waits for the result of the delivery.
     var feature: ButtonPress.Feature?
+    /// The broadcast that it is a message or a trial of.
+    public internal(set) var origin: BroadcastOrigin?
+    /// Whether `picture` is sent as a document.
+    public internal(set) var isDocument = false
+    /// Whether it is kept back because its broadcast is paused.
+    var isPaused = false
 
     /// What is done at Telegram.
     public enum Act: Hashable, Sendable {

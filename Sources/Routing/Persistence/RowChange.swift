@@ -159,4 +159,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case conversion = 185
     /// The latest attempts to send conversions: (destination).
     case conversionHistory = 186
+    /// Broadcasts: (broadcast).
+    case broadcast = 188
+    /// The cursor and counters of a broadcast: (broadcast).
+    case broadcastProgress = 189
+    /// Pages of the customers who unsubscribed from broadcasts: (project, first customer).
+    case unsubscribed = 190
 }

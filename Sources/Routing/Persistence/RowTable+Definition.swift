@@ -259,6 +259,23 @@ extension RowTable {
                 let id = SegmentID(row.major)
                 state.records.segments[id] = try Segment(id: id, value: row.value)
             }
+        case .broadcast:
+            .loaded(.major, journal: .redact(JournalBase.broadcast), customerData: false) {
+                state, row throws(WireError) in
+                let id = BroadcastID(row.major)
+                state.records.broadcasts[id] = try Broadcast(id: id, value: row.value)
+            }
+        case .broadcastProgress:
+            .owned(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                let progress = try BroadcastProgress(alone: row.value)
+                state.records.broadcasts[BroadcastID(row.major)]?.progress = progress
+            }
+        case .unsubscribed:
+            .loaded(.majorAndMinor, journal: .omit, customerData: true) {
+                state, row throws(WireError) in
+                try state.records.unsubscribed[ProjectID(row.major), default: PackedPairs()]
+                    .load(firstKey: row.minor, bytes: row.value)
+            }
         case .fileChunk: .onDisk(.majorAndMinor, customerData: false)
         case .keptTotals: .onDisk(.majorAndMinor, customerData: false)
         case .retentionLedger:

@@ -218,7 +218,8 @@ extension DeliveryState: Coded {
 extension OutboxMessage {
     private static let extras = ExtraFields<OutboxMessage>([
         .init(1, \.album), .init(2, \.companions, default: []), .init(3, \.keyboard),
-        .init(4, \.picture), .init(5, \.feature),
+        .init(4, \.picture), .init(5, \.feature), .init(6, \.origin),
+        .init(7, \.isDocument, default: false), .init(8, \.isPaused, default: false),
     ])
 
     func encoded() -> [UInt8] {

@@ -13,7 +13,11 @@ extension InboundUpdate {
 
     /// Whether the update can open a session. Other updates can only join one.
     public var mayOpenSession: Bool {
-        if case .message = content { verdict?.action != .block } else { false }
+        if case .callback(_, let data) = content {
+            let feature = ButtonPress(data: data)?.feature
+            return feature == .broadcast || feature == .subscription
+        }
+        return if case .message = content { verdict?.action != .block } else { false }
     }
 }
 

@@ -101,6 +101,7 @@ extension Session {
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag) = ([], nil)
+        broadcastBox = .none
     }
 }
 
@@ -141,7 +142,9 @@ extension RoutingState {
         guard isManager(agent, of: project) else { return .refused(.forbidden) }
         let chat = Chat(project: project, user: user)
         let last = latest[chat].flatMap { sessions[$0] }
-        guard user.rawValue > 0, last != nil || hasProgramUpdates(of: chat) else {
+        guard user.rawValue > 0,
+            last != nil || hasProgramUpdates(of: chat) || isUnsubscribed(user, of: project)
+        else {
             return .refused(.notFound)
         }
         guard erasures.list.count(where: { $0.finishedAt == nil }) < Erasure.Limits.underWay else {
@@ -150,6 +153,7 @@ extension RoutingState {
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
         removeUpdates(of: project) { $0.user == user }
+        forgetUnsubscribed(chat)
         guard var session = last else {
             erasures.list.append(erasure)
             writeErasure(erasures.list.count - 1)
@@ -157,6 +161,15 @@ extension RoutingState {
         }
         if session.state != .completed { complete(&session, by: agent, in: slot) }
         for message in outgoing.messages(of: chat) {
+            if let id = message.broadcast {
+                changeProgress(of: id) {
+                    if message.state == .queued {
+                        $0.report.skipped += 1
+                    } else {
+                        $0.report.uncertain += 1
+                    }
+                }
+            }
             outgoing.remove(message.id)
             draft.messages.note(message.id)
         }

@@ -96,7 +96,7 @@ extension RoutingState {
             session.outcomes.last?.at ?? completedAt < since
         else { return false }
         return !outgoing.messages(of: session.chat).contains {
-            $0.session == session.id && !$0.state.isStuck
+            $0.session == session.id && !$0.state.isStuck && !($0.isPaused && $0.state == .queued)
         }
     }
 
@@ -137,6 +137,7 @@ extension RoutingState {
         let id = session.id
         // Feature level 1 kept the failed messages of completed sessions.
         forgetUndelivered(in: session)
+        withdrawBroadcasts(to: session.chat, in: id)
         // An erasure finds a customer's clicks only through their sessions.
         var keys: [ClickKey] = []
         for key in session.startingTouches.map(\.key) where sessions(startedBy: key) == [id] {

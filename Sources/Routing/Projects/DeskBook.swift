@@ -172,6 +172,9 @@ struct DeskRecords: Equatable, Sendable {
     /// Descriptions of the stored files, for the projects that have some.
     var files: [ProjectID: [StoredFileID: StoredFile]] = [:]
     var segments: [SegmentID: Segment] = [:]
+    var broadcasts: [BroadcastID: Broadcast] = [:]
+    /// Pairs of an unsubscribed customer and a broadcast, for the projects that have some.
+    var unsubscribed: [ProjectID: PackedPairs] = [:]
     /// How long sessions waited of late, where some did.
     var waits: [ProjectID: RecentWaits] = [:]
     /// Tags of sessions that have some, in the order in which they were set.

@@ -27,6 +27,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case customerSchema = 16
         /// A saved filter of customers.
         case segment = 17
+        /// A broadcast.
+        case broadcast = 22
         /// A project's outcome types.
         case outcomeTypes = 18
         /// A platform that conversions are sent to.
@@ -135,6 +137,7 @@ extension RoutingState {
             case .conversionDestination:
                 conversionDestination(ConversionDestinationID(setting.number)) == nil
             case .segment: records.segments[SegmentID(setting.number)] == nil
+            case .broadcast: broadcast(BroadcastID(setting.number)) == nil
             default: false  // Nothing else is ever removed.
             }
         settingVersions[setting] = isGone ? nil : now.index

@@ -61,6 +61,8 @@ extension RoutingState {
         let reading: MenuReading?
         /// The link that it came by.
         var touch: Touch?
+        /// The button of a broadcast that it stands for.
+        var choice: BroadcastChoice?
     }
 
     /// All that is kept of a text that carries a token of ours.
@@ -172,6 +174,7 @@ extension RoutingState {
             session.flood = previous.flood
             session.toldClosedAt = previous.toldClosedAt
             session.reportedClickAt = previous.reportedClickAt
+            session.broadcastBox = previous.broadcastBox
             if previous.hasRating { session.rating.request = previous.rating.request }
             carryProfile(from: previous, to: &session)
             if level >= .second {
@@ -295,6 +298,9 @@ extension RoutingState {
         if case .code(let start) = message.start {
             payload = start.value
             if let touch = arrival.touch { recordClick(of: start, touch, in: session.project) }
+        }
+        if session.hasBroadcastMark || arrival.choice != nil {
+            noteBroadcastAnswer(arrival, in: &session)
         }
         tellHooks(received: message, verdict, in: session)
         record(

@@ -94,6 +94,7 @@ extension Session {
         static let routingTag = Extras(rawValue: 1 << 12)
         static let menu = Extras(rawValue: 1 << 13)
         static let rating = Extras(rawValue: 1 << 15)
+        static let broadcast = Extras(rawValue: 1 << 24)
         static let previousAgent = Extras(rawValue: 1 << 20)
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
@@ -116,6 +117,7 @@ extension Session {
         if routingTag != nil { extras.insert(.routingTag) }
         if case .some = menuProgress { extras.insert(.menu) }
         if hasRating { extras.insert(.rating) }
+        if hasBroadcastMark { extras.insert(.broadcast) }
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
@@ -138,6 +140,7 @@ extension Session {
         if let routingTag { writer.put(routingTag) }
         if let menuProgress { writer.put(menuProgress) }
         if hasRating { writer.put(rating) }
+        if hasBroadcastMark { writer.put(broadcastMark) }
         if let previousAgent { writer.put(previousAgent) }
         if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
@@ -160,6 +163,7 @@ extension Session {
         if found.contains(.routingTag) { routingTag = try UInt32(from: &reader) }
         if found.contains(.menu) { menuProgress = try MenuProgress(from: &reader) }
         if found.contains(.rating) { rating = try reader.take() }
+        if found.contains(.broadcast) { broadcastMark = try reader.take() }
         if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
         if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }

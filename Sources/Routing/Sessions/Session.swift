@@ -169,6 +169,8 @@ public struct Session: Hashable, Sendable {
     public internal(set) var routingTag: UInt32?
     /// The storage of `rating`.
     var ratingBox = SessionRating.Box.none
+    /// The storage of `broadcastMark`.
+    var broadcastBox = BroadcastMark.Box.none
     /// The agent who last served the customer before this session, if the project prefers them.
     var previousAgent: AgentID?
     /// The time of the customer's latest click that was reported as having reached a person.

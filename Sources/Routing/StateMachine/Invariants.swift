@@ -8,6 +8,7 @@ extension RoutingState {
         checkPrograms()
         checkMenus()
         checkStoredFiles()
+        checkBroadcasts()
         checkLifecycles()
         checkRetention()
         checkMentions()

@@ -119,7 +119,7 @@ public struct RoutingState: Sendable {
         if !cleanups.isEmpty { forgetFinishedCleanups() }
         // Messages are numbered within their entry, by its command; `advance` has none of its own.
         if case .advance = command, isTellingDue { tellUntold() }
-        if !ratingsDue.isEmpty { askForRatings() }
+        if !ratingsDue.isEmpty, !command.queuesBroadcast { askForRatings() }
         for slot in draft.candidates { runGone(slot) }
         if !draft.converting.isEmpty { convertReachedPersons() }
         writeRows()

@@ -58,7 +58,7 @@ public struct SessionFacts: Sendable {
     public mutating func take(_ item: HistoryItem) {
         let at = item.at
         defer { ordinal += 1 }
-        if beganWithBot == nil { beganWithBot = item.beginsWithBot }
+        if beganWithBot == nil, !item.isBroadcastCopy { beganWithBot = item.beginsWithBot }
         if let undo = undos.take(item), case .reopened(let agent) = item.what {
             return takeCompletionBack(undo, by: agent, at)
         }
@@ -91,7 +91,7 @@ public struct SessionFacts: Sendable {
             release(at)
             assign(item.decision, at)
         case .outbound(let outbound): answer(outbound.agent, at)
-        case .bot, .menu: return
+        case .bot, .menu, .broadcast: return
         case .replyTarget(let result):
             targets[result.since] = Fact(
                 result.isMet ? .targetMet : .targetMissed, at: result.since, agent: result.agent)

@@ -71,7 +71,8 @@ public struct JournalBase: Sendable {
     }
 
     static func outbox(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
-        try OutboxMessage(id: OutboxID(row.major), value: row.value).forJournal.encoded()
+        let message = try OutboxMessage(id: OutboxID(row.major), value: row.value)
+        return message.origin == nil ? message.forJournal.encoded() : nil
     }
 
     static func deskBook(_: inout Self, _ row: LoadedRow) throws(WireError) -> [UInt8]? {
@@ -112,6 +113,7 @@ extension Session {
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         session.menuProgress = menuProgress?.forJournal
         session.reportedClickAt = nil
+        if hasBroadcastMark { session.broadcastMark.receipt = nil }
         // What joins a history is in no journal.
         (session.flood, session.asides, session.moving) = (flood.forJournal, Flood(), nil)
         return session

@@ -70,7 +70,8 @@ struct Recording: Sendable {
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
         if let comment { return notes[entry.index] = .ignored(comment) }
-        if entry.command.menuPress != nil, outcome != .done(id: PressResult.accepted.rawValue),
+        let isPress = entry.command.menuPress != nil || entry.command.broadcastPress != nil
+        if isPress, outcome != .done(id: PressResult.accepted.rawValue),
             let update = entry.command.journalUpdate
         {
             return notes[entry.index] = .ignored(update)
@@ -171,7 +172,7 @@ extension Command {
         case .returnToBot, nil: break
         }
         guard case .update(let update) = self, case .message(let message) = update.content else {
-            return menuPress?.chat
+            return menuPress?.chat ?? broadcastPress
         }
         return Chat(project: update.project, user: message.user)
     }

@@ -70,6 +70,7 @@ struct NumbersWalk: Sendable {
         case .handover: if !undone.contains(item.index) { open(at, item.decision, &numbers) }
         case .returnedToBot: if !undone.contains(item.index) { resolve(at, &numbers) }
         case .rating, .outcome: return
+        case .broadcast: return
         case .botEnded: end(at, &numbers)
         case .inbound(let inbound):
             guard inbound.opening != .none, inbound.opening != .bot else { return }

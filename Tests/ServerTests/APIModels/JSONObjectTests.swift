@@ -75,6 +75,7 @@ import Wire
             menu: API.MenuDetails(
                 MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f")),
             rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
+            broadcast: API.BroadcastDetails(id: "7", name: "Sale", event: "sent"),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
             buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],
             removed: ["y"],

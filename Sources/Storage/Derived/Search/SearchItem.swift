@@ -65,6 +65,9 @@ extension HistoryItem.What {
         case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))
         // A comment takes the place of the message that it arrived as.
         case .rating(let rating): (0, rating.comment)
+        // One broadcast would fill every page of results.
+        case .outbound(let message) where message.broadcast != nil: nil
+        case .broadcast: nil
         case .outbound(let message), .revised(let message, _, _):
             (
                 OutboxMessage.partsPerReply

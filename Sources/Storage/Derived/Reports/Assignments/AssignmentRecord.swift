@@ -56,6 +56,7 @@ extension AssignmentRecord {
             (previous, actor) = (from, by)
         case .handedOver(let from, _): (cause, previous) = (.leaving, from)
         case .gaveBack(let from), .requeued(let from), .rerouted(let from, _): previous = from
+        case .broadcast: break
         case .snoozed, .woke, .handover, .returnedToBot, .botEnded, .menu, .rating: break
         case .outcome: break
         case .inbound, .assigned, .outbound, .revised, .rewritten, .edited, .callback, .alerted,

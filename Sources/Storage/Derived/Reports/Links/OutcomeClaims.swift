@@ -125,7 +125,7 @@ struct OutcomeClaims: Sendable {
         guard !touches.isEmpty else { return [] }
         let beganWithBot =
             known & Measure.starts.bit == 0
-            ? try history.beginning().first?.beginsWithBot ?? false
+            ? try history.beginning().first { !$0.isBroadcastCopy }?.beginsWithBot ?? false
             : known & (Measure.botAlone.bit | Measure.botReachedPerson.bit) != 0
         var hasReply = known & Measure.firstReplies.bit != 0
         if session.assignedAt != nil {

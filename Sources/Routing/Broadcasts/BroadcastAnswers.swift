@@ -1,0 +1,83 @@
+import Wire
+
+// What follows a broadcast: the customer's message, or their press of one of its buttons.
+extension RoutingState {
+    /// The button of a broadcast that an `Arrival` stands for.
+    struct BroadcastChoice {
+        var broadcast: BroadcastID
+        /// The menu step that it opens; may be empty.
+        var step: Text
+    }
+
+    /// Takes a press, whose numbers are the broadcast and the button, as a message with the
+    /// button's label. It opens the button's step if the menu has that and no person has the chat.
+    /// Otherwise it goes to a person, because no bot knows the label.
+    mutating func pressBroadcastButton(_ press: ButtonPress, from user: TelegramID, in slot: Int)
+        -> PressResult
+    {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard press.numbers.count == 2, user.rawValue > 0,
+            let broadcast = broadcast(BroadcastID(press.numbers[0])),
+            broadcast.project == chat.project, press.numbers[1] < broadcast.content.buttons.count,
+            case let button = broadcast.content.buttons[Int(press.numbers[1])], button.url.isEmpty
+        else { return .outdated }
+        var known = latest[chat].flatMap { sessions[$0] }
+        guard known?.noteBroadcastPress(press.data, at: now.time) != false else { return .repeated }
+        var message = InboundMessage(
+            user: user, name: known?.name ?? "", username: known?.username ?? "",
+            language: known?.language ?? "", messageID: 0,
+            text: button.label.text(for: known?.spokenLanguage ?? ""))
+        if let topic = known?.topic, topic != 0 {
+            message.extras.context = MessageContext()
+            message.extras.context?.topic = topic
+        }
+        var arrival = Arrival(
+            message: message, verdict: nil, update: known?.lastUpdate ?? 0, isPayment: false,
+            reading: nil)
+        arrival.choice = BroadcastChoice(broadcast: broadcast.id, step: button.step)
+        var session = sessions[receive(&arrival, in: slot)]!
+        _ = session.noteBroadcastPress(press.data, at: now.time)
+        if session.state == .bot, hasProgram(chat.project) {
+            route(&session, Handover(.button), in: slot)
+        }
+        store(session)
+        return .accepted
+    }
+
+    /// Counts a customer's first message after a broadcast as its answer. If the broadcast's
+    /// message is in another session, a copy goes above the answer.
+    mutating func noteBroadcastAnswer(_ arrival: Arrival, in session: inout Session) {
+        guard arrival.message.start == nil, !isBarred(session.user, of: session.project) else {
+            return
+        }
+        let receipt = session.broadcastMark.receipt.flatMap { receipt in
+            arrival.choice?.broadcast ?? receipt.broadcast == receipt.broadcast ? receipt : nil
+        }
+        var answered = arrival.choice?.broadcast
+        if let receipt, !receipt.isAnswered,
+            now.time < receipt.at.adding(milliseconds: Broadcast.Limits.answerMilliseconds)
+        {
+            answered = receipt.broadcast
+            session.broadcastMark.receipt?.isAnswered = true
+            changeProgress(of: receipt.broadcast) { $0.report.answered += 1 }
+        }
+        guard receipt?.session != session.id, let broadcast = answered.flatMap(broadcast) else {
+            return
+        }
+        let id = session.id
+        if receipt != nil { session.broadcastMark.receipt?.session = id }
+        let copy = BroadcastItem(
+            event: .answered, broadcast: broadcast.id, text: text(of: broadcast, for: session))
+        record(.broadcast(copy), in: &session)
+    }
+}
+
+extension Command {
+    /// The chat, if the command is the press of a broadcast's own button.
+    var broadcastPress: Chat? {
+        guard case .update(let update) = self, case .callback(_, let data) = update.content,
+            ButtonPress(data: data)?.feature == .broadcast
+        else { return nil }
+        return update.chat
+    }
+}
