@@ -73,7 +73,7 @@ extension API {
 }
 
 extension API.RatingReport {
-    /// The report of a project's totals in `span`.
+    /// The report of a project's totals in `span`, without its periods.
     package init(
         index: String, _ totals: RatingTotals, of project: Project, in span: Range<Int64>,
         isWhole: Bool, gaps: [ReportGap], state: RoutingState, zone: Zone
@@ -88,11 +88,18 @@ extension API.RatingReport {
             links: totals.links.sorted { $0.key ?? LinkID(.max) < $1.key ?? LinkID(.max) }.map {
                 OfLink(link: $0.key.map(state.named(link:)), figures: Figures($0.value))
             },
-            periods: totals.periods.map {
-                Period(
-                    from: zone.text($0.span.lowerBound), to: zone.text($0.span.upperBound),
-                    figures: Figures($0.figures))
-            })
+            periods: [])
+    }
+
+    /// The report with its periods, which can be too many to format on the event loop.
+    package func withPeriods(of totals: RatingTotals, zone: Zone) -> Self {
+        var report = self
+        report.periods = totals.periods.map {
+            Period(
+                from: zone.text($0.span.lowerBound), to: zone.text($0.span.upperBound),
+                figures: Figures($0.figures))
+        }
+        return report
     }
 
     /// One row for the total, and one for each agent, link and period.

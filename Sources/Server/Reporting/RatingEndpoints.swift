@@ -49,8 +49,9 @@ extension APIServer {
             let report = API.RatingReport(
                 index: "\(appliedIndex)", found.0, of: project, in: span, isWhole: isWhole,
                 gaps: found.1, state: state, zone: zone)
-            guard let csv else { return respondLarge(call) { JSON.encode(report) } }
-            respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + report.csv }
+            let whole = { @Sendable in report.withPeriods(of: found.0, zone: zone) }
+            guard let csv else { return respondLarge(call) { JSON.encode(whole()) } }
+            respondLarge(call, contentType: "text/csv; charset=utf-8") { csv.prefix + whole().csv }
         }
     }
 
