@@ -4948,13 +4948,19 @@ paths:
             Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
             Without `to`, the series ends now. A series covers at most 10,000 intervals.
           schema: {type: string, enum: [hour, day]}
+        - {$ref: '#/components/parameters/Touch'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
           description: >-
             The part of the report to return when `format` is `csv`. `breakdown` and `groups` return `items`, and
             `totals` returns `clicks`. `periods` is by day unless `interval` is `hour`.
-          schema: {type: string, enum: [breakdown, totals, funnel, attribution, groups, periods], default: breakdown}
+            `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
+            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`.
+          schema:
+            type: string
+            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents]
+            default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -5005,13 +5011,19 @@ paths:
             Adds `periods`, the clicks in every hour or day of the `zone` between `from` and `to`. Requires `from`.
             Without `to`, the series ends now. A series covers at most 10,000 intervals.
           schema: {type: string, enum: [hour, day]}
+        - {$ref: '#/components/parameters/Touch'}
         - {name: format, in: query, schema: {type: string, enum: [json, csv], default: json}}
         - name: what
           in: query
           description: >-
             The part of the report to return when `format` is `csv`. `breakdown` has one row per link. The other parts
             cover all links combined. `periods` is by day unless `interval` is `hour`.
-          schema: {type: string, enum: [breakdown, totals, funnel, attribution, groups, periods], default: breakdown}
+            `revenue`, `revenueGroups` and `revenueAgents` return the `links`, `groups` and `agents` of `outcomes`, with
+            the columns `count.KEY`, `gross.CURRENCY`, `refunds.CURRENCY` and `net.CURRENCY`.
+          schema:
+            type: string
+            enum: [breakdown, totals, funnel, attribution, groups, periods, revenue, revenueGroups, revenueAgents]
+            default: breakdown
         - {$ref: '#/components/parameters/Zone'}
         - {$ref: '#/components/parameters/BOM'}
         - {$ref: '#/components/parameters/Fresh'}
@@ -5218,6 +5230,11 @@ components:
       description: >-
         The IANA time zone, such as `Asia/Kathmandu`, in which the response prints times and groups by hour or day.
       schema: {type: string, default: UTC}
+    Touch:
+      name: touch
+      in: query
+      description: Whether `outcomes` credits a customer's first or last link.
+      schema: {type: string, enum: [first, last], default: last}
     BOM:
       name: bom
       in: query
@@ -8373,6 +8390,90 @@ components:
             Clicks that retention has deleted keep only their time, and otherwise appear under `(deleted)`.
         interval: {type: [string, 'null'], enum: [hour, day, null]}
         periods: {$ref: '#/components/schemas/ClickPeriods'}
+        outcomes: {$ref: '#/components/schemas/RevenueReport'}
+    RevenueReport:
+      type: object
+      description: |
+        Outcomes and revenue. Present only if the project has outcome types or the range has outcomes.
+
+        `from` and `to` select outcomes by the time they were recorded, not by the time of the click. A correction changes
+        the figures of that time, and a voided outcome is not counted. `links`, `groups` and `agents` each add up to
+        `total`. They are sorted by net revenue in the order of `currencies`, with unattributed outcomes last.
+
+        A link's report covers the outcomes that credit the link. A project's report covers all of its outcomes. If a
+        link's rule sends customers to another project, both also cover the outcomes there that credit the link, provided
+        that the caller manages that project.
+      required: [touch, types, currencies, total, attributed, links, groups, agents]
+      properties:
+        touch: {type: string, enum: [first, last]}
+        types:
+          description: The project's outcome types, followed by any other type that is counted. Each key appears once.
+          type: array
+          items:
+            type: object
+            required: [key, name, kind]
+            properties:
+              key: {type: string}
+              name: {type: string}
+              kind: {type: string, enum: [lead, sale, refund]}
+        currencies:
+          description: The currencies of the revenue, the one with the most sales and refunds first.
+          type: array
+          items: {type: string}
+        total: {$ref: '#/components/schemas/RevenueFigures'}
+        attributed:
+          $ref: '#/components/schemas/RevenueFigures'
+          description: The outcomes that credit a link. Their counts extend the funnel.
+        links:
+          description: The links with outcomes. `link` is null for those without a link in the attribution window.
+          type: array
+          items:
+            type: object
+            required: [link, figures]
+            properties:
+              link: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
+        groups:
+          description: >-
+            The outcomes by the property `by` of the credited click; empty without `by`. Values beyond the first 1,000
+            are combined under `(rest)`. Outcomes appear under `(deleted)` once retention has deleted their click or
+            session, and under `(unattributed)` if they credit no link. For `hour` and `day`, the groups are the newest
+            10,000 periods in which outcomes were recorded, in chronological order.
+          type: array
+          items:
+            type: object
+            required: [value, figures]
+            properties:
+              value: {type: string}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
+        agents:
+          description: The credited agents. `agent` is null for the outcomes of customers whom no agent served.
+          type: array
+          items:
+            type: object
+            required: [agent, figures]
+            properties:
+              agent: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+              figures: {$ref: '#/components/schemas/RevenueFigures'}
+    RevenueFigures:
+      type: object
+      required: [counts, revenue]
+      properties:
+        counts:
+          description: The number of outcomes by the key of their type. Types without outcomes are omitted.
+          type: object
+          additionalProperties: {type: integer, minimum: 1}
+        revenue:
+          description: Exact decimal sums for each currency. The amounts of leads are not revenue.
+          type: array
+          items:
+            type: object
+            required: [currency, gross, refunds, net]
+            properties:
+              currency: {type: string}
+              gross: {type: string, description: The sum of the sales.}
+              refunds: {type: string, description: The sum of the refunds.}
+              net: {type: string, description: '`gross` minus `refunds`, which can be negative.'}
     ClickPeriods:
       description: >-
         Every hour or day of the range in chronological order, including those without clicks. The first and the last
@@ -8452,6 +8553,7 @@ components:
           description: The clicks on all links by the values of `by`, like the `items` of a link's report.
         interval: {type: [string, 'null'], enum: [hour, day, null]}
         periods: {$ref: '#/components/schemas/ClickPeriods'}
+        outcomes: {$ref: '#/components/schemas/RevenueReport'}
         items:
           description: One entry per link, most clicked first.
           type: array

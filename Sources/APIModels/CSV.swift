@@ -10,9 +10,13 @@ package enum CSV {
         package var prefix: [UInt8] { self == .withByteOrderMark ? [0xEF, 0xBB, 0xBF] : [] }
     }
 
-    /// A table of these rows.
-    package static func bytes(_ rows: [[String]]) -> [UInt8] {
-        let lines = rows.map { $0.map(cell).joined(separator: ",") + "\r\n" }
+    /// A table of these rows. The cells of `numberColumns` are written as they are, so that a
+    /// negative number stays a number. They must hold no user's text.
+    package static func bytes(_ rows: [[String]], numberColumns: Set<Int> = []) -> [UInt8] {
+        let lines = rows.map { row in
+            let cells = row.enumerated().map { numberColumns.contains($0) ? $1 : cell($1) }
+            return cells.joined(separator: ",") + "\r\n"
+        }
         return Array(lines.joined().utf8)
     }
 

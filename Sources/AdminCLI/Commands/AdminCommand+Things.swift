@@ -211,7 +211,7 @@ extension AdminCommand {
             }
         }
         let path = "/api/v1/projects/\(try projectID(project))/links/report"
-        let report = try client.get(path + query(span))
+        let report = try client.get(path + query(span + revenueParameters))
         if output.isJSON { return output.show(report) }
         let hasBot = report["funnel"]?["bot"] != nil
         output.list(
@@ -230,5 +230,6 @@ extension AdminCommand {
                         .init("BOT ALONE", "funnel.bot.alone"),
                         .init("TO PERSON", "funnel.bot.reachedPerson"),
                     ] : []))
+        if let outcomes = report["outcomes"] { showRevenue(outcomes) }
     }
 }

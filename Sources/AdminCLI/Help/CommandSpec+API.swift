@@ -127,7 +127,11 @@ extension CommandSpec {
             example: "link create shop_bot 'Spring sale' --code spring"),
         .init("link set LINK FIELD...", "Change a link", example: "link set spring enabled:=false"),
         .init(
-            "link report PROJECT", "Compare a project's links", period,
+            "link report PROJECT", "Compare a project's links",
+            period + [
+                Option("--touch TOUCH", "Credit revenue to the first link, or by default the last"),
+                Option("--by GROUP", "Show revenue by agent, day, source, campaign or the like"),
+            ],
             example: "link report shop_bot --from 7d"),
     ]
 

@@ -10,6 +10,25 @@ package struct ClickReport: Sendable {
         case referrer, network, language
         case browser, system, device
         case node, hour, day
+
+        /// Nil for a unit of time.
+        var ofClicks: ClickProperty? {
+            switch self {
+            case .source: .source
+            case .medium: .medium
+            case .campaign: .campaign
+            case .term: .term
+            case .content: .content
+            case .referrer: .referrer
+            case .network: .network
+            case .language: .language
+            case .browser: .browser
+            case .system: .system
+            case .device: .device
+            case .node: .node
+            case .hour, .day: nil
+            }
+        }
     }
     /// Bounds of one report. The groups beyond them are combined as `rest`.
     enum Limits {
@@ -39,6 +58,8 @@ package struct ClickReport: Sendable {
     /// The gaps of the whole range, and of each period. `findGaps` fills them.
     private(set) var gaps: [ReportGap] = []
     private(set) var periodGaps: [[ReportGap]] = []
+    /// Nil for a project without outcomes.
+    package var revenue: NamedRevenue?
 
     /// Reads a report. `series` adds the clicks of every hour or day in a range.
     package static func read(
@@ -85,29 +106,14 @@ package struct ClickReport: Sendable {
 
     private func groups(_ reader: LinkReader, by property: Property) throws(StorageError) -> [Group]
     {
-        func values(_ property: ClickProperty) throws(StorageError) -> [Group] {
-            var stored = all
-            stored -= deleted
-            var groups = try reader.clicks(by: property, total: stored)
-            if deleted.total > 0 { groups[Self.deletedName, default: ClickCount()] += deleted }
-            return groups.map { (name: $0, count: $1) }
+        guard let ofClicks = property.ofClicks else {
+            return try times(reader, property == .hour ? .hour : .day)
         }
-        switch property {
-        case .source: return try values(.source)
-        case .medium: return try values(.medium)
-        case .campaign: return try values(.campaign)
-        case .term: return try values(.term)
-        case .content: return try values(.content)
-        case .referrer: return try values(.referrer)
-        case .network: return try values(.network)
-        case .language: return try values(.language)
-        case .browser: return try values(.browser)
-        case .system: return try values(.system)
-        case .device: return try values(.device)
-        case .node: return try values(.node)
-        case .hour: return try times(reader, .hour)
-        case .day: return try times(reader, .day)
-        }
+        var stored = all
+        stored -= deleted
+        var groups = try reader.clicks(by: ofClicks, total: stored)
+        if deleted.total > 0 { groups[Self.deletedName, default: ClickCount()] += deleted }
+        return groups.map { (name: $0, count: $1) }
     }
 
     /// The local hours or days that have clicks, oldest first.
@@ -121,12 +127,17 @@ package struct ClickReport: Sendable {
         }
         return zip(spans, try reader.clicks(in: spans)).compactMap { span, count in
             guard count.total > 0 else { return nil }
-            let time = zone.text(span.lowerBound)
-            switch interval {
-            // `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
-            case .hour: return (name: "\(time.prefix(13)):00\(time.dropFirst(23))", count: count)
-            case .day: return (name: String(time.prefix(10)), count: count)
-            }
+            return (name: Self.name(of: interval, at: span.lowerBound, in: zone), count: count)
+        }
+    }
+
+    /// The name of the local hour or day that contains a moment.
+    static func name(of interval: SeriesInterval, at moment: Int64, in zone: Zone) -> String {
+        let time = zone.text(moment)
+        switch interval {
+        // `2026-11-21T15:00+05:45` for `2026-11-21T15:59:00.123+05:45`.
+        case .hour: return "\(time.prefix(13)):00\(time.dropFirst(23))"
+        case .day: return String(time.prefix(10))
         }
     }
 

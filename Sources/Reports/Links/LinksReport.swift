@@ -37,6 +37,7 @@ extension API {
         var groups: [LinkReport.Item]
         @Null var interval: String?
         var periods: [LinkReport.Period]
+        var outcomes: RevenueSection?
 
         package init(
             index: String, _ project: ProjectID, _ links: [Link], _ report: ClickReport,
@@ -52,6 +53,7 @@ extension API {
             groups = report.groups.map(LinkReport.Item.init)
             interval = report.interval?.rawValue
             periods = LinkReport.Period.all(of: report)
+            outcomes = report.revenue.map(RevenueSection.init)
             var sum = LinkOutcome()
             var items: [Item] = []
             let hasBot = links.contains { report.outcomes[$0.id]?.funnel.bot.isEmpty == false }
@@ -124,6 +126,9 @@ extension API.LinkReport: ReportTables {
         case .totals: [Clicks.columns, clicks.cells]
         case .funnel: funnel.rows
         case .attribution: [Attribution.columns, attribution.cells]
+        case .revenue: outcomes.rowsByLink
+        case .revenueGroups: outcomes.rowsByValue
+        case .revenueAgents: outcomes.rowsByAgent
         }
     }
 }
@@ -143,16 +148,26 @@ extension API.LinksReport: ReportTables {
         return ["link", "name", "code"] + counts + (funnel.bot?.columns ?? [])
     }
 
+    private var breakdown: [[String]] {
+        guard let outcomes else { return [breakdownColumns] + items.map(\.cells) }
+        var figures: [String?: API.RevenueSection.Figures] = [:]
+        for row in outcomes.links { figures[row.link?.id] = row.figures }
+        return [breakdownColumns + outcomes.columns]
+            + items.map { $0.cells + outcomes.cells(figures[$0.link] ?? .init()) }
+    }
+
     /// The breakdown has everything of each link; the other parts are those of all links.
     package func rows(_ part: ReportPart) -> [[String]] {
         switch part {
-        case .breakdown:
-            [breakdownColumns] + items.map(\.cells)
+        case .breakdown: breakdown
         case .groups: API.LinkReport.Item.rows(groups)
         case .periods: API.LinkReport.Period.rows(periods)
         case .totals: [API.LinkReport.Clicks.columns, clicks.cells]
         case .funnel: funnel.rows
         case .attribution: [API.LinkReport.Attribution.columns, attribution.cells]
+        case .revenue: outcomes.rowsByLink
+        case .revenueGroups: outcomes.rowsByValue
+        case .revenueAgents: outcomes.rowsByAgent
         }
     }
 }

@@ -97,6 +97,7 @@ extension API {
         var items: [Item]
         @Null var interval: String?
         var periods: [Period]
+        var outcomes: RevenueSection?
 
         package init(
             index: String, _ id: LinkID, _ report: ClickReport, isWhole: Bool, keptSince: LogTime?
@@ -115,6 +116,7 @@ extension API {
             items = report.groups.map(Item.init)
             interval = report.interval?.rawValue
             periods = Period.all(of: report)
+            outcomes = report.revenue.map(RevenueSection.init)
         }
     }
 

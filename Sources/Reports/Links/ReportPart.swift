@@ -1,3 +1,4 @@
+import APIModels
 import Storage
 
 /// A part of a report on links, as a table.
@@ -14,6 +15,12 @@ package enum ReportPart: String, CaseIterable {
     case groups
     /// Clicks in every hour or day.
     case periods
+    /// Outcomes and revenue by link.
+    case revenue
+    /// The same by value.
+    case revenueGroups
+    /// The same by agent.
+    case revenueAgents
 }
 
 /// A report that can be had as tables.
@@ -30,5 +37,12 @@ extension ReportTables {
         let rows = rows(part)
         guard part != .periods else { return rows }
         return GapColumn.appended(to: rows, rows.dropFirst().map { _ in gaps })
+    }
+
+    /// A part as a CSV file.
+    package func csv(_ part: ReportPart) -> [UInt8] {
+        let rows = table(part)
+        let signed = rows[0].indices.filter { rows[0][$0].hasPrefix(API.RevenueSection.netPrefix) }
+        return CSV.bytes(rows, numberColumns: Set(signed))
     }
 }

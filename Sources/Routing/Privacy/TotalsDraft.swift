@@ -19,6 +19,12 @@ public struct TotalsDraft: Sendable {
             byQuarter[quarter, default: KeptTotals(quarter: quarter)].add(rating)
         }
         let session = expiring.session
+        for outcome in session.outcomes {
+            guard let total = OutcomeTotal(outcome) else { continue }
+            let quarter = KeptTotals.quarter(of: outcome.at.milliseconds)
+            byQuarter[quarter, default: KeptTotals(quarter: quarter)]
+                .add(total, recordedAt: outcome.at)
+        }
         let funnel = session.funnel(
             hasReply: history.hasReply, beganWithBot: history.beganWithBot ?? false)
         for token in expiring.tokens { add(funnel, token) }

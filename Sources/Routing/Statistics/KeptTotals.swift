@@ -10,7 +10,9 @@ public enum LinkMeasure: UInt8, CaseIterable, Sendable {
 
 /// What a project's deleted sessions and clicks added to its reports in one quarter of an hour.
 ///
-/// It holds counts by agent and by link, and durations. It names no session, customer or visitor.
+/// It holds counts and revenue by agent and by link, and durations. It names no session, customer
+/// or visitor.
+///
 /// Every time zone is offset by whole quarters, so local hours and days consist of whole quarters.
 public struct KeptTotals: Equatable, Sendable {
     /// The length of a quarter in milliseconds.
@@ -42,7 +44,7 @@ public struct KeptTotals: Equatable, Sendable {
     public let quarter: Int64
     /// From the earliest to the latest fact. Reports date all facts at its start.
     public private(set) var sessionSpan: ClosedRange<Int64>?
-    /// The same for clicks.
+    /// The same for clicks and outcomes.
     public private(set) var linkSpan: ClosedRange<Int64>?
     /// The number of moments that the sessions had; see `exactMoments`.
     public private(set) var moments: Int64 = 0
@@ -50,6 +52,7 @@ public struct KeptTotals: Equatable, Sendable {
     /// For `began` and `ended`: the milliseconds from the start of the quarter, added up.
     private var offsets: [Key: Int64] = [:]
     private var links: [Key: Int64] = [:]
+    private var outcomes: [OutcomeTotal.Key: OutcomeTotal] = [:]
 
     /// Empty totals.
     public init(quarter: Int64) { self.quarter = quarter }
@@ -98,6 +101,12 @@ public struct KeptTotals: Equatable, Sendable {
         linkSpan = Self.union(linkSpan, at.milliseconds...at.milliseconds)
     }
 
+    /// Adds outcomes that were recorded in this quarter.
+    public mutating func add(_ total: OutcomeTotal, recordedAt at: LogTime) {
+        outcomes[total.key] = outcomes[total.key].map { $0 + total } ?? total
+        linkSpan = Self.union(linkSpan, at.milliseconds...at.milliseconds)
+    }
+
     /// Adds other totals of the same quarter.
     public mutating func add(_ other: KeptTotals) {
         sessionSpan = Self.union(sessionSpan, other.sessionSpan)
@@ -106,6 +115,7 @@ public struct KeptTotals: Equatable, Sendable {
         sessions.merge(other.sessions, uniquingKeysWith: +)
         offsets.merge(other.offsets, uniquingKeysWith: +)
         links.merge(other.links, uniquingKeysWith: +)
+        outcomes.merge(other.outcomes, uniquingKeysWith: +)
     }
 
     /// Rounds the durations of a quarter that is too busy for exact percentiles. With the rounding
@@ -164,6 +174,12 @@ public struct KeptTotals: Equatable, Sendable {
         }
     }
 
+    /// The outcomes, in the order of their encodings.
+    public var outcomeTotals: [OutcomeTotal] {
+        outcomes.values.map { (total: $0, bytes: $0.encodedAlone()) }
+            .sorted { $0.bytes.lexicographicallyPrecedes($1.bytes) }.map(\.total)
+    }
+
     // MARK: Encoding
 
     /// The totals as a command carries them.
@@ -185,6 +201,7 @@ public struct KeptTotals: Equatable, Sendable {
                 previous = key
             }
         }
+        if !outcomes.isEmpty { writer.put(outcomeTotals) }
         return writer.bytes
     }
 
@@ -201,6 +218,8 @@ public struct KeptTotals: Equatable, Sendable {
         totals.sessions = try counts(&reader)
         totals.offsets = try counts(&reader)
         totals.links = try counts(&reader)
+        let outcomes: [OutcomeTotal] = reader.remaining > 0 ? try reader.take() : []
+        for total in outcomes { totals.outcomes[total.key] = total }
         try reader.expectEnd()
         return (totals, index)
     }

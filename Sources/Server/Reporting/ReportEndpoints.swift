@@ -2,6 +2,7 @@ import APIModels
 import Base
 import HTTP
 import HTTPService
+import NodeRuntime
 import Reports
 import Routing
 import Storage
@@ -60,21 +61,50 @@ extension APIServer {
             link.map { .link($0.id, of: project.id) } ?? .project(project.id),
             in: question.asked.clamped(to: counted), uniqueHours: question.uniqueHours)
         let coverage = CoverageQuery(.links, of: project, link: link, in: state, at: logTime)
+        let revenueQuery = revenueQuery(query.scope, question, for: call.caller)
         let index = "\(appliedIndex)"
         // CSV has no field that could mark a result as partial.
         readReport(call, acceptsPartial: question.table == nil) { store throws(StorageError) in
             var report = try ClickReport.read(
                 store, query, by: question.property, zone: question.zone, series: question.series)
             try report.findGaps(coverage, in: question.asked, hasExpiredClicks: hasExpired, store)
-            return report
-        } completion: { [self] (report: ClickReport, isWhole) in
+            let revenue = try revenueQuery.map { query throws(StorageError) in
+                try RevenueReport(query, by: question.property, zone: question.zone, store)
+            }
+            return (report, revenue)
+        } completion: { [self] (found: (clicks: ClickReport, revenue: RevenueReport?), isWhole) in
+            var named = found.clicks
+            named.revenue = found.revenue.flatMap { NamedRevenue($0, of: project.id, in: state) }
+            let report = named
             guard let table = question.table else {
                 return respondLarge(call) { JSON.encode(model(index, report, isWhole)) }
             }
             respondLarge(call, contentType: "text/csv; charset=utf-8") {
-                table.form.prefix + CSV.bytes(model(index, report, isWhole).table(table.part))
+                table.form.prefix + model(index, report, isWhole).csv(table.part)
             }
         }
+    }
+
+    /// Nil if the report can have no outcomes. Those of another project count only for its managers.
+    private func revenueQuery(
+        _ scope: LinkQuery.Scope, _ question: LinkQuestion, for caller: Caller
+    ) -> RevenueQuery? {
+        var projects = Set(
+            state.projects.map(\.id).filter {
+                state.outcomeTypes(of: $0).wasUsed && mayManage(caller, $0)
+            })
+        guard !projects.isEmpty else { return nil }
+        let links: [LinkID]
+        switch scope {
+        case .link(let link, let project):
+            links = [link]
+            projects.remove(project)
+        case .project(let project):
+            links = state.links.filter { $0.settings.project == project }.map(\.id)
+            projects.remove(project)
+        }
+        return RevenueQuery(
+            scope, in: question.asked, touch: question.touch, links: links, others: projects)
     }
 }
 
@@ -83,6 +113,7 @@ struct LinkQuestion {
     let asked: Range<Int64>
     let property: ClickReport.Property?
     let uniqueHours: Int
+    let touch: RevenueQuery.Touch
     /// The part that is asked for as a table; nil: all of it, as JSON.
     let table: (part: ReportPart, form: CSV.Form)?
     let zone: Zone
@@ -105,6 +136,10 @@ struct LinkQuestion {
         }
         uniqueHours = try call.number(
             "uniqueHours", default: 24, in: 1...LinkQuery.maxUniqueHours)
+        guard let touch = RevenueQuery.Touch(rawValue: call.parameter("touch") ?? "last") else {
+            throw .invalidParameter("touch", .choice, "must be first or last.")
+        }
+        self.touch = touch
         let part = try call.parameter("what").map { word throws(Problem) in
             guard let part = ReportPart(rawValue: word) else {
                 let words = ReportPart.allCases.map(\.rawValue).joined(separator: ", ")

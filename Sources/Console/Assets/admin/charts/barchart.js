@@ -11,11 +11,13 @@ const MAX_BARS = 7;
 
 const share = (part, whole) => (whole ? Math.round(part / whole * 1000) / 1000 : null);
 
+/** A bar that fills a share of its track. */
+export const barShape = (part) => svg('svg', { 'aria-hidden': 'true' },
+    svg('rect', { width: `${part * 100}%`, height: '100%', rx: 3 }));
+
 function bar(label, value, largest, remark) {
     return h('li', h('span.chart-label', { title: label }, label), h('strong', number(value)),
-        h('span.hint', remark),
-        svg('svg', { 'aria-hidden': 'true' },
-            svg('rect', { width: `${value / largest * 100}%`, height: '100%', rx: 3 })));
+        h('span.hint', remark), barShape(value / largest));
 }
 
 /** A figure of the largest rows. A row has a label, the bar's value, and any further columns. */

@@ -12,9 +12,10 @@ const tabular = new Set();
 
 /**
  * `name` identifies the figure and names its file. `rows` hold raw values, and each of `columns` is
- * { name, unit } for numbers or { name, text } for labels. `control` is an optional filter.
+ * { name, unit } for numbers or { name, text, isNumeric } for texts. `control` is an optional
+ * filter. `href` is the address of a CSV file that replaces the one made from `rows`.
  */
-export function figure({ name, title, hint, control, chart, columns, rows }) {
+export function figure({ name, title, hint, control, chart, columns, rows, href }) {
     const body = h('div.chart-body');
     const toggle = h('button.quiet', {
         type: 'button', 'aria-label': t('chart.tableOf', { title }),
@@ -25,7 +26,9 @@ export function figure({ name, title, hint, control, chart, columns, rows }) {
     }, icon('list'), t('chart.table'));
     const download = h('button.quiet', {
         type: 'button', 'aria-label': t('chart.csvOf', { title }),
-        onclick: () => save(`${name}.csv`, csv(columns, rows)),
+        onclick: () => (href
+            ? h('a', { href, download: `${name}.csv` }).click()
+            : save(`${name}.csv`, csv(columns, rows))),
     }, icon('download'), t('chart.csv'));
 
     function show() {
@@ -35,7 +38,8 @@ export function figure({ name, title, hint, control, chart, columns, rows }) {
 
     function asTable() {
         const cell = (value, { unit, text = String }) => (unit ? shown(unit, value) : text(value));
-        return table(title, columns.map((each) => ({ name: each.name, isNumeric: each.unit })),
+        return table(title,
+            columns.map((each) => ({ name: each.name, isNumeric: each.unit ?? each.isNumeric })),
             rows.map((row) => row.map((value, at) => cell(value, columns[at]))));
     }
 

@@ -15,10 +15,12 @@ import {
 } from '../reports/view.js';
 import { csvAddress } from '../zone.js';
 import { deviceName } from './linkparts.js';
+import { outcomeSteps, revenueColumns, revenueSection } from './revenue.js';
 
 const PROPERTIES = ['source', 'medium', 'campaign', 'term', 'content', 'referrer', 'network',
     'language', 'browser', 'system', 'device', 'node'];
 const STEPS = ['clicks', 'starts', 'assigned', 'firstReplies', 'completed'];
+const TOUCHES = ['last', 'first'];
 const UNIQUE_HOURS = { usual: 24, most: 8784 };
 
 /** Fills the page with `head` and a link's report. Returns a function that stops it. */
@@ -51,9 +53,21 @@ function report(pathOf, groupsOf, footer) {
         setParameters(values);
         view.draw();
     };
-    const property = select(PROPERTIES.map((name) => [name, t(`link.by.${name}`)]),
-        PROPERTIES.find((name) => name === parameter('by')) ?? 'source',
-        { 'aria-label': t('link.breakdownBy'), onchange: () => changed({ by: property.value }) });
+    // The breakdowns of clicks and of revenue are by the same property.
+    const propertySelect = (label) => select(PROPERTIES.map((name) => [name, t(`link.by.${name}`)]),
+        PROPERTIES.find((name) => name === parameter('by')) ?? 'source', {
+            'aria-label': label,
+            onchange: ({ target: { value } }) => {
+                for (const each of [property, revenueProperty]) each.value = value;
+                changed({ by: value });
+            },
+        });
+    const property = propertySelect(t('link.breakdownBy'));
+    const revenueProperty = propertySelect(t('link.revenue.groupBy'));
+    const touch = select(TOUCHES.map((name) => [name, t(`link.revenue.touch.${name}`)]),
+        TOUCHES.find((name) => name === parameter('touch')) ?? 'last', {
+            'aria-label': t('link.revenue.credit'), onchange: () => changed({ touch: touch.value }),
+        });
     const unique = h('input', {
         type: 'number', min: 1, max: UNIQUE_HOURS.most, required: true, value: parameter('unique'),
         onchange: () => unique.reportValidity() && changed({ unique: unique.value }),
@@ -62,16 +76,26 @@ function report(pathOf, groupsOf, footer) {
         if (!unique.validity.valid) unique.value = UNIQUE_HOURS.usual;
         const [path, by] = [pathOf(), property.value];
         const asked = { uniqueHours: unique.valueAsNumber };
+        if (touch.value === 'first') asked.touch = 'first';
         const [data, before, earlier] = await Promise.all([
             read(path, current, asked, { interval, by }), read(path, comparable, asked),
             read(path, previous, asked, { interval })]);
         const { gap, note } = comparison(current, data, before);
+        const address = (more) =>
+            csvAddress(path, Object.entries({ ...current, ...asked, ...more }));
         return () => [
             note,
+            data.outcomes && revenueSection(data.outcomes, {
+                before: before.outcomes, gap, isProject: Boolean(data.project), touch,
+                property: revenueProperty,
+                by: { name: t(`link.by.${by}`), label: (value) => valueLabel(value, by) },
+                address: (what) => address({ what, by }),
+            }),
+            data.outcomes && h('h2.revenue-next', t('link.revenue.clicks')),
             keyFigures(data, before, gap),
             h('div.report-charts', clicksChart(data, earlier),
                 breakdownChart(groupsOf(data), by, property), funnel(data), botChart(data.funnel)),
-            footer?.(data, csvAddress(path, Object.entries({ ...current, ...asked }))),
+            footer?.(data, address()),
         ];
     });
     return { ...view, filters: [view.filters, field(t('link.uniqueHours'), unique)] };
@@ -106,26 +130,29 @@ function clicksChart({ periods, interval }, earlier) {
     });
 }
 
+function valueLabel(value, by) {
+    if (value === '(rest)') return t('link.rest');
+    if (value === '(deleted)') return t('link.deletedClicks');
+    if (['browser', 'system', 'device'].includes(by)) return deviceName(value);
+    return value || t('link.notSet');
+}
+
 function breakdownChart(groups, by, control) {
-    const label = (value) => {
-        if (value === '(rest)') return t('link.rest');
-        if (value === '(deleted)') return t('link.deletedClicks');
-        if (['browser', 'system', 'device'].includes(by)) return deviceName(value);
-        return value || t('link.notSet');
-    };
     return barChart({
         name: 'breakdown', title: t('link.breakdown'), hint: t('link.breakdownHint'), control,
         columns: [{ name: t(`link.by.${by}`) },
             ...[t('link.people'), t('link.unique'), t('link.total')]
                 .map((name) => ({ name, unit: COUNT }))],
-        rows: groups.map((each) => [label(each.value), each.human, each.unique, each.total]),
+        rows: groups.map((each) =>
+            [valueLabel(each.value, by), each.human, each.unique, each.total]),
     });
 }
 
 function funnel(data) {
     return funnelChart({
         name: 'funnel', title: t('link.funnel'), hint: t('link.funnelHint'),
-        steps: STEPS.map((step) => [t(`link.step.${step}`), data.funnel[step]]),
+        steps: [...STEPS.map((step) => [t(`link.step.${step}`), data.funnel[step]]),
+            ...outcomeSteps(data.outcomes)],
     });
 }
 
@@ -140,15 +167,20 @@ function botChart({ bot }) {
 
 function linkTable(data, download) {
     const outcomes = data.funnel.bot ? BOT_OUTCOMES : [];
-    const numeric = [t('link.total'), t('link.people'), t('link.unique'),
-        ...STEPS.slice(1).map((step) => t(`link.step.${step}`)),
+    const { net, counts } = revenueColumns(data.outcomes);
+    const numeric = [...net.map(({ name }) => name),
+        t('link.total'), t('link.people'), t('link.unique'),
+        ...STEPS.slice(1).map((step) => t(`link.step.${step}`)), ...counts.map(({ name }) => name),
         t('link.touch.first'), t('link.touch.last'),
         ...outcomes.map((key) => t(`report.bot.${key}`)),
     ].map((name) => ({ name, isNumeric: true }));
     const rows = data.items.map(({ link, name, status, clicks, funnel: steps, attribution }) => [
         h('a', { href: `#/admin/links/${link}` }, labelled({ name, status })),
-        ...[clicks.total, clicks.human, clicks.unique, ...STEPS.slice(1).map((step) => steps[step]),
-            attribution.sessions.first, attribution.sessions.last,
+        ...net.map(({ cell }) => cell(link)),
+        ...[clicks.total, clicks.human, clicks.unique,
+            ...STEPS.slice(1).map((step) => steps[step])].map(number),
+        ...counts.map(({ cell }) => cell(link)),
+        ...[attribution.sessions.first, attribution.sessions.last,
             ...outcomes.map((key) => steps.bot?.[key] ?? 0)].map(number)]);
     return tableSection(t('link.compared'), download, 'links.csv',
         table(t('link.compared'), [t('common.name'), ...numeric], rows,

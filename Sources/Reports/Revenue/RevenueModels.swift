@@ -1,0 +1,167 @@
+import APIModels
+import Routing
+import Wire
+
+/// A `RevenueReport` with the names that it needs, so that a worker can build its model.
+package struct NamedRevenue: Sendable {
+    fileprivate let report: RevenueReport
+    fileprivate let project: ProjectID
+    fileprivate var types: [ProjectID: OutcomeTypes] = [:]
+    fileprivate let links: [API.Named?]
+    fileprivate let agents: [API.Named?]
+
+    /// Nil if the project has no outcome types and the report has no outcomes.
+    package init?(_ report: RevenueReport, of project: ProjectID, in state: RoutingState) {
+        for id in [project] + report.total.counts.keys.map(\.project) {
+            types[id] = state.outcomeTypes(of: id)
+        }
+        guard report.total.count > 0 || types[project]?.types.isEmpty == false else { return nil }
+        (self.report, self.project) = (report, project)
+        links = report.links.map { row in
+            guard let link = row.key.flatMap(state.link) else { return nil }
+            let name = link.settings.name.string
+            return API.Named(id: "\(link.id)", name: name, lifecycle: link.lifecycle)
+        }
+        agents = report.agents.map { $0.key.map { state.named($0) } }
+    }
+
+    /// Types of different projects, and a removed type and its successor, are merged by key.
+    fileprivate func type(_ id: RevenueSums.TypeID) -> OutcomeType {
+        types[id.project]?.type(number: id.number)
+            ?? OutcomeType(key: "(removed)", name: "(removed)", kind: id.kind)
+    }
+
+    /// The project's types, followed by the others that the report counts.
+    fileprivate var listedTypes: [OutcomeType] {
+        let counted = report.total.counts.keys
+            .sorted { ($0.project, $1.number) < ($1.project, $0.number) }.map(type)
+        var keys: Set<Text> = []
+        return ((types[project]?.types ?? []) + counted).filter { keys.insert($0.key).inserted }
+    }
+}
+
+extension API {
+    /// The outcomes and revenue in a link report.
+    struct RevenueSection: Encodable {
+        struct TypeView: Encodable {
+            var key: String
+            var name: String
+            var kind: String
+        }
+        struct Amounts: Encodable {
+            var currency: String
+            var gross: String
+            var refunds: String
+            var net: String
+        }
+        struct Figures: Encodable {
+            /// By the key of the type, without zeros.
+            var counts: [String: Int] = [:]
+            var revenue: [Amounts] = []
+        }
+        struct OfLink: Encodable {
+            @Null var link: Named?
+            var figures: Figures
+        }
+        struct OfAgent: Encodable {
+            @Null var agent: Named?
+            var figures: Figures
+        }
+        struct OfValue: Encodable {
+            var value: String
+            var figures: Figures
+        }
+
+        var touch: String
+        var types: [TypeView]
+        var currencies: [String]
+        var total: Figures
+        var attributed: Figures
+        var links: [OfLink]
+        var groups: [OfValue]
+        var agents: [OfAgent]
+
+        init(_ named: NamedRevenue) {
+            let report = named.report
+            var keys: [RevenueSums.TypeID: String] = [:]
+            for id in report.total.counts.keys { keys[id] = named.type(id).key.string }
+            func figures(_ sums: RevenueSums) -> Figures {
+                var figures = Figures()
+                for (id, count) in sums.counts {
+                    figures.counts[keys[id] ?? "", default: 0] += count
+                }
+                for currency in report.currencies {
+                    guard let amounts = sums.amounts[currency] else { continue }
+                    figures.revenue.append(
+                        Amounts(
+                            currency: currency.code.string, gross: currency.decimal(amounts.gross),
+                            refunds: currency.decimal(amounts.refunds),
+                            net: currency.decimal(amounts.net)))
+                }
+                return figures
+            }
+            touch = report.touch.rawValue
+            types = named.listedTypes.map {
+                TypeView(key: $0.key.string, name: $0.name.string, kind: $0.kind.word)
+            }
+            currencies = report.currencies.map(\.code.string)
+            (total, attributed) = (figures(report.total), figures(report.attributed))
+            links = zip(named.links, report.links).map {
+                OfLink(link: $0, figures: figures($1.value))
+            }
+            groups = report.groups.map { OfValue(value: $0.key, figures: figures($0.value)) }
+            agents = zip(named.agents, report.agents).map {
+                OfAgent(agent: $0, figures: figures($1.value))
+            }
+        }
+    }
+}
+
+// MARK: CSV
+
+extension API.RevenueSection {
+    /// Begins the columns whose numbers can be negative.
+    static let netPrefix = "net."
+
+    var columns: [String] {
+        types.map { "count.\($0.key)" }
+            + currencies.flatMap { ["gross.\($0)", "refunds.\($0)", Self.netPrefix + $0] }
+    }
+
+    func cells(_ figures: Figures) -> [String] {
+        var amounts: [String: [String]] = [:]
+        for each in figures.revenue {
+            amounts[each.currency] = [each.gross, each.refunds, each.net]
+        }
+        return types.map { "\(figures.counts[$0.key] ?? 0)" }
+            + currencies.flatMap { amounts[$0] ?? ["0", "0", "0"] }
+    }
+}
+
+extension API.RevenueSection? {
+    var rowsByLink: [[String]] {
+        rows(["link", "name"]) {
+            $0.links.map {
+                ([$0.link?.id ?? "", $0.link?.name ?? RevenueReport.unattributed], $0.figures)
+            }
+        }
+    }
+
+    var rowsByValue: [[String]] { rows(["value"]) { $0.groups.map { ([$0.value], $0.figures) } } }
+
+    var rowsByAgent: [[String]] {
+        rows(["agent", "name"]) {
+            $0.agents.map {
+                ([$0.agent?.id ?? "", $0.agent?.name ?? RevenueReport.unattributed], $0.figures)
+            }
+        }
+    }
+
+    /// Only the header if the report has no such section.
+    private func rows(
+        _ head: [String], _ labelled: (Wrapped) -> [(labels: [String], figures: Wrapped.Figures)]
+    ) -> [[String]] {
+        guard let self else { return [head] }
+        return [head + self.columns] + labelled(self).map { $0.labels + self.cells($0.figures) }
+    }
+}

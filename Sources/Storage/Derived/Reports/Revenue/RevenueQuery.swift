@@ -1,0 +1,126 @@
+import Routing
+import Wire
+
+/// The outcomes that a link report covers, by the time at which they were recorded.
+package struct RevenueQuery: Sendable {
+    /// Which of a customer's links is credited.
+    package enum Touch: String, CaseIterable, Sendable {
+        case first, last
+    }
+
+    /// What splits the rows further.
+    package enum Grouping: Sendable {
+        case property(ClickProperty)
+        case quarter
+    }
+
+    /// The place of a row in a `Grouping`.
+    package enum Value: Sendable {
+        /// The query has no grouping, or no link is credited.
+        case none
+        /// A property of the credited click.
+        case text(String)
+        /// The credited click is not stored.
+        case deleted
+        /// The start of a quarter of an hour.
+        case time(Int64)
+    }
+
+    /// Outcomes that agree in everything but their amounts.
+    package struct Row: Sendable {
+        /// The project that recorded them.
+        package let project: ProjectID
+        package let type: UInt32
+        package let kind: OutcomeType.Kind
+        package let currency: Currency?
+        package let agent: AgentID?
+        package let link: LinkID?
+        package let value: Value
+        package let count: Int
+        package let units: Int128
+    }
+
+    package let touch: Touch
+    private let scope: LinkQuery.Scope
+    private let links: [LinkID]
+    private let others: Set<ProjectID>
+    private let span: Range<Int64>
+
+    /// Covers the outcomes of the scope. A link's rule can send customers to another project, so
+    /// it also covers the outcomes of `others` that credit one of `links`.
+    package init(
+        _ scope: LinkQuery.Scope, in span: Range<Int64>, touch: Touch, links: [LinkID],
+        others: Set<ProjectID>
+    ) {
+        (self.scope, self.span, self.touch) = (scope, span, touch)
+        (self.links, self.others) = (links, others)
+    }
+
+    /// Visits the rows in any order.
+    package func forEach(
+        by grouping: Grouping?, in store: ReportStore, _ visit: (Row) -> Void
+    ) throws(StorageError) {
+        try store.read(RevenueTable.self) { (table) throws(StorageError) in
+            func read(_ condition: String, _ numbers: [Int64], _ visit: (Row) -> Void)
+                throws(StorageError)
+            {
+                let bounds = [span.lowerBound, span.upperBound]
+                try table.sql.run(statement(condition, grouping), numbers + bounds) {
+                    if let row = Self.row($0, grouping) { visit(row) }
+                }
+            }
+            let ofLink = "INDEXED BY revenue_by_\(touch) WHERE \(touch)_link = ? AND project"
+            let home: Int64
+            switch scope {
+            case .link(let link, let project):
+                home = project.rawValue
+                try read("\(ofLink) = ?", [link.rawValue, home], visit)
+            case .project(let project):
+                home = project.rawValue
+                try read("WHERE project = ?", [home], visit)
+            }
+            for link in others.isEmpty ? [] : links {
+                // Two index ranges skip the link's own project, which has most of its outcomes.
+                for comparison in ["<", ">"] {
+                    try read("\(ofLink) \(comparison) ?", [link.rawValue, home]) {
+                        if others.contains($0.project) { visit($0) }
+                    }
+                }
+            }
+        }
+    }
+
+    private func statement(_ condition: String, _ grouping: Grouping?) -> String {
+        let value =
+            switch grouping {
+            case nil: "NULL"
+            case .quarter: "at - at % \(KeptTotals.width)"
+            case .property(let property):
+                "(SELECT \(property.column) FROM link_clicks"
+                    + " WHERE epoch = \(touch)_epoch AND sequence = \(touch)_sequence)"
+            }
+        return "SELECT project, type, kind, currency, exponent, agent, \(touch)_link,"
+            + " \(value) AS value, sum(count), sum(high), sum(low) FROM revenue \(condition)"
+            + " AND at >= ? AND at < ? GROUP BY 1, 2, 3, 4, 5, 6, 7, 8"
+    }
+
+    private static func row(_ row: Statement, _ grouping: Grouping?) -> Row? {
+        guard let kind = OutcomeType.Kind(rawValue: UInt8(clamping: row.integer(2))) else {
+            return nil
+        }
+        let (code, agent, link) = (Text(row.bytes(3)), row.integer(5), row.integer(6))
+        let value: Value =
+            switch grouping {
+            case nil: .none
+            case .quarter: .time(row.integer(7))
+            case .property where link == 0: .none
+            case .property: row.isNull(7) ? .deleted : .text(Text(row.bytes(7)).string)
+            }
+        return Row(
+            project: ProjectID(row.integer(0)), type: UInt32(clamping: row.integer(1)), kind: kind,
+            currency: code.isEmpty ? nil : Currency(code: code, exponent: Int(row.integer(4))),
+            agent: agent == 0 ? nil : AgentID(agent), link: link == 0 ? nil : LinkID(link),
+            value: value, count: Int(row.integer(8)),
+            units: Int128(row.integer(9)) << RevenueTable.lowBits + Int128(row.integer(10)))
+    }
+}
