@@ -42,7 +42,7 @@ package final class DeliveryJob: Job {
     private func observe(_ attempt: FinishedAttempt) {
         let (traits, endpoint, report) = (destination.traits, attempt.key.endpoint, attempt.report)
         node.metrics.deliveries.count(report, destination: traits.label)
-        guard let reason = report.result.reason else { return }
+        guard let reason = report.result.reason, !report.isSkipped else { return }
         node.log.warning(
             traits.failureMessage,
             [

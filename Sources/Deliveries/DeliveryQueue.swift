@@ -97,12 +97,16 @@ final class DeliveryQueue {
     }
 
     private func send(_ key: DeliveryKey, _ sequence: Int64) {
-        let request: OutgoingRequest
-        do {
-            request = try destination.request(for: key, sequence: sequence)
-        } catch {
-            return finish(key, sequence, .failed(reason: error.reason))
+        destination.prepare(key, sequence: sequence) { [weak self] prepared in
+            guard let self, isLeading() else { return }
+            switch prepared {
+            case .success(let request): send(request, key, sequence)
+            case .failure(let failure): finish(key, sequence, failure.result)
+            }
         }
+    }
+
+    private func send(_ request: OutgoingRequest, _ key: DeliveryKey, _ sequence: Int64) {
         let client = client(of: key.endpoint, for: request.server)
         let started = loop.now
         let isWanted = { [isLeading, destination] in

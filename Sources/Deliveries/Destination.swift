@@ -43,8 +43,10 @@ package protocol Destination: PendingDeliveries {
     /// The key that an event gives a new delivery or a new backoff.
     func key(affectedBy event: Event) -> DeliveryKey?
 
-    /// Builds the request of a delivery that `next` has just returned, once per attempt.
-    func request(for key: DeliveryKey, sequence: Int64) throws(RequestFailure) -> OutgoingRequest
+    typealias Prepared = (Result<OutgoingRequest, RequestFailure>) -> Void
+    /// Builds the request of a delivery that `next` has just returned, once per attempt. It may
+    /// complete at once or later.
+    func prepare(_ key: DeliveryKey, sequence: Int64, completion: @escaping Prepared)
     /// Decides what a response means. An attempt without a response has failed.
     func interpret(_ response: HTTPResponse, for key: DeliveryKey, sequence: Int64) -> AttemptResult
 
@@ -52,6 +54,19 @@ package protocol Destination: PendingDeliveries {
     /// old deliveries and adds to the `DeliveryHistory`. The same attempts come again if
     /// `completion` is given false.
     func commit(_ attempts: [FinishedAttempt], completion: @escaping (Bool) -> Void)
+}
+
+/// A destination that builds its requests from memory.
+package protocol ImmediateDestination: Destination {
+    /// `prepare` without a completion.
+    func request(for key: DeliveryKey, sequence: Int64) throws(RequestFailure) -> OutgoingRequest
+}
+
+extension ImmediateDestination {
+    package func prepare(_ key: DeliveryKey, sequence: Int64, completion: @escaping Prepared) {
+        completion(
+            Result { () throws(RequestFailure) in try request(for: key, sequence: sequence) })
+    }
 }
 
 /// How the queue treats a destination. Its backoff and expiry are a `RetryPolicy`.
@@ -102,11 +117,14 @@ package struct OutgoingRequest {
     }
 }
 
-/// A request could not be built, which counts as a failed attempt.
+/// A request was not built.
 package struct RequestFailure: Error {
-    let reason: Text
+    let result: AttemptResult
 
-    package init(_ reason: Text) { self.reason = reason }
+    /// The attempt has failed.
+    package init(_ reason: Text) { result = .failed(reason: reason) }
+    /// The delivery must not be sent, which is no failure.
+    package init(skipping reason: Text) { result = .gone(reason: reason) }
 }
 
 /// An attempt that has ended.

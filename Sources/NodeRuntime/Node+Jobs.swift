@@ -24,6 +24,7 @@ extension Node {
             AssignmentCounter(node: self),
             host.makeSender(to: HookDestination(node: self), of: self),
             host.makeSender(to: ProgramDestination(node: self), of: self),
+            host.makeSender(to: ConversionSender(node: self), of: self),
             ProgramWatch(node: self),
         ] + bots.jobs
     }

@@ -66,6 +66,7 @@ extension APIServer {
         addExportRoutes(&routes)
         addTokenRoutes(&routes)
         addHookRoutes(&routes)
+        addConversionRoutes(&routes)
         routes.add(.get, "/healthz") { [unowned self] exchange, _ in respondHealth(exchange) }
         routes.add(.get, "/readyz") { [unowned self] exchange, _ in respondReady(exchange) }
         addAssetRoutes(&routes)

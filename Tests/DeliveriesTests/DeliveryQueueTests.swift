@@ -9,7 +9,7 @@ import Wire
 @testable import HTTPService
 
 /// A destination that is ordered per chat and reads the body of each response.
-private struct ChatDestination: Destination {
+private struct ChatDestination: ImmediateDestination {
     let loop: EventLoop
     let server: ServiceURL
     let store: ChatStore

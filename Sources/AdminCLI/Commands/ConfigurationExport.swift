@@ -23,6 +23,8 @@ struct ConfigurationExport {
     private(set) var hookIDs: [String: [String: String]] = [:]
     /// By bot.
     private(set) var menus: [String: MenuExport] = [:]
+    /// By bot.
+    private(set) var destinations: [String: DestinationExport] = [:]
     private var linkCodes: [String: String] = [:]
     /// By bot and name.
     private(set) var segmentIDs: [String: [Text: String]] = [:]
@@ -115,6 +117,10 @@ struct ConfigurationExport {
         }
         let segments = try exportedSegments(of: id, bot, client)
         if !segments.isEmpty { members.append(.init("segments", .array(segments))) }
+        destinations[bot] = try DestinationExport(of: id, client)
+        if let list = destinations[bot]?.document {
+            members.append(.init(Text(DestinationExport.part), list))
+        }
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
     }

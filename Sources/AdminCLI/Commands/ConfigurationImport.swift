@@ -80,6 +80,11 @@ final class ConfigurationImport {
         for project in segmented {
             for segment in project.list("segments") { try applySegment(segment, of: project) }
         }
+        for project in projects {
+            for destination in project.list(DestinationExport.part) {
+                try applyDestination(destination, of: project)
+            }
+        }
         for project in document.root.list("projects") {
             let bot = project.text("botUsername")
             let found = current.projects.first { $0["botUsername"]?.string == bot }

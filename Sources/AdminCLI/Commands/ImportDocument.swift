@@ -31,7 +31,7 @@ struct ImportDocument {
     /// The fields of a project that have operations of their own.
     static let parts = [
         "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
-        "archived",
+        DestinationExport.part, "archived",
     ]
 
     private let file: JSONFile
@@ -92,6 +92,7 @@ struct ImportDocument {
         try checkList("members", of: project, namedBy: "login")
         try checkList("pools", of: project, namedBy: "name")
         try checkList("hooks", of: project, namedBy: "url", isUnique: false)
+        try checkList(DestinationExport.part, of: project, namedBy: "name")
         try checkList("segments", of: project, namedBy: "name")
         for segment in project.list("segments") {
             try checkFields(of: segment, among: ["name", "filter", "outdated"])

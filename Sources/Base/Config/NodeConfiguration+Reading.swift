@@ -71,6 +71,7 @@ extension NodeConfiguration {
         if var section = try top.object("hooks") {
             hooks.allowsPrivate = try section.flag("allowPrivate") ?? false
             hooks.caFile = try section.text("caFile").map(absolute)
+            hooks.metaURL = try section.url("metaURL") ?? hooks.metaURL
             if let text = try section.word("proxy"), text.lowercased() != "none" {
                 do {
                     hooks.proxy = try ProxyURL(text)

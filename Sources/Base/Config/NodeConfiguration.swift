@@ -101,6 +101,8 @@ public struct NodeConfiguration: Sendable {
         public var proxy: ProxyURL?
         /// A PEM file with authorities to trust beside the system's; nil: the system's only.
         public var caFile: String?
+        /// The base URL of Meta's Conversions API, with its version.
+        public var metaURL = "https://graph.facebook.com/v27.0"
     }
     /// The first administrator.
     public struct Bootstrap: Sendable {

@@ -5,11 +5,14 @@ package struct DeliveryMetrics {
     private struct Attempts {
         var delivered = 0
         var failed = 0
+        var skipped = 0
         var seconds = Histogram(bounds: Histogram.remoteBounds)
     }
 
     /// The label of outgoing webhooks, which also have counters of their own.
     package static let hooks = "hook"
+    /// The label of conversions, the only deliveries that can be skipped.
+    package static let conversions = "conversion"
     private var destinations: [String: Attempts] = [:]
 
     /// Starts a destination's series at zero, because `rate` misses a series' first increase.
@@ -19,7 +22,13 @@ package struct DeliveryMetrics {
 
     package mutating func count(_ report: AttemptReport, destination: String) {
         var attempts = destinations[destination] ?? Attempts()
-        if report.result == .delivered { attempts.delivered += 1 } else { attempts.failed += 1 }
+        if report.result == .delivered {
+            attempts.delivered += 1
+        } else if report.isSkipped {
+            attempts.skipped += 1
+        } else {
+            attempts.failed += 1
+        }
         if let duration = report.milliseconds { attempts.seconds.observe(Double(duration) / 1000) }
         destinations[destination] = attempts
     }
@@ -30,6 +39,9 @@ package struct DeliveryMetrics {
         for (label, attempts) in sorted {
             counts.append((["destination": label, "result": "delivered"], attempts.delivered))
             counts.append((["destination": label, "result": "failed"], attempts.failed))
+            if label == Self.conversions {
+                counts.append((["destination": label, "result": "skipped"], attempts.skipped))
+            }
         }
         out.counter(
             "roundhouse_delivery_attempts_total", series: counts,

@@ -9,7 +9,7 @@ import Wire
 
 /// Outgoing webhooks: each is an endpoint with one ordering key. `Hook.retryPolicy` has their
 /// backoff and expiry.
-struct HookDestination: Destination {
+struct HookDestination: ImmediateDestination {
     unowned let node: any JobContext
     let traits = DestinationTraits(
         label: DeliveryMetrics.hooks, failureMessage: "outgoing webhook delivery failed",

@@ -161,6 +161,13 @@ extension Node {
         out.gauge(
             "roundhouse_hook_deliveries_dropped", hooks.dropped,
             help: "Events dropped from full queues of existing outgoing webhooks, cluster-wide.")
+        let conversions = state.conversionTotals
+        out.gauge(
+            "roundhouse_conversions_waiting", conversions.waiting,
+            help: "Conversions queued for ad platforms, cluster-wide.")
+        out.gauge(
+            "roundhouse_conversions_lost", conversions.lost,
+            help: "Conversions that existing destinations gave up or dropped, cluster-wide.")
         out.gauge(
             "roundhouse_upload_bytes", bots.fileSender.room.bytes,
             help: "Size of the agents' files held in memory.")

@@ -8,7 +8,7 @@ import Wire
 
 /// The webhooks of bot programs: each project is an endpoint, and each lane of its backlog an
 /// ordering key. Backoffs are not replicated, so a new leader retries at once.
-final class ProgramDestination: Destination {
+final class ProgramDestination: ImmediateDestination {
     /// The backoff of the update at the head of a lane.
     private struct Backoff {
         let id: Int64

@@ -8,9 +8,9 @@ extension RoutingState {
     }
 
     /// What all destinations add up to.
-    public var conversionTotals: (waiting: Int, givenUp: UInt64, dropped: UInt64) {
-        conversions.destinations.values.reduce((0, 0, 0)) {
-            ($0.0 + conversionCount(for: $1.id), $0.1 + $1.givenUp, $0.2 + $1.dropped)
+    public var conversionTotals: (waiting: Int, lost: UInt64) {
+        conversions.destinations.values.reduce((0, 0)) {
+            ($0.0 + conversionCount(for: $1.id), $0.1 + $1.givenUp + $1.dropped)
         }
     }
 
@@ -51,7 +51,7 @@ extension RoutingState {
         conversions.histories[id] ?? DeliveryHistory()
     }
 
-    /// The sessions that a project's waiting conversions read, and that therefore stay in memory.
+    /// The sessions that a project's waiting conversions read, and that are therefore not evicted.
     func sessionsWithPendingConversions(in project: ProjectID) -> Set<SessionID> {
         var ids: Set<SessionID> = []
         for destination in conversionDestinations(of: project) {

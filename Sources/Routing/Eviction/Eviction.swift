@@ -94,7 +94,10 @@ extension RoutingState {
         guard erasures.underWay == nil else { return .done(id: 0) }
         var pages = EvictionIndex.ChangedPages()
         var count: Int64 = 0
-        for id in ids {
+        // An outcome may have been recorded since the leader chose the sessions.
+        let converting = Set(ids.compactMap { sessions[$0]?.project }).map(
+            sessionsWithPendingConversions)
+        for id in ids where !converting.contains(where: { $0.contains(id) }) {
             // A session that a timer has changed in this entry has rows and events to come.
             guard let session = sessions[id], canEvict(session), !draft.sessions.contains(id) else {
                 continue

@@ -14,6 +14,10 @@ public struct Currency: Hashable, Comparable, Sendable {
         (self.code, self.exponent) = (code, exponent)
     }
 
+    /// Whether it is in ISO 4217, as ad platforms require. Only cryptocurrencies have more than
+    /// three decimal places.
+    public var isISO: Bool { exponent <= 3 && code != "XTR" }
+
     /// By code.
     public static func < (a: Currency, b: Currency) -> Bool {
         guard a.code == b.code else { return a.code.utf8.lexicographicallyPrecedes(b.code.utf8) }

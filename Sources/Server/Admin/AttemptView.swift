@@ -14,6 +14,8 @@ extension API {
         @Null var error: String?
         @Null var durationMilliseconds: Int?
         @Null var nextTry: String?
+        /// Why a conversion was skipped.
+        var reason: String?
 
         /// `event` is the destination's name for the attempt's kind.
         init(_ attempt: DeliveryHistory.Attempt, endpoint: Int64, event: String) {

@@ -19,6 +19,8 @@ extension APIServer {
         "POST /api/v1/projects/*/segments", "PUT /api/v1/projects/*/segments/*",
         "POST /api/v1/links/*/archive", "POST /api/v1/links/*/restore",
         "PUT /api/v1/projects/*/customer-schema",
+        "POST /api/v1/projects/*/conversion-destinations",
+        "PUT /api/v1/projects/*/conversion-destinations/*",
         "PUT /api/v1/projects/*/menu/draft", "POST /api/v1/projects/*/menu/check",
     ]
     /// The most placeholder projects, pools or outgoing webhooks.

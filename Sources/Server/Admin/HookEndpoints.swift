@@ -123,21 +123,8 @@ extension APIServer {
     ) throws(Problem) {
         if let text = body.url?.unquoted {
             settings.url = try API.checked(text, "url", 1...Hook.Limits.url)
-            guard let url = HookURL(text) else {
-                throw .invalidField(
-                    "url", .format,
-                    "must be an http or https URL that contains only ASCII characters.",
-                    hint: "Omit the user name and the fragment, and write international host names "
-                        + "in Punycode.")
-            }
-            guard configuration.hooks.allowsPrivate || !url.isPrivate else {
-                throw Problem(
-                    422, "private_address", "Private address not allowed",
-                    detail:
-                        "Outgoing webhooks cannot post to loopback or private network addresses.",
-                    hint: "Use a public address, or ask an operator to set hooks.allowPrivate.",
-                    rule: .reference, field: "url")
-            }
+            guard let url = HookURL(text) else { throw .invalidHookURL }
+            try checkIsPublic(url, for: "Outgoing webhooks cannot post")
         }
         if let words = body.events {
             guard let events = HookEvents(words: words), !events.isEmpty else {
@@ -149,6 +136,16 @@ extension APIServer {
         }
         settings.isEnabled = body.enabled ?? settings.isEnabled
         settings.includesContent = body.includeContent ?? settings.includesContent
+    }
+
+    /// Refuses a private address in the field `url`. `subject` begins the problem's detail.
+    func checkIsPublic(_ url: HookURL, for subject: String) throws(Problem) {
+        guard url.isPrivate, !configuration.hooks.allowsPrivate else { return }
+        throw Problem(
+            422, "private_address", "Private address not allowed",
+            detail: "\(subject) to loopback or private network addresses.",
+            hint: "Use a public address, or ask an operator to set hooks.allowPrivate.",
+            rule: .reference, field: "url")
     }
 
     private func ping(_ call: APICall) throws(Problem) {

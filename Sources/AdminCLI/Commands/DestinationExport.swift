@@ -1,0 +1,58 @@
+import Glibc
+import Wire
+
+/// A project's conversion destinations in an export. Postback URLs and access tokens are secrets,
+/// and so are left out.
+struct DestinationExport {
+    /// The list's name in a project of the document.
+    static let part = "conversionDestinations"
+
+    /// As the API shows them.
+    private var views: [JSONValue] = []
+
+    init(of project: String, _ client: AdminClient) throws {
+        do {
+            views = try client.items("/api/v1/projects/\(project)/conversion-destinations")
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            // A node of an earlier release has no conversion destinations.
+        }
+    }
+
+    /// Nil if the project has none.
+    var document: JSONValue? {
+        let fields = [
+            "name", "type", "enabled", "events", "sendContactDetails", "pixelId", "testEventCode",
+        ]
+        let list = views.map { view in
+            JSONValue.object(fields.map { view.member($0) }.filter { !$0.value.isNull })
+        }
+        return list.isEmpty ? nil : .array(list)
+    }
+
+    fileprivate func view(named name: String) -> JSONValue? {
+        views.first { $0["name"]?.text == Text(name) }
+    }
+}
+
+extension ConfigurationImport {
+    /// Creates or changes a destination. One without its secret stays disabled.
+    func applyDestination(_ wanted: Item, of project: Item) throws {
+        let (bot, name) = (project.text("botUsername"), wanted.text("name"))
+        let found = current.destinations[bot]?.view(named: name)
+        let type = wanted["type"]?.value ?? found?["type"]
+        let secret = type == "meta" ? "accessToken" : "url"
+        let lacksSecret = type != "google" && found?["hasSecret"] != true && wanted[secret] == nil
+        var fields = wanted.value.members ?? []
+        if lacksSecret {
+            fields = fields.filter { $0.name != "enabled" } + [.init("enabled", false)]
+        }
+        if found?.says(.object(fields)) == true { return }
+        var result = found == nil ? "created" : "changed"
+        if lacksSecret { result += ", but disabled; set its \(secret) and enable it" }
+        try step("conversion destination of \(bot)", name, result, wanted) {
+            let path = "/api/v1/projects/\(try projectID(bot, wanted))/conversion-destinations"
+            let id = found?["id"]?.string
+            try send(id == nil ? .post : .put, id.map { "\(path)/\($0)" } ?? path, .object(fields))
+        }
+    }
+}

@@ -1,0 +1,148 @@
+import APIModels
+import Base
+import Deliveries
+import HTTP
+import Jobs
+import Replica
+import Routing
+import Storage
+import Transport
+import Wire
+
+/// Postbacks and Meta's Conversions API: each conversion destination is an endpoint, and each
+/// `Conversion.lane` an ordering key. They have the backoff and expiry of outgoing webhooks.
+struct ConversionSender: Destination {
+    private enum Limits {
+        /// A start can precede its click's row, so a missing row is read this often in one attempt.
+        static let clickReads = 4
+        static let clickPause: Duration = .milliseconds(250)
+    }
+
+    unowned let node: Node
+    let traits = DestinationTraits(
+        label: DeliveryMetrics.conversions, failureMessage: "conversion delivery failed",
+        events: [.conversion], concurrency: 4, timeout: .seconds(10))
+
+    var pendingKeys: [DeliveryKey] {
+        node.state.conversionLanes.map {
+            DeliveryKey(endpoint: $0.destination.rawValue, ordering: $0.lane)
+        }
+    }
+
+    func key(affectedBy event: Event) -> DeliveryKey? {
+        guard case .conversionDue(let id, let lane) = event else { return nil }
+        return DeliveryKey(endpoint: id.rawValue, ordering: lane)
+    }
+
+    func next(for key: DeliveryKey, after sequence: Int64) -> Int64? {
+        node.state.nextConversion(for: key.destination, in: key.ordering, after: sequence)?.sequence
+    }
+
+    func retryState(of key: DeliveryKey) -> RetryState {
+        node.state.retryState(for: key.destination, in: key.ordering)
+    }
+
+    /// An erasure can begin, or the destination be disabled, while the connection is being made.
+    func isWanted(_ key: DeliveryKey, sequence: Int64) -> Bool {
+        guard let conversion = conversion(key, sequence) else { return false }
+        guard let subject = conversion.subject else { return true }
+        return node.state.session(subject.session).map(node.state.isForgotten) == false
+    }
+
+    func prepare(_ key: DeliveryKey, sequence: Int64, completion: @escaping Prepared) {
+        prepare(key, sequence, reads: Limits.clickReads, completion)
+    }
+
+    private func prepare(
+        _ key: DeliveryKey, _ sequence: Int64, reads: Int, _ completion: @escaping Prepared
+    ) {
+        let clicks = conversion(key, sequence)?.subject?.touch.map { [$0.key] } ?? []
+        let reader = node.stores.reader
+        let started = node.workers.queries.submit(on: node.loop) {
+            () -> Result<Click?, StorageError> in
+            do throws(StorageError) { return .success(try reader.clicks(clicks).first) } catch {
+                return .failure(error)
+            }
+        } completion: { stored in
+            guard !node.isStopping else { return }
+            do throws(RequestFailure) {
+                guard case .success(let click) = stored else {
+                    throw RequestFailure("the leader could not read the click from state.db")
+                }
+                if let request = try request(key, sequence, click) {
+                    return completion(.success(request))
+                }
+                guard reads > 1 else { throw RequestFailure("the click is not replicated yet") }
+            } catch {
+                return completion(.failure(error))
+            }
+            node.stores.state.flush(through: node.appliedIndex) { _ in }
+            _ = node.loop.schedule(after: Limits.clickPause) {
+                if !node.isStopping { prepare(key, sequence, reads: reads - 1, completion) }
+            }
+        }
+        if !started { completion(.failure(RequestFailure("the leader's query queue is full"))) }
+    }
+
+    /// Nil while the click has not arrived.
+    private func request(_ key: DeliveryKey, _ sequence: Int64, _ click: Click?)
+        throws(RequestFailure) -> OutgoingRequest?
+    {
+        guard let conversion = conversion(key, sequence),
+            let destination = node.state.conversionDestination(key.destination)
+        else { throw RequestFailure("the destination was disabled") }
+        guard let secret = node.secrets.open(destination.sealedSecret, for: .conversionSecret)
+        else {
+            throw RequestFailure("this cluster cannot decrypt the URL or token; enter it again")
+        }
+        let (settings, now) = (destination.settings, node.logTime)
+        var request: OutgoingRequest?
+        do throws(ConversionSkip) {
+            guard
+                let facts = try ConversionFacts(
+                    conversion, to: destination, click: click, in: node.state, at: now)
+            else { return nil }
+            if settings.kind == .meta, let meta = ServiceURL(node.configuration.hooks.metaURL) {
+                request = OutgoingRequest(
+                    .post, meta, target: "\(meta.path)/\(settings.pixelID)/events",
+                    body: try MetaEvent.body(facts, settings, token: secret, at: now))
+                request?.http.headers.append("Content-Type", "application/json")
+            } else if settings.kind == .postback,
+                let template = try? PostbackTemplate(secret.string)
+            {
+                request = OutgoingRequest(
+                    .get, template.url.service, target: try template.target(for: facts))
+            }
+        } catch {
+            throw RequestFailure(skipping: Text(error.word))
+        }
+        guard var request else { throw RequestFailure("the URL is not valid; enter it again") }
+        request.http.headers.append("User-Agent", "Roundhouse/\(Roundhouse.version)")
+        return request
+    }
+
+    func interpret(_ response: HTTPResponse, for key: DeliveryKey, sequence: Int64) -> AttemptResult
+    {
+        if (200..<300).contains(response.status) { return .delivered }
+        guard node.state.conversionDestination(key.destination)?.settings.kind == .meta else {
+            return .failed(reason: Text("the receiver answered \(response.status)"))
+        }
+        return .failed(reason: MetaEvent.failure(status: response.status, body: response.body))
+    }
+
+    func commit(_ attempts: [FinishedAttempt], completion: @escaping (Bool) -> Void) {
+        let reports = attempts.map { ConversionReport($0.key.destination, $0.report) }
+        node.submit(.conversions(.finish(reports))) { answer in
+            if case .applied = answer { completion(true) } else { completion(false) }
+        }
+    }
+
+    private func conversion(_ key: DeliveryKey, _ sequence: Int64) -> Conversion? {
+        node.state.nextConversion(for: key.destination, in: key.ordering, after: sequence - 1)
+            .flatMap { $0.sequence == sequence ? $0 : nil }
+    }
+}
+
+extension DeliveryKey {
+    fileprivate var destination: ConversionDestinationID { ConversionDestinationID(endpoint) }
+}
