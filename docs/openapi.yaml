@@ -2169,6 +2169,204 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/outcome-types:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getOutcomeTypes
+      tags: [administration]
+      summary: Retrieve outcome types
+      description: >-
+        Requires any permission in the project.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The project's outcome types.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OutcomeTypes'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateOutcomeTypes
+      tags: [administration]
+      summary: Replace outcome types
+      description: >-
+        An absent field stays as it is, except that `payment` and `refund` become null when their type is removed. Past
+        outcomes keep a removed type, and adding its key and kind again continues it. Changing a kind removes the type
+        and adds another. A new window applies only to new outcomes. Requires the `manage` permission and feature level
+        4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/OutcomeTypesChange'}}}
+      responses:
+        '200':
+          description: The updated outcome types.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OutcomeTypes'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/customers/{user}/outcomes:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: user
+        in: path
+        required: true
+        description: The customer's Telegram user ID.
+        schema: {$ref: '#/components/schemas/ID'}
+    get:
+      operationId: listOutcomes
+      tags: [sessions]
+      summary: List a customer's outcomes
+      description: >-
+        Requires access to the customer's profile. A page has all outcomes of up to 50 sessions, and ends with the
+        session that brings it to 100 outcomes. It can be empty and still have a next page.
+      parameters:
+        - name: before
+          in: query
+          description: The `next` of the previous page.
+          schema: {$ref: '#/components/schemas/ID'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: A page of outcomes, newest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outcomes'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: recordCustomerOutcome
+      tags: [sessions]
+      summary: Record an outcome by Telegram ID
+      description: >-
+        Records the outcome in the customer's latest session. A new completed session without messages holds it instead
+        if the customer has none, if the latest is completed and full, or if the project has session retention and the
+        latest was completed longer ago than both a day and the reopen window. Requires the `manage` permission and
+        feature level 4. An API token needs the `sessions` or `manage` scope.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewOutcome'}}}
+      responses:
+        '201':
+          description: The outcome, or the one that has this transaction ID already.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outcome'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/outcomes:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: recordOutcome
+      tags: [sessions]
+      summary: Record an outcome in a session
+      description: >-
+        The session can be completed; its retention period then starts again. Requires the `reply` or `manage`
+        permission and feature level 4. Fails with `wrong_state` if the customer was erased.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewOutcome'}}}
+      responses:
+        '201':
+          description: The outcome, or the one that has this transaction ID already.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outcome'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/outcomes/{outcome}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: outcome
+        in: path
+        required: true
+        description: The ID of the outcome.
+        schema: {$ref: '#/components/schemas/ID'}
+    patch:
+      operationId: correctOutcome
+      tags: [sessions]
+      summary: Correct or void an outcome
+      description: >-
+        Adds a history item and an audit log entry, unless nothing changes. The time, the transaction ID and the
+        credited links and agent stay. The caller must be a manager, or the agent who recorded the outcome. Requires
+        feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/OutcomeChange'}}}
+      responses:
+        '200':
+          description: The corrected outcome.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outcome'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/erasures:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -5282,7 +5480,7 @@ components:
         The request conflicts with the current state, and nothing was changed (`version_conflict`, `already_exists`,
         `wrong_state`, `not_head`, `refused`, `no_candidate`, `owned`, `other_bot`, `hook_off`, `needs_level`,
         `foreign_webhook`, `archived`, `deleted`, `not_archived`, `not_enrolled`, `two_factor_required`, `cancelled`,
-        `bot_conflict`, `segment_outdated`).
+        `bot_conflict`, `transaction_conflict`, `segment_outdated`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InvalidLink:
       description: The one-time link is unknown, expired, used or replaced (`invalid_link`).
@@ -5430,6 +5628,7 @@ components:
             - too_large
             - too_many_codes
             - too_many_sign_ins
+            - transaction_conflict
             - two_factor_required
             - unknown_outcome
             - upgrade_required
@@ -5918,6 +6117,9 @@ components:
         customerSchemaRevision:
           type: string
           description: Present if the project has customer fields or tags. Reload them when the value changes.
+        outcomeTypesRevision:
+          type: string
+          description: Present if the project has outcome types. Reload them when the value changes.
         replyTargetRevision:
           type: string
           description: >-
@@ -6315,13 +6517,14 @@ components:
               because the customer stayed silent.
             - `menu`: The customer came to a step of the menu. See `menu`.
             - `rating`: The customer was asked to rate `agent`, gave a score or commented.
+            - `outcome`: An outcome was recorded or corrected, by `agent` unless it came from Telegram. See `outcome`.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            menu, rating]
+            menu, outcome, rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -6503,6 +6706,7 @@ components:
             text: {type: string, description: "The button's default label, the command or the answer."}
             field: {type: string, description: The key of the field that was answered.}
         rating: {$ref: '#/components/schemas/Rating'}
+        outcome: {$ref: '#/components/schemas/OutcomeDetails'}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
@@ -7918,7 +8122,8 @@ components:
         The requests that an API token can make:
 
         - `read`: `GET` requests.
-        - `sessions`: Other requests under `/api/v1/sessions`, `/api/v1/outbox` and `/api/v1/me`, and changes of profiles.
+        - `sessions`: Other requests under `/api/v1/sessions`, `/api/v1/outbox` and `/api/v1/me`, and changes of profiles
+          and outcomes.
         - `manage`: All remaining requests. A token that acts for an administrator can create accounts and set other
           agents' passwords.
     NewToken:
@@ -7961,7 +8166,7 @@ components:
       enum: [session.assigned, session.completed, session.overdue, link.clicked, session.opened, session.unassigned,
         session.reopened, session.tagged, customer.updated,
         message.received, message.sent, message.failed, bot.handover, bot.resumed,
-        bot.completed, rating.received, rating.poor]
+        bot.completed, rating.received, rating.poor, outcome.recorded, outcome.corrected]
       description: |
         An event type:
 
@@ -7992,6 +8197,8 @@ components:
         - `bot.completed`: A session ended while the bot had it.
         - `rating.received`: A customer gave a score, changed it or commented.
         - `rating.poor`: A score was at most `ratings.poorAtMost`. Sent once per question.
+        - `outcome.recorded`: A lead, sale or refund was recorded.
+        - `outcome.corrected`: `agent` corrected or voided an outcome.
     HookChange:
       type: object
       properties:
@@ -8147,6 +8354,7 @@ components:
               $ref: '#/components/schemas/ProfileFields'
               description: For `customer.updated`, the customer's values at delivery. Requires `includeContent`.
             rating: {$ref: '#/components/schemas/Rating', description: 'For `rating.*` events, whose `agent` is the rated one.'}
+            outcome: {$ref: '#/components/schemas/Outcome', description: 'For `outcome.*` events.'}
             tags:
               type: object
               required: [added, removed, current]
@@ -8593,6 +8801,7 @@ components:
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
+            changedOutcomeTypes, correctedOutcome,
             changedModeration, createdHook, changedHook, removedHook,
             erasedCustomer]
         subject:
@@ -8600,7 +8809,7 @@ components:
           type: object
           required: [kind, id, name]
           properties:
-            kind: {type: string, enum: [agent, project, pool, link, token, hook, erasure, cluster]}
+            kind: {type: string, enum: [agent, project, pool, link, token, hook, erasure, session, cluster]}
             status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
             id: {type: string}
             name: {type: string}
@@ -8711,6 +8920,128 @@ components:
         fields: {type: array, items: {$ref: '#/components/schemas/CustomerField'}}
         tags: {type: array, items: {$ref: '#/components/schemas/CustomerTag'}}
         etag: {type: string, description: The value for `If-Match`.}
+    OutcomeKind:
+      type: string
+      enum: [lead, sale, refund]
+      description: The amount of a sale adds to revenue, and that of a refund subtracts. That of a lead is not revenue.
+    OutcomeType:
+      type: object
+      required: [key, kind]
+      properties:
+        key: {type: string, pattern: '^[A-Za-z][A-Za-z0-9_]{0,31}$', description: Identifies the type in the API.}
+        name: {type: string, minLength: 1, maxLength: 64, description: At most 64 bytes. Defaults to the key.}
+        kind: {$ref: '#/components/schemas/OutcomeKind'}
+    OutcomeTypesChange:
+      type: object
+      properties:
+        types:
+          type: array
+          maxItems: 50
+          items: {$ref: '#/components/schemas/OutcomeType'}
+          description: Without any type, no outcome can be recorded.
+        attributionDays:
+          type: integer
+          minimum: 1
+          maximum: 365
+          description: >-
+            The customer's first link and their last link are each credited with an outcome if they were clicked at most
+            this many days before it. Defaults to 30.
+        payment:
+          type: [string, 'null']
+          description: >-
+            The key of a type of kind `sale` that Telegram's `successful_payment` messages record, with Telegram's charge
+            ID as the transaction ID. A message to an open session that is full records nothing.
+        refund:
+          type: [string, 'null']
+          description: The key of a type of kind `refund` that Telegram's `refunded_payment` messages record.
+    OutcomeTypes:
+      type: object
+      required: [types, attributionDays, payment, refund]
+      properties:
+        types: {type: array, items: {$ref: '#/components/schemas/OutcomeType'}}
+        attributionDays: {type: integer}
+        payment: {type: [string, 'null']}
+        refund: {type: [string, 'null']}
+        etag: {type: string, description: The value for `If-Match`.}
+    OutcomeAmount:
+      type: [string, integer, 'null']
+      description: >-
+        A decimal string such as `"19.90"`, or an integer, in whole units of the currency. It is never rounded: more
+        decimal places than the currency has are refused. It is not negative, and has at most 15 digits including those
+        places.
+    OutcomeCurrency:
+      type: [string, 'null']
+      description: >-
+        An ISO 4217 code, `XTR` for Telegram Stars, `USDT`, `USDC` or `TRX` (6 decimal places), `BTC` or `LTC` (8), or
+        `TON`, `ETH`, `BNB` or `SOL` (9). Case is ignored. An amount and a currency require each other.
+    NewOutcome:
+      type: object
+      required: [type]
+      properties:
+        type: {type: string, description: The key of an outcome type.}
+        amount: {$ref: '#/components/schemas/OutcomeAmount'}
+        currency: {$ref: '#/components/schemas/OutcomeCurrency'}
+        transactionId:
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 255
+          description: >-
+            At most 255 bytes. A project records each ID once, and once more as a refund, which is credited as its sale
+            was. A repeated request returns the first outcome, even if that was corrected or voided. Another customer,
+            type or amount fails with `transaction_conflict`. The ID is forgotten when its session is erased or deleted.
+    OutcomeChange:
+      type: object
+      description: An absent field stays as it is. A null `amount` removes the amount and the currency.
+      properties:
+        type: {type: string, description: The key of an outcome type.}
+        amount: {$ref: '#/components/schemas/OutcomeAmount'}
+        currency: {$ref: '#/components/schemas/OutcomeCurrency'}
+        voided: {type: boolean, description: Whether reports leave the outcome out.}
+    OutcomeSource:
+      type: string
+      enum: [agent, api, telegram]
+      description: Whether it was recorded in a session, by Telegram ID, or by Telegram's payment or refund message.
+    Outcome:
+      type: object
+      required: [id, sessionId, type, name, kind, amount, currency, transactionId, at, source, agentId, agent, voided]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        sessionId: {$ref: '#/components/schemas/ID'}
+        type: {type: string, description: The key of its type. A project remembers its last 500 removed types.}
+        name: {type: string, description: The current name of its type.}
+        kind: {$ref: '#/components/schemas/OutcomeKind'}
+        amount: {type: [string, 'null'], description: A decimal with all of the currency's places.}
+        currency: {type: [string, 'null']}
+        transactionId: {type: [string, 'null']}
+        at: {$ref: '#/components/schemas/Time'}
+        source: {$ref: '#/components/schemas/OutcomeSource'}
+        agentId:
+          type: [string, 'null']
+          description: >-
+            The account that recorded it. Reports credit the agent who had the session then or last; without one, an
+            agent who recorded it in the session.
+        agent: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}], description: The same account.}
+        voided: {type: boolean}
+    Outcomes:
+      type: object
+      required: [outcomes, next]
+      properties:
+        outcomes: {type: array, items: {$ref: '#/components/schemas/Outcome'}}
+        next: {type: [string, 'null'], description: The value for `before`. Null on the last page.}
+    OutcomeDetails:
+      type: object
+      description: An outcome as it was recorded, or as a correction left it.
+      required: [id, type, name, kind, amount, currency, source, voided, corrected]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        type: {type: string}
+        name: {type: string}
+        kind: {$ref: '#/components/schemas/OutcomeKind'}
+        amount: {type: [string, 'null']}
+        currency: {type: [string, 'null']}
+        source: {$ref: '#/components/schemas/OutcomeSource'}
+        voided: {type: boolean}
+        corrected: {type: boolean, description: Whether this item is a correction.}
     ProfileFields:
       description: >-
         Values by field key; unset fields are absent. A number has at most 15 digits, a date has the form `2026-12-25`,
@@ -8798,6 +9129,10 @@ components:
                     userAgent:
                       type: [string, 'null']
                       description: The click's `User-Agent` header as stored. Null if `click` is null.
+              outcomes:
+                description: Absent if the session has none.
+                type: array
+                items: {$ref: '#/components/schemas/Outcome'}
               items: {type: array, items: {$ref: '#/components/schemas/HistoryItem'}}
     Lengths:
       type: object

@@ -16,12 +16,7 @@ extension API {
         }
 
         func checked() throws(Problem) -> CustomerField {
-            guard CustomerField.isKey(Text(key)) else {
-                throw .invalidField(
-                    "key", .format,
-                    "must start with a letter and have at most \(ProfileLimits.keyBytes) ASCII "
-                        + "letters, digits and underscores.")
-            }
+            let key = try checkedKey(key)
             guard let kind = CustomerField.Kind.allCases.first(where: { $0.word == type }) else {
                 let words = CustomerField.Kind.allCases.map(\.word).joined(separator: ", ")
                 throw .invalidField("type", .choice, "must be one of: \(words).")
@@ -36,7 +31,7 @@ extension API {
             }
             try checkUnique(names) { "choices[\($0)]" }
             return CustomerField(
-                key: Text(key), label: try profileName(label ?? key, "label"), kind: kind,
+                key: key, label: try profileName(label ?? key.string, "label"), kind: kind,
                 choices: names)
         }
     }
@@ -101,7 +96,18 @@ extension API {
         }
     }
 
-    fileprivate static func profileName(_ text: String, _ field: String) throws(Problem) -> Text {
+    /// The field `key` of a customer field or an outcome type.
+    static func checkedKey(_ key: String) throws(Problem) -> Text {
+        guard CustomerField.isKey(Text(key)) else {
+            throw .invalidField(
+                "key", .format,
+                "must start with a letter and have at most \(ProfileLimits.keyBytes) ASCII "
+                    + "letters, digits and underscores.")
+        }
+        return Text(key)
+    }
+
+    static func profileName(_ text: String, _ field: String) throws(Problem) -> Text {
         let name = try checked(text.unpadded, field, 1...ProfileLimits.nameBytes)
         guard name.utf8.allSatisfy({ $0 >= 0x20 }) else {
             throw .invalidField(field, .format, "must not contain control characters.")
@@ -110,7 +116,7 @@ extension API {
     }
 
     /// Refuses a text that repeats an earlier one. Empty texts are skipped.
-    fileprivate static func checkUnique(_ texts: [Text], path: (Int) -> String) throws(Problem) {
+    static func checkUnique(_ texts: [Text], path: (Int) -> String) throws(Problem) {
         var seen: Set<Text> = []
         for (place, text) in texts.enumerated() where !text.isEmpty && !seen.insert(text).inserted {
             throw .invalidField(path(place), .unique, "repeats an earlier one.")

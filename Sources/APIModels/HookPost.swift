@@ -97,7 +97,7 @@ package struct HookPost: Encodable {
             data.message = Data.Message(event, content)
             data.rating = event.rating.map { API.RatingDetails($0, comment: content?.text ?? "") }
             data.outcome = event.outcome.map {
-                API.OutcomeView($0, in: event.session, state.outcomeTypes(of: hook.project))
+                API.OutcomeView($0, in: event.session, of: hook.project, state)
             }
             data.outcome?.transactionId = content?.transactionID.unlessEmpty
             if event.kind == .tagged { data.tags = content.map(Data.Tags.init) }

@@ -15,10 +15,14 @@ extension API {
         var at: String
         var source: String
         @Null var agentId: String?
+        @Null var agent: Named?
         var voided: Bool
 
-        package init(_ outcome: CustomerOutcome, in session: SessionID, _ types: OutcomeTypes) {
-            let known = types.type(number: outcome.type)
+        init(
+            _ outcome: CustomerOutcome, in session: SessionID, of project: ProjectID,
+            _ state: RoutingState
+        ) {
+            let known = state.outcomeTypes(of: project).type(number: outcome.type)
             (id, sessionId) = ("\(outcome.id)", "\(session)")
             type = known?.key.string ?? ""
             name = known?.name.string ?? ""
@@ -30,6 +34,21 @@ extension API {
             currency = outcome.amount?.currency.code.string
             transactionId = outcome.transactionID.isEmpty ? nil : outcome.transactionID.string
             agentId = outcome.recordedBy.map { "\($0)" }
+            agent = outcome.recordedBy.map { state.named($0) }
+        }
+    }
+
+    /// `GET /api/v1/projects/{id}/customers/{user}/outcomes`.
+    package struct OutcomeList: Encodable {
+        var outcomes: [OutcomeView]
+        @Null var next: String?
+
+        /// The outcomes of some sessions, newest first. `next` is the session to continue with.
+        package init(of sessions: [Routing.Session], next: SessionID?, in state: RoutingState) {
+            outcomes = sessions.flatMap { session in
+                session.outcomes.map { (id: $0.id, view: state.view($0, in: session)) }
+            }.sorted { $0.id > $1.id }.map(\.view)
+            self.next = next.map { "\($0)" }
         }
     }
 
@@ -53,6 +72,13 @@ extension API {
             amount = outcome.amount?.decimal
             currency = outcome.amount?.currency.code.string
         }
+    }
+}
+
+extension RoutingState {
+    /// An outcome of a session.
+    package func view(_ outcome: CustomerOutcome, in session: Session) -> API.OutcomeView {
+        API.OutcomeView(outcome, in: session.id, of: session.project, self)
     }
 }
 

@@ -61,6 +61,7 @@ extension APIServer {
         addClusterRoutes(&routes)
         addCustomerRoutes(&routes)
         addProfileRoutes(&routes)
+        addOutcomeRoutes(&routes)
         addCustomerListRoutes(&routes)
         addSegmentRoutes(&routes)
         addExportRoutes(&routes)

@@ -160,6 +160,8 @@ public struct Message: Hashable, Sendable {
     public var location: LocationFacts?
     /// The person that a `contact` tells of.
     public var contact: ContactFacts?
+    /// What a payment or a refund reports.
+    public var payment: PaymentFacts?
     /// When it was last edited, in seconds since 1970.
     public var editDate: Int64?
     /// The topic of the private chat; 0 outside topics.

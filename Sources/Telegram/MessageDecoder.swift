@@ -227,6 +227,7 @@ extension Message {
             if let found = rich.file { (fileID, file) = (found.id, found.facts) }
             return rich.isTruncated
         }
+        payment = PaymentFacts(kind, value)
         // Paid media has a caption.
         if !text.isEmpty { summary.utf8 += [UInt8(ascii: "\n")] + text.utf8 }
         let shift = Int64(MessageText.utf16Units(summary) - MessageText.utf16Units(text))

@@ -69,6 +69,7 @@ struct ConfigurationExport {
     static let agentFields = [
         "login", "name", "isAdmin", "isActive", "openLimit", "newPerMinute",
     ]
+    static let outcomeFields = ["types", "attributionDays", "payment", "refund"]
     private static let deskFields = [
         "tags", "cannedReplies", "welcome", "privacyNotice", "nobodyAvailable", "outOfHours",
     ]
@@ -111,6 +112,9 @@ struct ConfigurationExport {
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             // A node of an earlier release has no customer schemas.
         }
+        if let types = try exportedOutcomeTypes(of: id, client) {
+            members.append(.init("outcomeTypes", types))
+        }
         menus[bot] = try MenuExport(of: id, client)
         if let menu = menus[bot]?.document(pools: poolNames, links: linkCodes) {
             members.append(.init("menu", menu))
@@ -136,6 +140,19 @@ struct ConfigurationExport {
             ])
         }
         return .object([schema.member("fields"), .init("tags", .array(tags))])
+    }
+
+    /// Nil if the project has no types.
+    private func exportedOutcomeTypes(of project: String, _ client: AdminClient) throws
+        -> JSONValue?
+    {
+        do {
+            let found = try client.get("/api/v1/projects/\(project)/outcome-types")
+            guard found["types"] != [] else { return nil }
+            return .object(Self.outcomeFields.map { .init(Text($0), found[$0] ?? .null) })
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            return nil  // A node of an earlier release has no outcomes.
+        }
     }
 
     /// Segments with the codes of their links. One that no longer fits its project is marked.

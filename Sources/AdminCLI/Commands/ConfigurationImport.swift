@@ -207,6 +207,14 @@ final class ConfigurationImport {
             guard removesTranslation || found?[name]?.says(part.value) != true else { continue }
             try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
         }
+        let noOutcomes: JSONValue = ["types": []]
+        if let part = wanted["outcomeTypes"],
+            !(found?["outcomeTypes"] ?? noOutcomes).says(part.value)
+        {
+            try step("outcome types of", bot, "changed", part) {
+                try send(.put, path("outcome-types"), part.value)
+            }
+        }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
     }
 

@@ -30,8 +30,14 @@ struct ImportDocument {
 
     /// The fields of a project that have operations of their own.
     static let parts = [
+<<<<<<< HEAD
         "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
         DestinationExport.part, "archived",
+=======
+        "members", "pools", "desk", "moderation", "customerSchema", "outcomeTypes", "menu",
+        "segments", "hooks",
+        "archived",
+>>>>>>> 0345b246 (Record, correct and list outcomes through the API and Telegram's payments)
     ]
 
     private let file: JSONFile
@@ -106,6 +112,9 @@ struct ImportDocument {
                 try checkList("steps", of: menu, namedBy: "id")
                 try checkList("links", of: menu, namedBy: "link")
             }
+        }
+        if let outcomes = project["outcomeTypes"] {
+            try checkFields(of: outcomes, among: ConfigurationExport.outcomeFields)
         }
         if let schema = project["customerSchema"] {
             try checkFields(of: schema, among: ["fields", "tags"])

@@ -76,9 +76,19 @@ final class Restorer {
         if isRestoring { restore(isExpiring, chains: chains) }
     }
 
+    /// Half of the largest log entry.
+    private static let maxRestoredBytes = 512 << 10
+
     private func restore(_ isExpiring: [SessionID: Bool], chains: Set<SessionID>) {
         node.readEvicted(isExpiring.keys.sorted(), for: .restoring(chains: chains)) { [self] rows in
             guard var rows else { return refuseAll(.overloaded) }
+            // Sessions with many outcomes may not fit in one entry. The rest follow in the next.
+            var bytes = 0
+            rows.sessions = Array(
+                rows.sessions.prefix { session in
+                    defer { bytes += session.row.count + session.tags.count }
+                    return bytes < Self.maxRestoredBytes
+                })
             for place in rows.sessions.indices {
                 rows.sessions[place].isExpiring = isExpiring[rows.sessions[place].id] ?? false
             }

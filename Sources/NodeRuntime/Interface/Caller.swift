@@ -32,7 +32,9 @@ package struct Caller {
         guard let scopes else { return true }
         if method == .get { return scopes.contains(.read) }
         if pattern == "/api/v1/dry-run", scopes.contains(.read) { return true }
-        if pattern == "/api/v1/projects/*/customers/*/profile" {
+        if pattern == "/api/v1/projects/*/customers/*/profile"
+            || pattern == "/api/v1/projects/*/customers/*/outcomes"
+        {
             return !scopes.isDisjoint(with: [.sessions, .manage])
         }
         let isOfSessions = ["/api/v1/sessions/", "/api/v1/outbox/", "/api/v1/me/"]

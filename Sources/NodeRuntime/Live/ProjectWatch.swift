@@ -24,6 +24,7 @@ struct ProjectWatch {
         var tags: [Text]
         var replyTargetRevision: String?
         var customerSchemaRevision: String?
+        var outcomeTypesRevision: String?
         var hasBot: Bool
 
         init(_ project: Project, in state: RoutingState) {
@@ -33,6 +34,7 @@ struct ProjectWatch {
             tags = state.deskBook(of: project.id).tags
             replyTargetRevision = state.replyTargetRevision(of: project.id)
             customerSchemaRevision = state.customerSchemaRevision(of: project.id)
+            outcomeTypesRevision = state.outcomeTypesRevision(of: project.id)
             hasBot = state.hasBot(project.id)
             for member in project.members { permissions[member.agent] = member.permissions }
         }

@@ -25,6 +25,8 @@ extension API {
             var language: String
             var tags: [String]
             var links: [Led]
+            /// Absent if the session has none.
+            var outcomes: [OutcomeView]?
             var items: [Item]
         }
         var index: String
@@ -132,6 +134,7 @@ extension API.CustomerData.OneSession {
         language = session.language.string
         tags = state.tags(of: session.id).map(\.string)
         links = session.touches.map { .init($0, piece.clicks[$0.key], in: state, zone: zone) }
+        if session.hasOutcomes { outcomes = session.outcomes.map { state.view($0, in: session) } }
         items = []
     }
 

@@ -10,8 +10,7 @@ public indirect enum TelegramPayment: Hashable, Sendable {
 
     var chargeID: Text {
         switch self {
-        case .paid(_, let id), .refunded(_, let id):
-            id.prefix(bytes: OutcomeLimits.transactionBytes)
+        case .paid(_, let id), .refunded(_, let id): id
         }
     }
 

@@ -39,7 +39,7 @@ extension APIServer {
 
     /// Goes on with the customer in the path, whose latest session is borrowed by then. An agent
     /// without the View or Manage permission must see one of the customer's sessions.
-    private func withCustomer(
+    func withCustomer(
         _ call: APICall, _ proceed: @escaping (Chat) throws(Problem) -> Void
     ) throws(Problem) {
         let chat = Chat(project: try visibleProject(call).id, user: try call.customer)

@@ -30,6 +30,17 @@ extension APIServer {
         }
     }
 
+    /// What a payment or refund message reports. The state machine decides whether it is recorded.
+    func payment(in update: Update) -> TelegramPayment? {
+        guard case .message(let message) = update.content, let facts = message.payment,
+            message.from.id > 0, node.level >= .fourth
+        else { return nil }
+        // An amount that cannot be represented is still in the message's text.
+        let amount = Currency(facts.currency).flatMap { try? Money(decimal: facts.amount, $0) }
+        let id = facts.chargeID.prefix(bytes: OutcomeLimits.transactionBytes)
+        return facts.isRefund ? .refunded(amount, chargeID: id) : .paid(amount, chargeID: id)
+    }
+
     private func inbound(_ message: Message, in project: ProjectID) -> InboundMessage {
         let start = start(of: message, in: project)
         var text = message.text

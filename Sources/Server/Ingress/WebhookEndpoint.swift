@@ -68,6 +68,7 @@ extension APIServer {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
         if hasMenu(project) { inbound.reading = state.menuReading(of: inbound) }
+        inbound.payment = payment(in: update)
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
         let (id, isTruncated) = (update.id, update.isTruncated)

@@ -1,0 +1,165 @@
+import APIModels
+import HTTP
+import HTTPService
+import NodeRuntime
+import Routing
+
+/// A project's outcome types, and the outcomes of its customers.
+extension APIServer {
+    /// The most sessions that one page of a customer's outcomes covers.
+    private static let sessionsPerOutcomePage = 50
+    /// A page ends with the session that brings it to this many outcomes.
+    private static let outcomesPerPage = 100
+    /// The most sessions that are searched for an outcome that was recorded earlier.
+    private static let maxSessionsForOutcome = 100
+
+    func addOutcomeRoutes(_ routes: inout Router) {
+        api(.get, "/api/v1/projects/*/outcome-types", &routes) { server, call throws(Problem) in
+            server.respondOutcomeTypes(try server.visibleProject(call).id, call)
+        }
+        api(.put, "/api/v1/projects/*/outcome-types", &routes) { server, call throws(Problem) in
+            let id = try server.managedProject(call).id
+            let types = try call.body(API.OutcomeTypesBody.self)
+                .types(after: server.state.outcomeTypes(of: id))
+            call.submit(.outcomes(.setTypes(id, by: call.caller.agent, types))) { _ in
+                server.respondOutcomeTypes(id, call)
+            }
+        }
+        api(.post, "/api/v1/sessions/*/outcomes", &routes) { server, call throws(Problem) in
+            try server.recordInSession(call)
+        }
+        api(.patch, "/api/v1/sessions/*/outcomes/*", &routes) { server, call throws(Problem) in
+            try server.correctOutcome(call)
+        }
+        api(.post, "/api/v1/projects/*/customers/*/outcomes", &routes) {
+            server, call throws(Problem) in
+            try server.recordForCustomer(call)
+        }
+        api(.get, "/api/v1/projects/*/customers/*/outcomes", &routes) {
+            server, call throws(Problem) in
+            try server.withCustomer(call) { chat throws(Problem) in
+                try server.listOutcomes(of: chat, call)
+            }
+        }
+    }
+
+    private func respondOutcomeTypes(_ id: ProjectID, _ call: APICall) {
+        call.respond(
+            API.OutcomeTypesView(of: id, in: state), setting: Setting(.outcomeTypes, of: id))
+    }
+
+    private func recordInSession(_ call: APICall) throws(Problem) {
+        let id = try visibleSession(call)
+        guard let project = state.session(id)?.project else { throw .notFound }
+        let entry = try call.body(API.OutcomeBody.self).entry()
+        submit(.record(id, by: call.caller.agent, entry), call, status: 201) { [self] _ in
+            [id] + state.sessions(withTransaction: entry.transactionID, in: project)
+        }
+    }
+
+    private func recordForCustomer(_ call: APICall) throws(Problem) {
+        let chat = Chat(project: try managedProject(call).id, user: try call.customer)
+        guard chat.user.isOfTelegram else { throw .notFound }
+        let entry = try call.body(API.OutcomeBody.self).entry()
+        submit(.recordForCustomer(chat, by: call.caller.agent, entry), call, status: 201) {
+            [self] outcome in
+            guard entry.transactionID.isEmpty else {
+                return state.sessions(withTransaction: entry.transactionID, in: chat.project)
+            }
+            // The outcome is in the session that was the latest when it was recorded.
+            let latest = state.latestSession(project: chat.project, user: chat.user)
+            return sessions(from: latest, limit: Self.maxSessionsForOutcome) {
+                $0.id.rawValue > outcome.rawValue
+            }
+        }
+    }
+
+    /// The agent who recorded an outcome can correct it even after the session was transferred.
+    private func correctOutcome(_ call: APICall) throws(Problem) {
+        let (id, agent) = (try call.id(0, as: SessionID.self), call.caller.agent)
+        guard let session = state.session(id),
+            let outcome = session.outcome(try call.id(1, as: OutcomeID.self))
+        else { throw .notFound }
+        guard state.mayCorrect(outcome, in: session.project, agent) else {
+            throw state.canSee(agent, id) ? .forbidden : .notFound
+        }
+        let change = try call.body(API.OutcomeChangeBody.self).change(of: outcome)
+        submit(.correct(outcome.id, in: id, by: agent, change), call, status: 200) { _ in [id] }
+    }
+
+    /// Responds with the command's outcome, which is in one of the sessions that `holders` names.
+    private func submit(
+        _ command: OutcomeCommand, _ call: APICall, status: Int,
+        holders: @escaping (OutcomeID) -> [SessionID]
+    ) {
+        call.submit(.outcomes(command), refused: Self.outcomeProblem) { [self] number in
+            let id = OutcomeID(number)
+            call.borrow {
+                holders(id)
+            } then: { [self] () throws(Problem) in
+                for session in holders(id).compactMap(state.session) {
+                    guard let outcome = session.outcome(id) else { continue }
+                    return call.respond(state.view(outcome, in: session), status: status)
+                }
+                // The customer was erased in the meantime.
+                throw .notFound
+            }
+        }
+    }
+
+    private static func outcomeProblem(_ refusal: Refusal) -> Problem? {
+        switch refusal {
+        case .invalid("type"): .unknownOutcomeType
+        case .invalid("outcomes"):
+            .invalid(
+                "A session can have at most \(OutcomeLimits.perSession) outcomes.", .limit,
+                hint: "Complete the session, then record the outcome by Telegram ID.")
+        case .alreadyExists:
+            Problem(
+                409, "transaction_conflict", "Transaction ID in use",
+                detail: "This transaction ID is recorded with another customer, type or amount.",
+                hint: "Use another transaction ID, or correct the recorded outcome.",
+                rule: .unique, field: "transactionId")
+        default: nil  // The usual problem describes it.
+        }
+    }
+
+    private func listOutcomes(of chat: Chat, _ call: APICall) throws(Problem) {
+        var first = state.latestSession(project: chat.project, user: chat.user)
+        if let text = call.parameter("before") {
+            guard let number = Int64(text), number > 0 else {
+                throw .invalidParameter("before", .format, "must be the value of next.")
+            }
+            first = SessionID(number)
+        }
+        if !state.outcomeTypes(of: chat.project).wasUsed { first = nil }
+        let page = { [self, first] in
+            var count = 0
+            return sessions(from: first, limit: Self.sessionsPerOutcomePage) { session in
+                count += session.outcomes.count
+                return count < Self.outcomesPerPage && session.user == chat.user
+            }
+        }
+        call.borrow(page) { [self] in
+            let sessions = page().compactMap(state.session).filter {
+                $0.project == chat.project && $0.user == chat.user && !state.isForgotten($0)
+            }
+            let next = sessions.last.flatMap(state.sessionBefore)
+            call.respond(API.OutcomeList(of: sessions, next: next, in: state))
+        }
+    }
+
+    /// A session and the customer's earlier ones, up to the first that is unread or that `goesOn`
+    /// rejects, which is included.
+    private func sessions(from first: SessionID?, limit: Int, while goesOn: (Session) -> Bool)
+        -> [SessionID]
+    {
+        let state = state
+        var (ids, next): ([SessionID], SessionID?) = ([], first)
+        while let id = next, ids.count < limit {
+            ids.append(id)
+            next = state.session(id).flatMap { goesOn($0) ? state.sessionBefore($0) : nil }
+        }
+        return ids
+    }
+}
