@@ -30,14 +30,8 @@ struct ImportDocument {
 
     /// The fields of a project that have operations of their own.
     static let parts = [
-<<<<<<< HEAD
         "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
-        DestinationExport.part, "archived",
-=======
-        "members", "pools", "desk", "moderation", "customerSchema", "outcomeTypes", "menu",
-        "segments", "hooks",
-        "archived",
->>>>>>> 0345b246 (Record, correct and list outcomes through the API and Telegram's payments)
+        DestinationExport.part, "outcomeTypes", "archived",
     ]
 
     private let file: JSONFile
