@@ -7,9 +7,10 @@ import Routing
 /// cluster to be committed now is called a little later, and later still when all connections are
 /// busy; so a place is taken when a message is chosen and held until `Limits.span` after its call.
 ///
-/// A bot begins `Limits.calls` calls in any span at most: calls that arrive within a second were
-/// begun within 1.2 s, unless the network delays one 0.2 s longer than another. A place is reused
-/// after the span and a commit, so a bot sends 24 a second while a commit takes up to 50 ms. An
+/// A bot has `Limits.calls` places: calls that arrive within a second were begun within 1.2 s,
+/// unless the network delays one 0.2 s longer than another. A response shows that its call was
+/// delayed by no more than its round trip exceeds the fastest one, which frees the place earlier.
+/// So a bot sends almost 28 a second over a steady connection, and 24 over an unsteady one. An
 /// upload can arrive at any time while it runs, so it holds its place until a span after its end.
 /// Messages are also spread evenly, so that few are in doubt when the leader fails. A chat's second
 /// counts from its last call.
@@ -23,12 +24,17 @@ import Routing
 struct SendingPace {
     /// Telegram's rates, with room for what calls meet on their way.
     enum Limits {
-        /// Calls of one bot in any `span`.
+        /// The places of one bot.
         static let calls = 30
-        /// In nanoseconds.
+        /// The longest that a call holds its place, in nanoseconds.
         static let span: Int64 = 1_200_000_000
+        /// The same for a call that was as fast as any other.
+        static let shortestSpan: Int64 = 1_020_000_000
+        /// Each response raises the fastest round trip by this many nanoseconds, so that it follows
+        /// a route that has become slower.
+        static let roundTripDrift: Int64 = 50_000
         /// The average time between two chosen messages of a busy bot, in nanoseconds.
-        static let interval = span / Int64(calls)
+        static let interval: Int64 = 36_000_000
         /// Messages of one bot that are chosen at once after a pause.
         static let burst: Int64 = 5
         /// The same for messages that yield. One would lose the time by which a timer is late.
@@ -58,9 +64,17 @@ struct SendingPace {
         case waitForOthers
     }
 
+    private struct Call {
+        let user: TelegramID
+        let madeAt: Int64
+        /// When its place becomes free.
+        var expiry: Int64
+    }
     private struct Bot {
-        /// When the last calls were made, ascending, `Limits.calls` at most.
-        var calls: [Int64] = []
+        /// The latest calls, ascending by expiry, `Limits.calls` at most.
+        var calls: [Call] = []
+        /// The fastest recent round trip, in nanoseconds.
+        var fastest = Limits.span
         /// How many were chosen and are not made yet.
         var chosen = 0
         /// The chat of each upload that was chosen and has not ended.
@@ -99,7 +113,7 @@ struct SendingPace {
         let places = Limits.calls - bot.chosen - bot.uploads.count - (yields ? 1 : 0)
         guard bot.chosen < Limits.chosen, places > 0 else { return .waitForOthers }
         guard bot.calls.count >= places else { return .go }
-        let expiry = bot.calls[bot.calls.count - places] + Limits.span
+        let expiry = bot.calls[bot.calls.count - places].expiry
         return expiry > now ? .wait(expiry - now) : .go
     }
 
@@ -149,7 +163,8 @@ struct SendingPace {
     }
 
     private mutating func count(_ chat: Chat, now: Int64) {
-        bots[chat.project, default: Bot()].calls.append(now)
+        let call = Call(user: chat.user, madeAt: now, expiry: now + Limits.span)
+        bots[chat.project, default: Bot()].calls.append(call)
         if bots[chat.project]!.calls.count > Limits.calls {
             bots[chat.project]!.calls.removeFirst()
         }
@@ -158,6 +173,19 @@ struct SendingPace {
             sweepAt = max(Limits.chats, 2 * freeAt.count)
         }
         freeAt[chat] = max(freeAt[chat] ?? .min, now + Limits.chatPause)
+    }
+
+    /// Telegram has responded to a chat's latest call, which was counted by `called`.
+    mutating func returned(_ chat: Chat, now: Int64) {
+        guard var bot = bots.removeValue(forKey: chat.project) else { return }
+        defer { bots[chat.project] = bot }
+        guard let index = bot.calls.lastIndex(where: { $0.user == chat.user }) else { return }
+        var call = bot.calls.remove(at: index)
+        let roundTrip = now - call.madeAt
+        bot.fastest = min(roundTrip, bot.fastest + Limits.roundTripDrift)
+        call.expiry = min(call.expiry, now - bot.fastest + Limits.shortestSpan)
+        let place = bot.calls.lastIndex { $0.expiry <= call.expiry }.map { $0 + 1 } ?? 0
+        bot.calls.insert(call, at: place)
     }
 
     /// An upload is over. When it arrived is not known, so it counts as a call made now.

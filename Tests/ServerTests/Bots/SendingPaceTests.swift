@@ -66,13 +66,13 @@ import Testing
     }
 
     @Test(arguments: [0, 2, 20, 45] as [Int64])
-    func `A busy bot sends 24 a second, and holds up no other`(commit: Int64) {
+    func `Without responses a busy bot sends 24 a second, and holds up no other`(commit: Int64) {
         var run = Run()
         let chats = (1...40).map { Self.chat($0) } + (1...40).map { Self.chat($0, of: 2) }
         run.run(chats, milliseconds: 10_000) { _ in commit }
         for project in [ProjectID(1), ProjectID(2)] {
             let count = run.calls.count { $0.chat.project == project }
-            #expect((240...255).contains(count))
+            #expect((240...260).contains(count))
         }
     }
 
@@ -92,6 +92,37 @@ import Testing
         }
         #expect(replies == 59)
         #expect(chats >= 240)
+    }
+
+    /// Floods a bot for 20 s over a network that takes `outward` milliseconds to deliver the nth
+    /// call and 75 to return its response. Returns the arrival times in milliseconds.
+    private func flood(outward: (Int64) -> Int64) -> [Int64] {
+        var pace = SendingPace()
+        var arrivals: [Int64] = []
+        var responses: [Int64: [Chat]] = [:]
+        for step in 0..<Int64(20_000) {
+            let now = step * Self.millisecond
+            for chat in responses.removeValue(forKey: step) ?? [] { pace.returned(chat, now: now) }
+            while pace.admits(ProjectID(1), yields: true, now: now) == .go {
+                let chat = Self.chat(Int64(arrivals.count))
+                #expect(pace.choose(chat, now: now) == .go)
+                pace.called(chat, now: now)
+                arrivals.append(step + outward(chat.user.rawValue))
+                responses[arrivals.last! + 75, default: []].append(chat)
+            }
+        }
+        return arrivals.sorted()
+    }
+
+    @Test func `Steady responses raise the rate to 27 a second`() {
+        #expect((540...560).contains(flood { 75 + $0 % 10 }.count))
+    }
+
+    @Test(arguments: [1, 3, 10, 29, 45, 200] as [Int64])
+    func `Calls that are delayed in runs never arrive more than 30 in a second`(run: Int64) {
+        let arrivals = flood { $0 / run % 2 == 1 ? 275 : 75 }
+        #expect(arrivals.count >= 480)
+        #expect(zip(arrivals, arrivals.dropFirst(30)).allSatisfy { $1 - $0 >= 1000 })
     }
 
     @Test func `A chat's second counts from its last call, not from when it was chosen`() {
