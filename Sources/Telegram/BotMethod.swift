@@ -11,6 +11,9 @@ public enum BotMethod: Hashable, Sendable {
     /// A picture that Telegram already has; the caption may be empty.
     case sendPhoto(
         chat: Int64, fileID: Text, caption: Text, topic: Int64 = 0, markup: JSONValue? = nil)
+    /// The same for a file that is sent as a document.
+    case sendDocument(
+        chat: Int64, fileID: Text, caption: Text, topic: Int64 = 0, markup: JSONValue? = nil)
     /// Replaces the bot's commands in private chats for a two-letter language, or (empty) for all
     /// others. Commands of the default scope, as BotFather sets them, are hidden but not changed.
     case setMyCommands([BotCommandInfo], language: Text)
@@ -47,6 +50,7 @@ public enum BotMethod: Hashable, Sendable {
         case .getMe: "getMe"
         case .sendMessage: "sendMessage"
         case .sendPhoto: "sendPhoto"
+        case .sendDocument: "sendDocument"
         case .setMyCommands: "setMyCommands"
         case .deleteMyCommands: "deleteMyCommands"
         case .editMessageText: "editMessageText"
@@ -65,7 +69,7 @@ public enum BotMethod: Hashable, Sendable {
     /// Whether doing it twice shows: such a call must not be repeated when its answer was lost.
     public var isRepeatable: Bool {
         switch self {
-        case .sendMessage, .sendPhoto: false
+        case .sendMessage, .sendPhoto, .sendDocument: false
         case .getMe, .editMessageText, .editMessageCaption, .deleteMessage, .sendChatAction,
             .answerCallbackQuery, .getFile, .setWebhook, .getWebhookInfo, .deleteWebhook,
             .getUpdates, .setMyCommands, .deleteMyCommands:
@@ -104,10 +108,15 @@ public enum BotMethod: Hashable, Sendable {
                 json.endObject()
             }
             Self.write(markup, into: &json)
-        case .sendPhoto(let chat, let fileID, let caption, let topic, let markup):
+        case .sendPhoto(let chat, let fileID, let caption, let topic, let markup),
+            .sendDocument(let chat, let fileID, let caption, let topic, let markup):
             json.field("chat_id", chat)
             if topic != 0 { json.field("message_thread_id", topic) }
-            json.field("photo", fileID)
+            if case .sendPhoto = self {
+                json.field("photo", fileID)
+            } else {
+                json.field("document", fileID)
+            }
             if !caption.isEmpty { json.field("caption", caption) }
             Self.write(markup, into: &json)
         case .setMyCommands(let commands, let language):

@@ -321,11 +321,12 @@ package final class FileSender: Job {
 
     /// Whether Telegram certainly sent nothing, and may accept the same file as a document.
     static func rejectsPhoto(_ answer: Result<HTTPResponse, BotClient.Failure>) -> Bool {
-        guard case .success(let response) = answer,
-            case .failed(let failure) = BotAnswer.classify(
-                status: response.status, body: response.body),
-            failure.code == 400
-        else { return false }
+        guard case .failed(let failure)? = BotAnswer(answer) else { return false }
+        return rejectsPhoto(failure)
+    }
+
+    static func rejectsPhoto(_ failure: BotFailure) -> Bool {
+        guard failure.code == 400 else { return false }
         let description = failure.description.string.lowercased()
         return photoErrors.contains { description.contains($0) }
     }

@@ -44,8 +44,8 @@ package final class Delivery: Job {
     /// Set before a planned change of leader, which would make calls in progress `uncertain`.
     package var isPaused = false { didSet { poke() } }
     private lazy var scheduler = DeliveryScheduler(
-        node: node, connections: client.maxConnections, onDue: { [weak self] in self?.poke() })
-    private lazy var pictures = PictureSender(node: node, client: client)
+        node: node, client: client, files: files, onDue: { [weak self] in self?.poke() })
+    private lazy var files = StoredFileSender(node: node, client: client)
 
     init(node: any BotContext, client: BotClient) {
         self.node = node
@@ -124,6 +124,10 @@ package final class Delivery: Job {
             let token = node.secrets.open(project.settings.sealedToken, for: .botToken)
         else {
             scheduler.endedCall(message, wasMade: false)
+            guard message.broadcast == nil else {
+                scheduler.broadcasts.halt(message, .botUnavailable, reason: DeliveryWords.noToken)
+                return finish(message, epoch, retry(after: 0, DeliveryWords.noToken))
+            }
             return finish(message, epoch, .failed(reason: DeliveryWords.noToken, unreachable: nil))
         }
         unwritten[message.id] = (message, epoch)
@@ -140,6 +144,9 @@ package final class Delivery: Job {
         }
         let completion: BotClient.Completion = { [weak self] answer in
             guard let self else { return }
+            if isBegun, case .success = answer {
+                scheduler.pace.returned(message.address, now: node.loop.now)
+            }
             scheduler.endedCall(message, wasMade: isBegun)
             if !isBegun {
                 guard unwritten.removeValue(forKey: message.id) != nil else { return }
@@ -151,8 +158,8 @@ package final class Delivery: Job {
             let method = message.method(topic: topic)
             return client.call(method, token: token, begin: begin, completion: completion)
         }
-        pictures.send(
-            PictureSender.Attempt(
+        files.send(
+            StoredFileSender.Attempt(
                 message: message, picture: picture, topic: topic, token: token, begin: begin,
                 completion: completion))
     }
@@ -175,10 +182,17 @@ package final class Delivery: Job {
         sent: [OutboxID] = []
     ) -> DeliveryResult {
         switch answer {
-        case .failure(.notSent(let reason)): retry(message, BotToken.redacted(Text(reason)))
-        case .failure(.lost(let reason)): inDoubt(message, BotToken.redacted(Text(reason)))
+        case .failure(let failure):
+            _ = scheduler.broadcasts.review(nil, to: message)
+            return switch failure {
+            case .notSent(let reason): retry(message, BotToken.redacted(Text(reason)))
+            case .lost(let reason): inDoubt(message, BotToken.redacted(Text(reason)))
+            }
         case .success(let response):
-            switch read(response, of: message) {
+            let answer = read(response, of: message)
+            let isKept = scheduler.broadcasts.review(answer, to: message)
+            return switch answer {
+            case .failed(let failure) where isKept: retry(after: 0, failure.description)
             case .ok(let result): done(message, result, sent)
             case .retryAfter(let seconds, let reason):
                 held(message, seconds: Int64(seconds), reason)
@@ -226,7 +240,7 @@ package final class Delivery: Job {
                     return Album.SentPart(id, messageID: media.messageID, file)
                 })
         }
-        let hasPicture = message.picture != nil && result["photo"] != nil
+        let hasPicture = message.picture != nil && (message.isDocument || result["photo"] != nil)
         if message.file != nil || hasPicture, let media = SentMedia(result) {
             return .sentFile(
                 messageID: media.messageID,
@@ -276,10 +290,15 @@ package final class Delivery: Job {
 
     /// Counts a result, and logs one that is not as it should be.
     func say(_ message: OutboxMessage, _ result: DeliveryResult) {
+        let isBroadcast = message.broadcast != nil
         switch result {
-        case .sent, .sentFile, .sentAlbum: node.metrics.count(.messagesSent)
+        case .sent, .sentFile, .sentAlbum:
+            node.metrics.count(isBroadcast ? .broadcastMessagesSent : .messagesSent)
+        // Many recipients have blocked the bot, which must neither raise an alert nor fill the log.
+        case .failed(_, unreachable: .some) where isBroadcast:
+            node.metrics.count(.broadcastMessagesFailed)
         case .failed, .uncertain:
-            node.metrics.count(.messagesFailed)
+            node.metrics.count(isBroadcast ? .broadcastMessagesFailed : .messagesFailed)
             node.log.warning(
                 "message delivery failed or is uncertain",
                 [

@@ -46,7 +46,12 @@ final class DeliveryScheduler {
     /// Messages that were chosen and whose result is not committed yet. A file leaves the set when
     /// its node takes over.
     private(set) var underWay: Set<OutboxID> = []
+    private(set) lazy var broadcasts = BroadcastLane(node: node, client: client) { [weak self] in
+        self?.wake($0)
+    }
     private unowned let node: any BotContext
+    private let client: BotClient
+    private let files: StoredFileSender
     private let onDue: () -> Void
     private let turns: FileTurns
     private var connections: ConnectionShares<ProjectID>
@@ -61,10 +66,12 @@ final class DeliveryScheduler {
     private var office: UInt64?
 
     /// `onDue` asks for a call of `plan`.
-    init(node: any BotContext, connections: Int, onDue: @escaping () -> Void) {
-        self.node = node
-        self.onDue = onDue
-        self.connections = ConnectionShares(total: connections, perBot: Limits.callsPerBot)
+    init(
+        node: any BotContext, client: BotClient, files: StoredFileSender,
+        onDue: @escaping () -> Void
+    ) {
+        (self.node, self.client, self.files, self.onDue) = (node, client, files, onDue)
+        connections = ConnectionShares(total: client.maxConnections, perBot: Limits.callsPerBot)
         turns = FileTurns(node: node)
     }
 
@@ -87,6 +94,7 @@ final class DeliveryScheduler {
     func endedCall(_ message: OutboxMessage, wasMade: Bool) {
         if !wasMade { pace.gaveUp(message.address) }
         connections.release(for: message.project)
+        broadcasts.ended(message)
         wake(message.project)
     }
 
@@ -224,6 +232,7 @@ final class DeliveryScheduler {
         guard isOpen(message.project, answer) else { return false }
         if message.file == nil { connections.take(for: message.project) }
         underWay.insert(message.id)
+        broadcasts.began(message)
         node.bots.programCalls.countOwnMessage(of: message.project)
         return true
     }
@@ -256,10 +265,30 @@ final class DeliveryScheduler {
             agentRuns[project] = lane == .automatic || isAutomaticTurn ? nil : run + 1
             return found
         }
+        if let found = nextOfBroadcast(of: project, pass, pause: &pause) { return found }
         if let retry = pass.state.outboxNext(of: project, after: time) {
             pause = min(pause, min(retry.milliseconds - time.milliseconds, 1000) * 1_000_000)
         }
         wake(project, after: pause)
         return nil
+    }
+
+    /// A broadcast's next message, if the bot has room to spare. Shortens `pause` to the time that
+    /// a skipped chat has to wait.
+    private func nextOfBroadcast(of project: ProjectID, _ pass: Pass, pause: inout Int64)
+        -> OutboxMessage?
+    {
+        let now = pass.now
+        let found = pass.state.outboxFirst(of: project, in: .broadcast, at: pass.time) { message in
+            if underWay.contains(message.id) { return false }
+            guard let wait = pace.pause(of: message.address, now: now) else { return true }
+            pause = min(pause, wait)
+            return false
+        }
+        guard let found, hasBudget(project, for: .broadcast),
+            isOpen(project, pace.admits(project, yields: true, now: now)),
+            isOpen(project, broadcasts.admits(project, uploads: files.wouldUpload(found), now: now))
+        else { return nil }
+        return found
     }
 }

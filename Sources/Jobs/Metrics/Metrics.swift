@@ -51,6 +51,8 @@ package struct Metrics {
         case messagesSent
         case messagesFailed
         case messagesRetried
+        case broadcastMessagesSent
+        case broadcastMessagesFailed
         case signInsRefused
         case consoleFramesSent
         case consolesDropped
@@ -84,6 +86,8 @@ package struct Metrics {
             case .messagesSent: "roundhouse_messages_sent_total"
             case .messagesFailed: "roundhouse_messages_failed_total"
             case .messagesRetried: "roundhouse_messages_retried_total"
+            case .broadcastMessagesSent: "roundhouse_broadcast_messages_sent_total"
+            case .broadcastMessagesFailed: "roundhouse_broadcast_messages_failed_total"
             case .signInsRefused: "roundhouse_sign_ins_refused_total"
             case .consoleFramesSent: "roundhouse_console_frames_sent_total"
             case .consolesDropped: "roundhouse_consoles_dropped_total"
@@ -118,6 +122,8 @@ package struct Metrics {
             case .messagesSent: "Messages, edits and deletions that Telegram accepted."
             case .messagesFailed: "Delivery attempts that ended as failed or uncertain."
             case .messagesRetried: "Delivery attempts that will be repeated."
+            case .broadcastMessagesSent: "Broadcast messages that Telegram accepted."
+            case .broadcastMessagesFailed: "Broadcast messages that ended as failed or uncertain."
             case .signInsRefused: "Failed or rate-limited sign-ins."
             case .consoleFramesSent: "WebSocket messages pushed to consoles."
             case .consolesDropped: "Times that a slow console had to reload."

@@ -30,6 +30,8 @@ package struct NodeServices {
     package let clicks: ClickIntake
     /// Converts business hours to UTC.
     package let hours: HoursResolver
+    /// Counts the recipients of broadcasts.
+    package let audiences: Audiences
     /// Moves a bot's webhook to a live node.
     package let frontDoor: FrontDoorWatch
     /// Polls bots and keeps their webhooks in line with the settings.
@@ -64,6 +66,7 @@ package struct NodeServices {
         live = node.live
         clicks = node.clicks
         hours = node.hours
+        audiences = node.audiences
         frontDoor = bots.frontDoor
         intake = bots.intake
         webhooks = bots.webhooks

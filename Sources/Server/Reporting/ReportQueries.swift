@@ -1,14 +1,11 @@
 import APIModels
 import Base
 import HTTPService
+import NodeRuntime
 import Storage
-import Transport
 
 /// Queries of reports.db.
 extension APIServer {
-    /// How long a report waits for the indexer.
-    static let reportTimeout: Duration = .seconds(20)
-
     /// Queries reports.db on a worker thread once it includes everything applied so far, and
     /// responds to failures. If the indexer fails or times out, the request gets 503, unless it
     /// `acceptsPartial` results.
@@ -19,7 +16,7 @@ extension APIServer {
     ) {
         let store = stores.reports
         func attempt(isLast: Bool) {
-            awaitReports { [self] index, isTimedOut in
+            stores.awaitReports(through: appliedIndex, on: loop) { [self] index, isTimedOut in
                 call.offLoop(in: workers.reports) { () -> Result<(Value, Bool), StorageError> in
                     do throws(StorageError) {
                         let isWhole = store.includes(index)
@@ -46,31 +43,6 @@ extension APIServer {
             }
         }
         attempt(isLast: false)
-    }
-
-    /// Completes with the log index that reports.db should include by then.
-    private func awaitReports(_ completion: @escaping (UInt64, _ isTimedOut: Bool) -> Void) {
-        let indexer = stores.reportIndexer
-        let applied = appliedIndex
-        let flushed = LoopBound(
-            { [self] in
-                // On a full disk, state.db stays behind.
-                let index = min(applied, stores.state.writtenIndex).rawValue
-                var pending = Optional(completion)
-                func finish(isTimedOut: Bool) {
-                    guard let completion = pending.take() else { return }
-                    completion(index, isTimedOut)
-                }
-                let caughtUp = LoopBound(finish, loop: loop)
-                let ticket = indexer.catchUp(to: index) { [loop] in
-                    loop.post { caughtUp.take()(false) }
-                }
-                _ = loop.schedule(after: APIServer.reportTimeout) {
-                    indexer.cancel(ticket)
-                    finish(isTimedOut: true)
-                }
-            }, loop: loop)
-        stores.state.flush(through: applied) { [loop] _ in loop.post { flushed.take()() } }
     }
 }
 

@@ -11,6 +11,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.menus import buttons, end, handover, publish, question, store_picture
 from driver.waiting import wait_until
+from test_broadcast_sending import Mailing
 
 HELP = {"default": "Help", "zh": "帮助"}
 
@@ -89,7 +90,7 @@ def help_command(description):
 
 def model_of(method, kind, body):
     """A recorded call as aiogram's model."""
-    from aiogram import methods, types  # Takes seconds, so only one test pays for it.
+    from aiogram import methods, types  # Takes seconds, so only these tests pay for it.
 
     if kind.startswith("multipart/"):
         form = email.message_from_bytes(
@@ -154,6 +155,27 @@ def test_aiogram_accepts_every_call_of_a_menu_and_a_rating(node, standin, record
     photos = [each.photo for each in calls if getattr(each, "chat_id", 0) in (user, str(user))
               and hasattr(each, "photo")]
     assert [type(each).__name__ for each in photos] == ["BufferedInputFile", "str"]
+
+
+def test_aiogram_accepts_a_broadcast_whose_file_is_uploaded_once(node, standin, recorder):
+    shop = Shop(node, standin)
+    picture = store_picture(shop.admin, shop.id, "sale.png")
+    mailing = Mailing(shop, 3)
+    choices = [{"label": "Shop", "url": "https://example.com/"}, {"label": "More"}]
+    for kind, field in ("picture", "photo"), ("document", "document"):
+        recorder.calls.clear()
+        mailing.draft(fileId=picture, fileAs=kind, buttons=choices)
+        mailing.do("start")
+        mailing.wait_state("done")
+        assert mailing.report() == {"sent": 3}
+        calls = [model_of(*call) for call in list(recorder.calls) if field in call[0].lower()]
+        assert [each for each in models_in(calls) if each.model_extra] == []
+        assert [type(getattr(each, field)).__name__ for each in calls] == [
+            "BufferedInputFile", "str", "str"]
+        for each in calls:
+            assert (each.caption, each.allow_paid_broadcast) == ("Sale", None)
+            assert [row[0].text for row in each.reply_markup.inline_keyboard] == [
+                "Shop", "More", "Unsubscribe"]
 
 
 def test_a_picture_that_telegram_forgets_or_rejects_does_not_stop_the_menu(node, standin):

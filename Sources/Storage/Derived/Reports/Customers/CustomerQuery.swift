@@ -63,6 +63,16 @@ public struct CustomerQuery: Sendable {
         }
     }
 
+    /// The first customers from a Telegram ID on, with only what a broadcast needs.
+    public func members(
+        in store: ReportStore, from first: TelegramID, limit: Int
+    ) throws(StorageError) -> [AudienceMember] {
+        let source = source(index: "customers_by_user", conditions + ["user >= \(first.rawValue)"])
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.members(from: "\(source) ORDER BY user LIMIT \(limit)")
+        }
+    }
+
     /// The latest sessions of the customers who have one of the words in their profile, and the
     /// others there or in their name. Newest first.
     public func sessionsByProfile(

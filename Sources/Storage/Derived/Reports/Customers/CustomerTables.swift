@@ -17,8 +17,17 @@ public struct CustomerRecord: Hashable, Sendable {
     public let name: Text
     /// Without `@`; may be empty.
     public let username: Text
+    fileprivate let isReachable: Bool
     /// Read it through the project's schema.
     public fileprivate(set) var profile = CustomerProfile()
+}
+
+/// A customer as a broadcast sees them.
+public struct AudienceMember: Hashable, Sendable {
+    /// The customer's Telegram ID.
+    public let user: TelegramID
+    /// False if Telegram is known to deliver nothing to the customer.
+    public let isReachable: Bool
 }
 
 /// One row for each customer in reports.db, and one for each tag and value of their profile.
@@ -26,11 +35,11 @@ public struct CustomerRecord: Hashable, Sendable {
 /// A customer's row follows their newest session. Retention deletes that session last and erasure
 /// reaches it first, so the row goes when that session is deleted or erased.
 struct CustomerTables: ReportAggregate {
-    static let version = 1
+    static let version = 2
     static let schema = [
         "CREATE TABLE customers(session INTEGER PRIMARY KEY, user INTEGER, active INTEGER,"
-            + " link INTEGER, project INTEGER, profiled INTEGER, language TEXT, name TEXT,"
-            + " username TEXT, words TEXT)",
+            + " link INTEGER, project INTEGER, profiled INTEGER, reachable INTEGER,"
+            + " language TEXT, name TEXT, username TEXT, words TEXT)",
         "CREATE UNIQUE INDEX customers_by_user ON customers(project, user)",
         "CREATE INDEX customers_by_activity ON customers(project, active)",
         "CREATE INDEX customers_with_profile ON customers(project) WHERE profiled",
@@ -38,7 +47,7 @@ struct CustomerTables: ReportAggregate {
         "CREATE TABLE customer_values(session INTEGER, number INTEGER, value TEXT, words TEXT,"
             + " PRIMARY KEY(session, number)) WITHOUT ROWID",
     ]
-    private static let columns = "session, user, active, link, language, name, username"
+    private static let columns = "session, user, active, link, language, name, username, reachable"
 
     private let database: Database
     private let sql: StatementCache
@@ -56,7 +65,7 @@ struct CustomerTables: ReportAggregate {
         let known = try sql.one(
             "SELECT \(Self.columns), profiled FROM customers WHERE project = ? AND user = ?",
             [session.project.rawValue, session.user.rawValue]
-        ) { (record: CustomerRecord($0), hasProfile: $0.integer(7) != 0) }
+        ) { (record: CustomerRecord($0), hasProfile: $0.integer(8) != 0) }
         guard var old = known?.record else { return try insert(session) }
         guard old.session <= id else { return }
         if known?.hasProfile == true { old.profile = try profile(of: old.session) }
@@ -83,10 +92,10 @@ struct CustomerTables: ReportAggregate {
         // After a snapshot install, the same ID can be another customer's session.
         try remove(session.id)
         try sql.run(
-            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             [
                 id, record.user.rawValue, record.activeAt, record.link?.rawValue ?? 0,
-                session.project.rawValue, session.hasProfile ? 1 : 0,
+                session.project.rawValue, session.hasProfile ? 1 : 0, record.isReachable ? 1 : 0,
             ], [record.language, record.name, record.username, words.scannable(names)])
         let insert = "INSERT INTO customer_values VALUES(?, ?, ?, ?)"
         for tag in record.profile.tags { try sql.run(insert, [id, -Int64(tag)], ["", ""]) }
@@ -123,6 +132,16 @@ struct CustomerTables: ReportAggregate {
         return records
     }
 
+    func members(from source: String) throws(StorageError) -> [AudienceMember] {
+        var members: [AudienceMember] = []
+        try database.query("SELECT user, reachable FROM \(source)", named: "list an audience") {
+            members.append(
+                AudienceMember(user: TelegramID($0.integer(0)), isReachable: $0.integer(1) != 0))
+            return true
+        }
+        return members
+    }
+
     func count(from source: String) throws(StorageError) -> Int64 {
         var count: Int64 = 0
         try database.query("SELECT count(*) FROM \(source)", named: "count customers") {
@@ -151,7 +170,7 @@ extension CustomerRecord {
         self.init(
             session: session.id, user: session.user, activeAt: last?.milliseconds ?? 0,
             link: session.customersFirstTouch?.link, language: session.spokenLanguage,
-            name: session.name, username: session.username)
+            name: session.name, username: session.username, isReachable: session.unreachable == nil)
         guard session.hasProfile else { return }
         let stored = session.profile
         profile = CustomerProfile(tags: stored.tags, values: stored.values)
@@ -162,11 +181,13 @@ extension CustomerRecord {
         self.init(
             session: SessionID(row.integer(0)), user: TelegramID(row.integer(1)),
             activeAt: row.integer(2), link: row.integer(3) == 0 ? nil : LinkID(row.integer(3)),
-            language: Text(row.bytes(4)), name: Text(row.bytes(5)), username: Text(row.bytes(6)))
+            language: Text(row.bytes(4)), name: Text(row.bytes(5)), username: Text(row.bytes(6)),
+            isReachable: row.integer(7) != 0)
     }
 
     fileprivate func differsOnlyInActivity(from old: CustomerRecord) -> Bool {
         (session, link, language, name, username, profile)
             == (old.session, old.link, old.language, old.name, old.username, old.profile)
+            && isReachable == old.isReachable
     }
 }

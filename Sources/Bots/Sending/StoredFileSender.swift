@@ -5,15 +5,15 @@ import Routing
 import Telegram
 import Wire
 
-/// Sends the automatic messages that have a picture. A leader uploads a stored file once, and then
-/// names it by Telegram's file ID. If the picture cannot be sent, the text and its buttons go
-/// without it. Loop's thread only.
-final class PictureSender {
+/// Sends the automatic messages that have a picture or a document. A leader uploads a stored file
+/// once, and then names it by Telegram's file ID. If a menu's picture cannot be sent, the text and
+/// its buttons go without it; a broadcast is never sent incomplete. Loop's thread only.
+final class StoredFileSender {
     /// Bounds of the work.
     enum Limits {
         /// Uploads at a time; each holds two copies of its file.
         static let uploads = 4
-        /// Pictures in `known`. One that is forgotten only costs another upload.
+        /// Files in `known`. One that is forgotten only costs another upload.
         static let known = 4096
     }
 
@@ -21,6 +21,12 @@ final class PictureSender {
     private enum Upload {
         case accepted(fileID: Text)
         case rejected
+    }
+
+    /// A file ID is valid only for the kind of message that the file was uploaded as.
+    fileprivate struct Key: Hashable {
+        let file: StoredFileID
+        let isDocument: Bool
     }
 
     /// One attempt at a message, which may take several calls.
@@ -32,6 +38,9 @@ final class PictureSender {
         /// Asked before each call whether it is still wanted.
         var begin: () -> Bool
         var completion: BotClient.Completion
+
+        fileprivate var key: Key { Key(file: picture, isDocument: message.isDocument) }
+        fileprivate var mayOmitFile: Bool { message.origin == nil }
     }
 
     /// Replaces a picture that has no caption, because a message cannot be empty.
@@ -40,7 +49,7 @@ final class PictureSender {
     private unowned let node: any BotContext
     private let client: BotClient
     private let uploader: BotClient
-    private var known: [StoredFileID: Upload] = [:]
+    private var known: [Key: Upload] = [:]
     private var uploading: Set<StoredFileID> = []
     /// Attempts that wait for an upload to end. Each holds one of the scheduler's connections.
     private var waiting: [Attempt] = []
@@ -53,11 +62,18 @@ final class PictureSender {
             stall: .seconds(node.configuration.limits.transferStallSeconds))
     }
 
+    /// Whether sending a message would upload its file.
+    func wouldUpload(_ message: OutboxMessage) -> Bool {
+        guard let file = message.picture else { return false }
+        if case .accepted = known[Key(file: file, isDocument: message.isDocument)] { return false }
+        return true
+    }
+
     func send(_ attempt: Attempt) {
-        switch known[attempt.picture] {
+        switch known[attempt.key] {
         case .accepted(let fileID): send(attempt, as: fileID)
-        case .rejected: sendText(attempt)
-        case nil:
+        case .rejected where attempt.mayOmitFile: sendText(attempt)
+        case .rejected, nil:
             guard let file = node.state.storedFile(attempt.picture, of: attempt.message.project)
             else { return sendText(attempt) }
             guard !uploading.contains(file.id), uploading.count < Limits.uploads else {
@@ -70,28 +86,30 @@ final class PictureSender {
 
     private func send(_ attempt: Attempt, as fileID: Text) {
         let message = attempt.message
-        let method = BotMethod.sendPhoto(
-            chat: message.chat.rawValue, fileID: fileID, caption: message.text,
-            topic: attempt.topic, markup: message.keyboard?.markup)
+        let call = message.isDocument ? BotMethod.sendDocument : BotMethod.sendPhoto
+        let method = call(
+            message.chat.rawValue, fileID, message.text, attempt.topic, message.keyboard?.markup)
         client.call(method, token: attempt.token, begin: attempt.begin) { [weak self] answer in
             guard let self else { return }
-            if case .failed(let failure)? = Self.read(answer), failure.isUnknownFile {
-                known[attempt.picture] = nil
+            if case .failed(let failure)? = BotAnswer(answer), failure.isUnknownFile {
+                known[attempt.key] = nil
                 return attempt.completion(.failure(.notSent(failure.description.string)))
             }
-            FileSender.rejectsPhoto(answer) ? sendText(attempt) : attempt.completion(answer)
+            let omitsFile = attempt.mayOmitFile && FileSender.rejectsPhoto(answer)
+            omitsFile ? sendText(attempt) : attempt.completion(answer)
         }
     }
 
     private func upload(_ bytes: [UInt8]?, of file: StoredFile, _ attempt: Attempt) {
         guard let bytes, attempt.begin() else {
-            attempt.completion(.failure(.notSent("the picture could not be read in time")))
+            attempt.completion(.failure(.notSent("the file could not be read in time")))
             return ended(file.id)
         }
         let message = attempt.message
         let item = BotUpload.Item(
-            kind: .photo, fileName: BotUpload.Item.nameForTelegram(file.name),
-            mimeType: file.mimeType, caption: message.text)
+            kind: message.isDocument ? .document : .photo,
+            fileName: BotUpload.Item.nameForTelegram(file.name), mimeType: file.mimeType,
+            caption: message.text)
         var upload = BotUpload(chat: message.chat.rawValue, [item], topic: attempt.topic)
         upload.markup = message.keyboard?.markup
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
@@ -99,19 +117,21 @@ final class PictureSender {
         uploader.upload(upload, form: form, boundary: boundary, token: attempt.token) {
             [weak self] answer in
             guard let self else { return }
-            let isRejected = FileSender.rejectsPhoto(answer)
-            remember(Self.read(answer), of: file, isRejected: isRejected)
+            let isRejected = attempt.mayOmitFile && FileSender.rejectsPhoto(answer)
+            remember(BotAnswer(answer), of: file, as: attempt.key, isRejected: isRejected)
             isRejected ? sendText(attempt) : attempt.completion(answer)
             ended(file.id)
         }
     }
 
-    private func remember(_ answer: BotAnswer?, of file: StoredFile, isRejected: Bool) {
+    private func remember(
+        _ answer: BotAnswer?, of file: StoredFile, as key: Key, isRejected: Bool
+    ) {
         if known.count >= Limits.known { known = [:] }
         if case .ok(let result)? = answer, let media = SentMedia(result), !media.fileID.isEmpty {
-            known[file.id] = .accepted(fileID: media.fileID)
+            known[key] = .accepted(fileID: media.fileID)
         } else if isRejected, case .failed(let failure)? = answer, !failure.isAboutRights {
-            known[file.id] = .rejected
+            known[key] = .rejected
             node.log.warning(
                 "telegram rejected a stored picture; its messages are sent without it",
                 [
@@ -136,10 +156,5 @@ final class PictureSender {
             markup: message.keyboard?.markup)
         client.call(
             method, token: attempt.token, begin: attempt.begin, completion: attempt.completion)
-    }
-
-    private static func read(_ answer: Result<HTTPResponse, BotClient.Failure>) -> BotAnswer? {
-        guard case .success(let response) = answer else { return nil }
-        return BotAnswer.classify(status: response.status, body: response.body)
     }
 }

@@ -1,0 +1,116 @@
+import APIModels
+import Base
+import HTTP
+import Jobs
+import Routing
+import Telegram
+import Wire
+
+/// Keeps a broadcast from using up its recipients while its messages cannot be delivered. It waits
+/// out a 429 or an outage, and pauses the broadcast if only a person can help. Loop's thread only.
+final class BroadcastLane {
+    private unowned let node: any BotContext
+    private let client: BotClient
+    private let wake: (ProjectID) -> Void
+    private var bots: [ProjectID: BroadcastPace] = [:]
+
+    /// `wake` is called when a probe has ended.
+    init(node: any BotContext, client: BotClient, wake: @escaping (ProjectID) -> Void) {
+        (self.node, self.client, self.wake) = (node, client, wake)
+    }
+
+    /// Whether a bot's next broadcast message may go. Begins a probe if one is due.
+    func admits(_ project: ProjectID, uploads: Bool, now: Int64) -> SendingPace.Answer {
+        switch bots[project, default: BroadcastPace()].admits(uploads: uploads, now: now) {
+        case .go: return .go
+        case .wait(let pause): return .wait(pause)
+        case .waitForOthers: return .waitForOthers
+        case .probe:
+            probe(project)
+            return .waitForOthers
+        }
+    }
+
+    /// Counts the call of a chosen message until `ended`.
+    func began(_ message: OutboxMessage) {
+        if message.broadcast != nil { bots[message.project, default: BroadcastPace()].calls += 1 }
+    }
+
+    func ended(_ message: OutboxMessage) {
+        if message.broadcast != nil { bots[message.project]?.calls -= 1 }
+    }
+
+    /// Learns from the response to any of a bot's messages. Returns true if it shows that no
+    /// message of this one's broadcast can be sent; the message must then stay queued.
+    func review(_ answer: BotAnswer?, to message: OutboxMessage) -> Bool {
+        let (project, now) = (message.project, node.loop.now)
+        switch answer {
+        case nil, .unavailable: bots[project, default: BroadcastPace()].lostContact(now: now)
+        case .retryAfter(let seconds, _):
+            let end = now + Int64(seconds) * 1_000_000_000
+            bots[project, default: BroadcastPace()].hold(until: end)
+        case .ok: if message.broadcast != nil { bots[project]?.succeeded() }
+        case .failed(let failure):
+            guard message.broadcast != nil else { return false }
+            if let problem = Self.problem(failure, of: message) {
+                halt(message, problem)
+                return true
+            }
+            if failure.kind.unreachable != nil || failure.isTopicGone || failure.isAboutRights {
+                bots[project]?.succeeded()
+            } else if bots[project]?.rejected() == true {
+                halt(message, .messageRejected, reason: failure.description)
+            }
+        }
+        return false
+    }
+
+    private static func problem(_ failure: BotFailure, of message: OutboxMessage)
+        -> Broadcast.Problem?
+    {
+        if failure.kind == .unauthorized || failure.kind == .notFound { return .botUnavailable }
+        guard message.picture != nil, !failure.isAboutRights else { return nil }
+        return failure.code == 413 || FileSender.rejectsPhoto(failure) ? .fileRejected : nil
+    }
+
+    /// Pauses a message's broadcast. If the command is lost, the next message repeats it.
+    func halt(_ message: OutboxMessage, _ problem: Broadcast.Problem, reason: Text = "") {
+        guard let id = message.broadcast else { return }
+        bots[message.project]?.hold(until: node.loop.now + BroadcastPace.Limits.firstPause)
+        node.log.warning(
+            "a broadcast cannot be sent and is paused",
+            [
+                "broadcast": .count(id.rawValue), "problem": .text("\(problem)"),
+                "reason": .text(StoredReason.text(reason)),
+            ])
+        node.submit(.broadcast(.halt(id, problem))) { _ in }
+    }
+
+    /// Any response of the Bot API itself ends an outage. The next message finds a bad token.
+    private func probe(_ project: ProjectID) {
+        let end = { [weak self] (isUp: Bool) in
+            guard let self else { return }
+            bots[project]?.probed(isUp: isUp, now: node.loop.now)
+            wake(project)
+        }
+        guard let sealed = node.state.project(project)?.settings.sealedToken,
+            let token = node.secrets.open(sealed, for: .botToken)
+        else { return end(true) }
+        client.call(.getMe, token: token) { answer in
+            switch BotAnswer(answer) {
+            case .ok, .failed: end(true)
+            case nil, .unavailable, .retryAfter: end(false)
+            }
+        }
+    }
+}
+
+extension BotAnswer {
+    /// Nil without a response.
+    init?(_ answer: Result<HTTPResponse, BotClient.Failure>) {
+        guard case .success(let response) = answer else { return nil }
+        self = .classify(
+            status: response.status, retryAfter: response.header("Retry-After"),
+            body: response.body)
+    }
+}

@@ -1,0 +1,176 @@
+"""How the leader sends a broadcast: its rate, failover, and what it does when Telegram refuses."""
+
+import collections
+import datetime
+
+import pytest
+from desk import Desk, new_user
+from driver.menus import store_picture
+from driver.waiting import wait_until
+
+
+class Mailing:
+    """Customers with a tag, the segment of that tag, and a draft for it."""
+
+    def __init__(self, desk, customers, **content):
+        self.desk, self.standin, self.admin = desk, desk.standin, desk.admin
+        self.project = f"/api/v1/projects/{desk.id}"
+        self.admin.put(f"{self.project}/customer-schema", {"tags": [{"name": "buyer"}]})
+        self.users = [new_user() for _ in range(customers)]
+        for user in self.users:
+            self.standin.set_language(user, "en")
+            self.standin.customer_writes(desk.bot, user, "/start")
+            self.admin.patch(f"{self.project}/customers/{user}/profile", {"tags": ["buyer"]})
+        self.segment = self.admin.post(f"{self.project}/segments", {
+            "name": "Buyers", "filter": {"tags": ["buyer"]}})["id"]
+        self.draft(**content)
+
+    def draft(self, **content):
+        made = self.admin.post(f"{self.project}/broadcasts", {
+            "name": "Sale", "segmentId": self.segment, "text": "Sale", **content})
+        self.path = f"{self.project}/broadcasts/{made['id']}"
+
+    def do(self, action):
+        return self.admin.post(f"{self.path}/{action}")
+
+    def wait_state(self, state):
+        def find():
+            broadcast = self.admin.get(self.path)
+            return broadcast["state"] == state and broadcast
+        return wait_until(f"the broadcast is {state}", find, 40)
+
+    def report(self):
+        """The counters that are not zero."""
+        return {name: count for name, count in self.admin.get(self.path)["report"].items() if count}
+
+    def calls(self):
+        return self.standin.get(f"/standin/bots/{self.desk.bot}/calls")
+
+    def wait_calls(self, count):
+        wait_until(f"{count} calls", lambda: len(self.calls()) >= count, 30, every=0.02)
+
+    def copies(self):
+        """How many customers have how many messages from the bot."""
+        return collections.Counter(
+            sum(each["from"] == "bot" for each in self.standin.chat(self.desk.bot, user))
+            for user in self.users)
+
+    def fault(self, method, effect="fail", **more):
+        self.standin.post(f"/standin/bots/{self.desk.bot}/faults", {
+            "method": method, "effect": effect, **more})
+
+
+@pytest.fixture(scope="module")
+def evicting(module_cluster, standin):
+    return module_cluster(telegram=standin.url, changes={"limits": {"evictionSeconds": 1}})
+
+
+@pytest.fixture
+def desk(evicting, standin):
+    return Desk(evicting, standin, ["Ana"], project={"assignOffline": {"afterSeconds": 0}})
+
+
+def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(desk):
+    mailing = Mailing(desk, 130)
+    assert desk.admin.get(f"{mailing.path}/estimate") == {
+        "recipients": 130, "excluded": 0, "seconds": 6}
+    asker = new_user()
+    desk.standin.customer_writes(desk.bot, asker, "/start")
+    desk.write(asker, "Hello")
+    session = desk.session_of(asker)["id"]
+    mailing.do("start")
+    mailing.wait_calls(35)
+    desk.browser("Ana").post(f"/api/v1/sessions/{session}/reply", {"text": "At once"})
+    before = len(mailing.calls())
+    wait_until("the reply", lambda: any(call["chat"] == asker for call in mailing.calls()))
+    mailing.do("pause")
+    # More than 40 messages of the broadcast were queued before it.
+    assert [call["chat"] for call in mailing.calls()].index(asker) < before + 10
+
+    def settled():
+        sent = mailing.report()["sent"]
+        return sent == len(mailing.calls()) - 1 and sent
+    sent = wait_until("the calls in progress end", settled)
+    # The trial waits a second for its chat, during which the broadcast must stand still.
+    paused = mailing.path
+    mailing.draft(text="Trial")
+    desk.admin.post(f"{mailing.path}/trial", {"telegramId": str(asker)})
+    wait_until("the trial", lambda: sum(call["chat"] == asker for call in mailing.calls()) == 2)
+    mailing.path = paused
+    assert mailing.report()["sent"] <= sent + 3
+
+    mailing.do("resume")
+    mailing.wait_calls(sent + 12)
+    mailing.do("cancel")
+    wait_until("the report is final", lambda: mailing.report()["sent"] == len(mailing.calls()) - 2)
+    report = mailing.report()
+    assert set(report) == {"sent", "skipped"}
+    assert mailing.copies() == {1: report["sent"], 0: 130 - report["sent"]}
+    times = sorted(call["milliseconds"] for call in mailing.calls())
+    assert all(later - earlier >= 1000 for earlier, later in zip(times, times[30:]))
+
+
+def test_a_429_and_an_outage_lose_only_the_call_in_doubt(desk):
+    mailing = Mailing(desk, 6)
+    desk.standin.customer_acts(desk.bot, mailing.users[3], "block")
+    mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=1)
+    mailing.fault("sendMessage", code=502, description="Bad Gateway")
+    mailing.fault("getMe", code=502, description="Bad Gateway")
+    mailing.do("start")
+    assert mailing.wait_state("done")["recipients"] == 6
+    assert mailing.report() == {"sent": 4, "uncertain": 1, "blocked": 1}
+    assert mailing.copies() == {1: 4, 0: 2}
+    refused, lost, resumed = (call["milliseconds"] for call in mailing.calls()[:3])
+    assert lost - refused >= 950
+    # One second until the probe that fails, and two until the next.
+    assert resumed - lost >= 2900
+    mailing.draft()
+    assert desk.admin.get(f"{mailing.path}/estimate") == {
+        "recipients": 5, "excluded": 1, "seconds": 1}
+
+
+def test_what_only_a_person_can_repair_pauses_it(desk):
+    mailing = Mailing(desk, 8, fileId=store_picture(desk.admin, desk.id, "sale.png"))
+    for problem, count, code, description in [
+            ("botUnavailable", 1, 401, "Unauthorized"),
+            ("fileRejected", 1, 400, "Bad Request: PHOTO_INVALID_DIMENSIONS"),
+            ("messageRejected", 5, 400, "Bad Request: BUTTON_URL_INVALID")]:
+        mailing.fault("sendPhoto", count=count, code=code, description=description)
+        mailing.do("start" if code == 401 else "resume")
+        assert mailing.wait_state("paused")["problem"] == problem
+    mailing.do("resume")
+    mailing.wait_state("done")
+    assert mailing.report() == {"sent": 3, "failed": 5}
+    assert {call["method"] for call in mailing.calls()} == {"sendphoto"}
+
+
+def test_it_begins_at_its_time_and_stops_for_an_outdated_segment(desk):
+    mailing = Mailing(desk, 100)
+    soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=1.5)
+    mailing.draft(startAt=soon.isoformat(timespec="milliseconds"))
+    mailing.do("start")
+    assert datetime.datetime.fromisoformat(mailing.wait_state("sending")["startedAt"]) >= (
+        soon - datetime.timedelta(milliseconds=1))
+    desk.admin.put(f"{mailing.project}/customer-schema", {"tags": []})
+    assert mailing.wait_state("paused")["problem"] == "segmentOutdated"
+    assert len(mailing.calls()) < 100
+
+
+def test_a_new_leader_continues_and_repeats_nobody(desk):
+    mailing = Mailing(desk, 70, fileId=store_picture(desk.admin, desk.id, "sale.png"))
+    leader = desk.cluster.wait_leader()
+    mailing.admin = desk.admin.at(next(n for n in desk.cluster.nodes if n is not leader).url)
+    # Slow responses keep several calls in progress.
+    mailing.fault("sendPhoto", "delay_answer", count=70, milliseconds=300)
+    mailing.do("start")
+    mailing.wait_calls(20)
+    leader.kill()
+    try:
+        mailing.wait_state("done")
+        report, copies = mailing.report(), mailing.copies()
+    finally:
+        leader.start()
+        leader.wait_ready()
+    assert set(report) == {"sent", "uncertain"} and sum(report.values()) == 70
+    assert report["uncertain"] <= 20
+    assert set(copies) <= {0, 1} and copies[1] > report["sent"]
