@@ -150,6 +150,14 @@ import Testing
         #expect(runs.map(\.confirmed).reduce(0, +) > 100 && runs.map(\.withheld).reduce(0, +) > 20)
     }
 
+    @Test func `Nobody gets a broadcast twice, and its report counts every call`() throws {
+        let runs = try (0..<3).map {
+            try Run.run(seed: $0, faults: .broadcast(seed: $0)).broadcasts
+        }
+        #expect(runs.contains { $0.calls > 50 && $0.done > 0 })
+        #expect(runs.contains { $0.interrupted > 0 })
+    }
+
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
         let causes = Set(runs.flatMap(\.causes))

@@ -140,6 +140,15 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while the project sends broadcasts.
+    public static func broadcast(seed: UInt64) -> Faults {
+        var chance = Generator(seed: seed ^ 0xB2CA57)
+        var faults = swarm(seed: seed)
+        faults.broadcasts = chance.pick([200, 500])
+        faults.seldom = chance.pick([50, 200])
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -80,6 +80,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var program = 0
     /// Chance that a command concerns the project's menu; 0: it never has one.
     public var menus = 0
+    /// Chance that a command concerns a broadcast.
+    public var broadcasts = 0
     /// Mean time between two cuts of some node's log, to what its rows hold durably; 0 is never.
     public var compactEvery: Int64 = 0
     /// Entries that a cut leaves for followers that are a little behind.

@@ -60,6 +60,8 @@ struct Oracle {
     var program: ProgramWatch?
     /// Nil unless the project may get a menu.
     var menu: MenuWatch?
+    /// Nil unless the project may send broadcasts.
+    var broadcasts: BroadcastWatch?
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -236,6 +238,7 @@ struct Oracle {
             commands += 1
             try program?.commits(entry)
             try menu?.commits(entry)
+            try broadcasts?.commits(entry)
         }
     }
 

@@ -34,6 +34,8 @@ public struct Run {
         public var program = ProgramCounts()
         /// What happened in the menu.
         public var menu = MenuCounts()
+        /// What the broadcasts did.
+        public var broadcasts = BroadcastCounts()
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
@@ -112,6 +114,7 @@ public struct Run {
         report.decisions = cluster.oracle.turns.decisions
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
+        report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed
         report.entries = cluster.oracle.highestApplied.rawValue

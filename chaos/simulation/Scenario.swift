@@ -20,7 +20,8 @@ public struct Scenario: Sendable, Codable, Hashable {
 
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
-        /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program` and `menus`.
+        /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus` and
+        /// `broadcasts`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -38,10 +39,12 @@ public struct Scenario: Sendable, Codable, Hashable {
         case program
         /// Any mix of faults in a project with a menu.
         case menus
+        /// Any mix of faults in a project that sends broadcasts.
+        case broadcasts
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
-            return [7: .slow, 4: .program, 9: .menus][seed % 10] ?? self
+            return [7: .slow, 4: .program, 9: .menus, 2: .broadcasts][seed % 10] ?? self
         }
     }
 
@@ -63,6 +66,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .disks: Faults.lostDisks(seed: seed &+ round)
                 case .program: Faults.botProgram(seed: seed &+ round)
                 case .menus: Faults.menu(seed: seed &+ round)
+                case .broadcasts: Faults.broadcast(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

@@ -151,6 +151,9 @@ public final class SimulatedCluster {
         highestID = ids[ids.count - 1]
         if scenario.rounds.contains(where: { $0.program > 0 }) { oracle.program = ProgramWatch() }
         if scenario.rounds.contains(where: { $0.menus > 0 }) { oracle.menu = MenuWatch() }
+        if scenario.rounds.contains(where: { $0.broadcasts > 0 }) {
+            oracle.broadcasts = BroadcastWatch()
+        }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

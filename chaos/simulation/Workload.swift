@@ -74,6 +74,10 @@ final class Workload {
         }
         let menus = cluster.faults.menus
         if menus > 0, cluster.chance.happens(permille: menus) { return try actInMenu(project) }
+        let broadcasts = cluster.faults.broadcasts
+        if broadcasts > 0, cluster.chance.happens(permille: broadcasts) {
+            return try actForBroadcasts(project)
+        }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
@@ -191,7 +195,9 @@ final class Workload {
 
     // MARK: Customers
 
-    var user: TelegramID { TelegramID(cluster.chance.number(1...60)) }
+    static let users: ClosedRange<Int64> = 1...60
+
+    var user: TelegramID { TelegramID(cluster.chance.number(Self.users)) }
 
     private func message(_ project: ProjectID) throws {
         let id = nextUpdate
@@ -464,8 +470,11 @@ final class Workload {
             .startSending(ready.map(\.id), epoch: epoch), at: view.node
         ) { [self] answer in
             guard case .applied = answer else { return }
-            for message in ready where cluster.chance.happens(permille: 800) {
-                let result = mishap(of: message) ?? result(of: message)
+            // One lost result would keep a broadcast from ending until the next election.
+            for message in ready
+            where message.broadcast != nil || cluster.chance.happens(permille: 800) {
+                let result =
+                    mishap(ofBroadcast: message) ?? mishap(of: message) ?? result(of: message)
                 try? submit(.finishSending(message.id, epoch: epoch, result))
             }
         }

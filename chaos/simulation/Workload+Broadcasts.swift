@@ -1,0 +1,69 @@
+import Replica
+import Routing
+import Wire
+
+/// Broadcasts, their members and their recipients. Each step starts from any node's possibly stale
+/// view, as the job of a deposed leader would, so batches are repeated and overlap.
+extension Workload {
+    /// One step.
+    func actForBroadcasts(_ project: ProjectID) throws {
+        guard let state = view?.state, state.level >= .fourth else { return }
+        let all = state.broadcasts(of: project)
+        let open = all.filter { !$0.state.hasEnded }
+        guard !open.isEmpty else { return try draftBroadcast(in: project) }
+        let broadcast = cluster.chance.pick(open)
+        let (id, by) = (broadcast.id, agents[0])
+        switch cluster.chance.number(0...199) {
+        case 0..<80: try submit(.broadcast(progress(of: broadcast)))
+        case 80..<170: try send()
+        case 170..<184: try pressButton(of: cluster.chance.pick(all))
+        case 184..<188: try submit(.broadcast(.trial(id, by: by, to: user)))
+        case 188..<193: try submit(.broadcast(.pause(id, by: by)))
+        case 193..<195: try submit(.broadcast(.halt(id, .botUnavailable)))
+        case 195..<197: if open.count < 2 { try draftBroadcast(in: project) }
+        case 197..<199: try submit(.broadcast(.remove(cluster.chance.pick(all).id, by: by)))
+        default: try submit(.broadcast(.cancel(id, by: by)))
+        }
+    }
+
+    private func draftBroadcast(in project: ProjectID) throws {
+        var content = BroadcastContent(name: "sale", segment: SegmentID(1), text: "Hi {customer}")
+        content.buttons = [Menu.Button("Tell me more")]
+        try submit(.broadcast(.save(nil, in: project, by: agents[0], content)))
+    }
+
+    /// What brings a broadcast nearer to its end. Its segment has every customer.
+    private func progress(of broadcast: Broadcast) -> BroadcastCommand {
+        let (id, next) = (broadcast.id, broadcast.progress.next)
+        switch broadcast.state {
+        case .draft: return .start(id, by: agents[0])
+        case .scheduled: return .begin(id, recipients: Self.users.upperBound)
+        case .paused: return .resume(id, by: agents[0])
+        case .sending, .cancelled, .done:
+            let rest = Self.users.drop { $0 < next.rawValue }
+            let batch = rest.prefix(Int(cluster.chance.number(1...16))).map { TelegramID($0) }
+            return batch.isEmpty ? .finish(id) : .queue(id, from: next, batch)
+        }
+    }
+
+    /// A customer answers, unsubscribes or subscribes again.
+    private func pressButton(of broadcast: Broadcast) throws {
+        let id = broadcast.id.rawValue
+        let press = cluster.chance.pick([
+            ButtonPress(.broadcast, [id, 0]), ButtonPress(.subscription, [id, 1, 0]),
+            ButtonPress(.subscription, [id, 0, 0]),
+        ])
+        try receive(newUpdate(broadcast.project, .callback(user: user, data: press.data)))
+    }
+
+    /// What Telegram answers to a broadcast's message, if it does not accept it.
+    func mishap(ofBroadcast message: OutboxMessage) -> DeliveryResult? {
+        guard message.origin != nil, cluster.chance.happens(permille: 300) else { return nil }
+        return cluster.chance.pick([
+            .retry(notBefore: message.at, reason: "429"),
+            .retry(notBefore: message.at, reason: "-"),
+            .uncertain(reason: "timeout"), .failed(reason: "400", unreachable: nil),
+            .failed(reason: "403", unreachable: .blockedBot),
+        ])
+    }
+}
