@@ -16,7 +16,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
-.PHONY: bench-compare bench-program soak sizing
+.PHONY: bench-compare bench-program bench-broadcast soak sizing
 .PHONY: install uninstall package package-test tarball-test kubernetes-test
 
 define HELP
@@ -46,6 +46,7 @@ Benchmark (see docs/internals/benchmarks.md)
   make bench-desk       measure replies and live updates with 200 agents, against the last release
   make bench-reports    time reports with SESSIONS=1000000 sessions and with a tenth
   make bench-program    compare a bot program through Roundhouse with a direct one
+  make bench-broadcast  measure broadcasts to 5,000 and 100,000 customers beside live traffic
   make bench-console    compare the console with release 0.1.0: first load and script time
   make scale            compare erasure, restart and memory at SESSIONS=1000000 and at a tenth
   make sizing           the same with a catch-up, for the table of the sizing guide
@@ -166,6 +167,11 @@ bench-reports: build
 
 bench-program: build venv
 	@$(PYTHON) Tests/Benchmarks/program_speed.py
+
+bench-broadcast: build
+	@cluster/prepare bench-desk
+	@$(PROBES) desk-load state-filler
+	@python3 Tests/Benchmarks/broadcast.py
 
 bench-console: build venv
 	@previous=$$(cluster/build-previous) && $(PYTHON) Tests/Benchmarks/console_speed.py "$$previous"

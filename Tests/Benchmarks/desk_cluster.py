@@ -17,6 +17,7 @@ from driver.waiting import free_ports
 
 Json = dict[str, Any]
 
+CLUSTER = "desk"
 NODES = 3
 AGENTS = 200
 MANAGERS = 10
@@ -37,12 +38,17 @@ class Desk:
 
 
 @contextlib.contextmanager
-def running_desk(directory: Path, bots: int) -> Iterator[Desk]:
-    """Starts and fills a cluster. Each agent serves one bot, and managers see all sessions."""
+def running_desk(
+        directory: Path, bots: int, founders: int = NODES, agents: int = AGENTS,
+        managers: int = MANAGERS) -> Iterator[Desk]:
+    """Starts and fills a cluster. Each agent serves one bot, and managers see all sessions.
+
+    With fewer `founders` than `NODES`, the caller adds the other nodes to the cluster and the plan.
+    """
     certificate, key = _make_certificate(directory)
-    bot_api, *ports = free_ports(1 + 3 * NODES)
+    bot_api, *ports = free_ports(1 + 3 * founders)
     make_cluster(
-        directory, [ports[n::NODES] for n in range(NODES)], "desk",
+        directory, [ports[n::founders] for n in range(founders)], CLUSTER,
         telegram=f"https://127.0.0.1:{bot_api}", certificate=(certificate, key),
         ca_file=certificate, changes=QUICK_SIGN_IN, tls=True)
     cluster = Cluster(directory, bound=True)
@@ -51,11 +57,12 @@ def running_desk(directory: Path, bots: int) -> Iterator[Desk]:
         tls = ssl.create_default_context(cafile=certificate)
         admin = administrator(cluster.wait_leader().url, cluster.admin_password, tls)
         with concurrent.futures.ThreadPoolExecutor(SETUP_THREADS) as pool:
-            accounts = list(pool.map(lambda n: _add_account(admin, n), range(AGENTS + MANAGERS)))
+            accounts = list(pool.map(
+                lambda n: _add_account(admin, n, n >= agents), range(agents + managers)))
         # One at a time: release 0.1.0 counts sign-ins in progress as failures.
         consoles = [_sign_in(admin, n, account) for n, account in enumerate(accounts)]
         projects = [
-            _add_bot(admin, n, consoles[n:AGENTS:bots] + consoles[AGENTS:]) for n in range(bots)]
+            _add_bot(admin, n, consoles[n:agents:bots] + consoles[agents:]) for n in range(bots)]
         cluster.wait_level()
         yield Desk(cluster, {
             "nodes": [node.public for node in cluster.nodes], "caFile": str(certificate),
@@ -75,13 +82,13 @@ def _make_certificate(directory: Path) -> tuple[Path, Path]:
     return certificate, key
 
 
-def _add_account(admin: Api, number: int) -> Json:
+def _add_account(admin: Api, number: int, is_manager: bool) -> Json:
     """Creates an agent or a manager."""
-    login = f"{'manager' if number >= AGENTS else 'agent'}{number}"
+    login = f"{'manager' if is_manager else 'agent'}{number}"
     agent = admin.post("/api/v1/agents", {
         "login": login, "name": login.title(), "password": PASSWORD, "isAdmin": False})["id"]
     admin.put(f"/api/v1/agents/{agent}", NO_LIMITS)
-    return {"id": agent, "login": login}
+    return {"id": agent, "login": login, "isManager": is_manager}
 
 
 def _sign_in(admin: Api, number: int, account: Json) -> Json:
@@ -90,7 +97,7 @@ def _sign_in(admin: Api, number: int, account: Json) -> Json:
     browser.sign_in(account["login"], PASSWORD)
     return {
         "agent": account["id"], "cookie": browser.cookie, "node": number % NODES,
-        "isManager": number >= AGENTS}
+        "isManager": account["isManager"]}
 
 
 def _add_bot(admin: Api, number: int, members: list[Json]) -> Json:

@@ -9,11 +9,12 @@ import resource
 import subprocess
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 from unittest import mock
 
 import machine
-from desk_cluster import AGENTS, Json, running_desk
+from desk_cluster import AGENTS, Desk, Json, running_desk
 from driver.processes import bound_to_parent
 from driver.waiting import pause
 
@@ -101,34 +102,52 @@ def run(load: Load, generator: Path, base: Path) -> Run:
     with (tempfile.TemporaryDirectory(dir=base) as directory,
           mock.patch.dict(os.environ, {"ROUNDHOUSE_BIN": str(load.build)} if load.build else {}),
           running_desk(Path(directory), load.bots) as desk):
-        plan = {
-            **desk.plan, "botAPIDelay": BOT_API_SECONDS, "spacing": SPACING_SECONDS,
-            "streams": load.streams, "end": end + DRAIN_SECONDS,
-            "windows": [{"start": first, "end": last} for first, last in load.windows]}
-        if load.consoles_on_one_node:
-            plan["consoles"] = _on_one_node(plan["consoles"], load.consoles_on_one_node)
-        path = Path(directory) / "plan.json"
-        path.write_text(json.dumps(plan))
         leader = desk.cluster.wait_leader()
         nodes = [node.pid() for node in sorted(desk.cluster.nodes, key=lambda n: n is not leader)]
-        machine.settle()
-        command = bound_to_parent([str(generator), str(path)])
-        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
-            assert process.stdout is not None
-            _prioritise(process.pid)
-            if not process.stdout.readline():
-                raise RuntimeError(f"desk-load failed to start\n{leader.log_tail()}")
+        with generating(load, desk, generator) as (pid, results):
             pause(start)
             print(f"{load.name}: measuring; leader's process ID {nodes[0]}, followers' "
                   f"{nodes[1]} and {nodes[2]}", flush=True)
-            cpu = _cpu_use([process.pid, *nodes], end - start)
-            output = process.stdout.read()
-        if process.returncode != 0:
-            raise RuntimeError(f"desk-load exited with {process.returncode}")
-        for node in desk.cluster.nodes:
-            if not node.pid():
-                raise RuntimeError(f"node {node.number} exited\n{node.log_tail()}")
-    return Run(load, json.loads(output), cpu[0], cpu[1:])
+            cpu = _cpu_use([pid, *nodes], end - start)
+    return Run(load, results, cpu[0], cpu[1:])
+
+
+@contextlib.contextmanager
+def generating(load: Load, desk: Desk, generator: Path) -> Iterator[tuple[int, Json]]:
+    """Begins the block at the load's time 0, and ends it when the load has ended.
+
+    Yields the generator's process ID, and a dictionary that receives its results after the block.
+    """
+    end = max(last for _, last in load.windows)
+    plan = {
+        **desk.plan, "botAPIDelay": BOT_API_SECONDS, "spacing": SPACING_SECONDS,
+        "streams": load.streams, "end": end + DRAIN_SECONDS,
+        "windows": [{"start": first, "end": last} for first, last in load.windows]}
+    if load.consoles_on_one_node:
+        plan["consoles"] = _on_one_node(plan["consoles"], load.consoles_on_one_node)
+    path = desk.cluster.directory / "plan.json"
+    path.write_text(json.dumps(plan))
+    machine.settle()
+    results: Json = {}
+    command = bound_to_parent([str(generator), str(path)])
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        assert process.stdout is not None
+        _prioritise(process.pid)
+        if not process.stdout.readline():
+            log = desk.cluster.wait_leader().log_tail()
+            raise RuntimeError(f"desk-load failed to start\n{log}")
+        try:
+            yield process.pid, results
+        except BaseException:
+            process.kill()
+            raise
+        output = process.stdout.read()
+    if process.returncode != 0:
+        raise RuntimeError(f"desk-load exited with {process.returncode}")
+    for node in desk.cluster.nodes:
+        if not node.pid():
+            raise RuntimeError(f"node {node.number} exited\n{node.log_tail()}")
+    results.update(json.loads(output))
 
 
 def _prioritise(pid: int) -> None:

@@ -30,6 +30,7 @@ final class Conversation {
     private(set) var outOfOrder = 0
     private unowned let load: DeskLoad
     private let number: Int
+    private var user: Int64 { Self.firstUser + Int64(number + (load.plan.idOffset ?? 0)) }
     private let bot: Int
     private var assignment: (console: Console, session: String, version: Int64)?
     /// The round whose reply waits for the agent's console to show the customer's message.
@@ -76,7 +77,7 @@ final class Conversation {
 
     private func update(_ text: String, round: Int) -> HTTPRequest {
         let person = """
-            "id":\(Self.firstUser + Int64(number)),"first_name":"Customer",\
+            "id":\(user),"first_name":"Customer",\
             "last_name":"\(Marker(conversation: number, round: 0))","username":"customer_\(number)"
             """
         let body = """
@@ -145,7 +146,7 @@ final class Conversation {
             rounds[round].replyDue = due
             let marker = Marker(conversation: number, round: round)
             assignment.console.call(
-                .post, "sessions/\(assignment.session)/reply", key: "reply-\(number)-\(round)",
+                .post, "sessions/\(assignment.session)/reply", key: "reply-\(user)-\(round)",
                 body: #"{"text":"\#(marker) It left our store today and should arrive tomorrow."}"#
             ) { [self] _ in
                 awaited = round + 1
@@ -157,7 +158,7 @@ final class Conversation {
     private func complete() {
         guard let assignment else { return }
         assignment.console.call(
-            .post, "sessions/\(assignment.session)/complete", key: "complete-\(number)",
+            .post, "sessions/\(assignment.session)/complete", key: "complete-\(user)",
             body: #"{"version":\#(assignment.version)}"#
         ) { [self] _ in isCompleted = true }
     }

@@ -36,6 +36,7 @@ final class DeskLoad {
     private var updateIDs: [Int]
     private var startedAt: Int64 = 0
     private var lateness: [(due: Int64, late: Int64)] = []
+    private var broadcast = BroadcastTally()
     private var errors: [String: Int] = [:]
 
     init(plan: Plan) throws {
@@ -50,14 +51,17 @@ final class DeskLoad {
         (self.plan, self.loop, self.tls, self.addresses) = (plan, loop, tls, addresses)
         browsers = addresses.map { ClientPool(loop: loop, address: $0, tls: tls) }
         webhooks = plan.bots.map { ClientPool(loop: loop, address: addresses[$0.node], tls: tls) }
-        updateIDs = plan.bots.map { _ in 0 }
+        updateIDs = plan.bots.map { _ in plan.idOffset ?? 0 }
         botAPI = try BotAPI(loop: loop, plan: plan)
     }
 
     /// Runs until the plan's end. `onStart` is called at the plan's time 0.
     func run(onStart: @escaping () -> Void) -> Results {
         botAPI.onMessage = { [unowned self] chat, text, time in
-            conversation(Int(chat - Conversation.firstUser))?.delivered(text, at: time)
+            let conversation = conversation(
+                Int(chat - Conversation.firstUser) - (plan.idOffset ?? 0))
+            conversation?.delivered(text, at: time)
+            broadcast.count(conversation == nil ? chat : nil, at: Double(time - startedAt) / 1e9)
         }
         for console in plan.consoles {
             consoles.append(
@@ -98,7 +102,8 @@ final class DeskLoad {
                 let range = startedAt + nanoseconds($0.start)..<startedAt + nanoseconds($0.end)
                 return Results.Window(range, conversations, lateness: lateness, end: loop.now)
             }, conversations: conversations, consoles: consoles, throttled: botAPI.throttled,
-            openingSeconds: Double((openedAt ?? startedAt) - openingFrom) / 1e9, errors: errors)
+            openingSeconds: Double((openedAt ?? startedAt) - openingFrom) / 1e9, errors: errors,
+            broadcast: broadcast)
     }
 
     private func start() {

@@ -48,6 +48,8 @@ struct Plan: Decodable {
     var spacing: Double
     var windows: [Window]
     var end: Double
+    /// Added to user IDs, update IDs and idempotency keys, for a second run on the same cluster.
+    var idOffset: Int?
 }
 
 /// Converts a time in a plan to the unit of the event loop's clock.

@@ -67,13 +67,14 @@ struct Results: Encodable {
     /// The time that it took to open the consoles.
     var openingSeconds: Double
     var errors: [String: Int]
+    var broadcast: BroadcastTally
 
     init(
         windows: [Window], conversations: [Conversation], consoles: [Console], throttled: Int,
-        openingSeconds: Double, errors: [String: Int]
+        openingSeconds: Double, errors: [String: Int], broadcast: BroadcastTally
     ) {
         (self.windows, self.throttled, self.errors) = (windows, throttled, errors)
-        self.openingSeconds = openingSeconds
+        (self.openingSeconds, self.broadcast) = (openingSeconds, broadcast)
         completed = conversations.count { $0.isCompleted }
         welcomes = conversations.count { $0.rounds[0].delivered != nil }
         duplicates = conversations.reduce(0) { $0 + $1.duplicates }

@@ -58,6 +58,21 @@ struct Conversations {
         }
     }
 
+    /// Adds customers who wrote once and whose sessions are completed. The few who write German are
+    /// spread among the many who write Portuguese.
+    mutating func gatherAudience(few: Int, many: Int) {
+        let all = few + many
+        for first in stride(from: 0, to: all, by: Conversations.wave) {
+            renew()
+            let messages = (first..<min(first + Conversations.wave, all)).map { number in
+                let isFew = (number + 1) * few / all > number * few / all
+                return write(Conversations.firstUser + nextUpdate, language: isFew ? "de" : "pt")
+            }
+            complete(node.run(messages).map { SessionID($0) }[...])
+            node.evict()
+        }
+    }
+
     private mutating func hold(_ count: Int, completing: Int) {
         let users = (0..<count).map { Conversations.firstUser + nextUpdate + Int64($0) }
         let sessions = node.run(users.map { write($0) }).map { SessionID($0) }
@@ -65,15 +80,19 @@ struct Conversations {
         _ = node.run(users.map { write($0) })
         answer(sessions)
         _ = node.run(users.map { write($0) })
+        complete(sessions.prefix(completing))
+    }
+
+    private func complete(_ sessions: ArraySlice<SessionID>) {
         _ = node.run(
-            sessions.prefix(completing).map { id in
+            sessions.map { id in
                 let session = node.routing.session(id)!
                 return .complete(id, by: session.owner!, version: session.version)
             })
     }
 
     /// A customer's next message, of 40 to 340 bytes.
-    private mutating func write(_ user: Int64) -> Command {
+    private mutating func write(_ user: Int64, language: Text = "en") -> Command {
         let update = nextUpdate
         nextUpdate += 1
         var text: [UInt8] = []
@@ -81,7 +100,7 @@ struct Conversations {
         text.removeLast(Int(update % 48))
         let message = InboundMessage(
             user: TelegramID(user), name: Text("Customer Number \(user)"),
-            username: Text("customer_\(user)"), language: "en", messageID: update,
+            username: Text("customer_\(user)"), language: language, messageID: update,
             text: Text(text))
         return .update(
             InboundUpdate(project: project, updateID: update, content: .message(message)))
