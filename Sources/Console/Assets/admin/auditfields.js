@@ -11,7 +11,7 @@ await loadTexts('audit');
 const LIST = new Intl.ListFormat(locale, { type: 'conjunction', style: 'narrow' });
 const WEEKDAY = new Intl.DateTimeFormat(locale, { weekday: 'short', timeZone: 'UTC' });
 const DAYS = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'];
-const PERMISSIONS = ['view', 'reply', 'transfer', 'manage', 'inScope'];
+const PERMISSIONS = ['view', 'reply', 'transfer', 'manage', 'broadcast', 'inScope'];
 
 const word = (value) => (has(`audit.value.${value}`) ? t(`audit.value.${value}`) : value);
 const isNumber = (value) => /^\d+(\.\d+)?$/.test(value);

@@ -1,7 +1,7 @@
 // The pages under `#/admin/`, and who may open each. A page's module is loaded when it is opened.
 
 import { queued } from '../lib/modules.js';
-import { manages, state } from '../state/store.js';
+import { broadcastProjects, manages, state } from '../state/store.js';
 
 const anyone = () => true;
 const manager = () => manages();
@@ -23,6 +23,10 @@ export const PAGES = {
     customers: {
         group: 'team', icon: 'person', may: manager,
         load: async () => (await queued(() => import('./customers/customers.js'))).openCustomers,
+    },
+    broadcasts: {
+        group: 'team', icon: 'send', may: () => administrator() || broadcastProjects().length > 0,
+        load: async () => (await queued(() => import('./broadcasts/broadcasts.js'))).openBroadcasts,
     },
     numbers: {
         group: 'team', icon: 'chart', may: manager,

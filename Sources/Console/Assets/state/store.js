@@ -296,6 +296,10 @@ export const hasBot = (projectID) => state.me.projects.some((each) => each.hasBo
 export const manages = (projectID) => state.me.agent.isAdmin || (projectID
     ? may(projectID, 'manage') : state.me.projects.some((each) => may(each.id, 'manage')));
 
+/** The projects in use in which this agent may send broadcasts. */
+export const broadcastProjects = () => state.me.projects.filter((each) => isInUse(each)
+    && (state.me.agent.isAdmin || each.permissions.includes('broadcast')));
+
 /** Whether this agent sees colleagues' sessions in any project. */
 export const seesAll = () => state.me.agent.isAdmin
     || state.me.projects.some((each) => may(each.id, 'view', 'manage'));

@@ -6,7 +6,7 @@ import { tell } from '../../lib/notice.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { validate } from '../projects/validation.js';
 import { languageBar } from './languages.js';
-import { DEFAULT, LIMITS, addStep, fromDocument, removeStep, treeOf } from './model.js';
+import { DEFAULT, LIMITS, addStep, allTexts, fromDocument, removeStep, treeOf } from './model.js';
 import { outline } from './outline.js';
 import { preview } from './preview.js';
 import { Problems, controlFor } from './problems.js';
@@ -63,6 +63,10 @@ export class Editor {
         this.#draw();
         guardEdits(this.node, () => this.#toolbar.isEdited() || this.#uploads.size > 0);
         this.problems.check();
+    }
+
+    texts() {
+        return allTexts(this.menu);
     }
 
     homeOf(step) {

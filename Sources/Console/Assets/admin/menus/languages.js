@@ -7,16 +7,16 @@ import { plain } from '../../lib/typed.js';
 import { iconButton, line } from '../projects/controls.js';
 import { LANGUAGE } from '../projects/localized.js';
 import { validate } from '../projects/validation.js';
-import { DEFAULT, LIMITS, languagesOf, removeLanguage } from './model.js';
+import { DEFAULT, LIMITS, languagesOf } from './model.js';
 import { languageName } from './words.js';
 
 const SUGGESTED = ['ar', 'de', 'en', 'es', 'fa', 'fr', 'hi', 'id', 'it', 'ja', 'ko', 'pt', 'ru',
     'tr', 'uk', 'vi', 'zh'];
 
-/** Calls `editor.speak(language)` with each choice. Returns the element. */
+/** Offers the languages of `editor.texts()`, and calls `editor.speak(language)` with a choice. */
 export function languageBar(editor) {
     const node = h('div.mn-languages', { role: 'group', 'aria-label': t('menu.language.label') });
-    const languages = new Set([DEFAULT, ...languagesOf(editor.menu)]);
+    const languages = new Set([DEFAULT, ...languagesOf(editor.texts())]);
 
     function choose(language) {
         editor.speak(language);
@@ -46,12 +46,13 @@ export function languageBar(editor) {
     }
 
     async function remove() {
-        const { language, menu } = editor;
+        const { language } = editor;
+        const texts = editor.texts();
         const name = languageName(language);
-        if (languagesOf(menu).includes(language) && !await ask(t('menu.language.remove', { name }),
+        if (languagesOf(texts).includes(language) && !await ask(t('menu.language.remove', { name }),
             t('menu.language.removeText', { name }), t('common.delete'))) return;
         languages.delete(language);
-        removeLanguage(menu, language);
+        for (const text of texts) delete text[language];
         choose(DEFAULT);
         editor.edited();
     }

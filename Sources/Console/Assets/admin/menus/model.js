@@ -8,9 +8,11 @@ export const LIMITS = { steps: 100, buttons: 10, commands: 20, links: 100, langu
 /** The key of the version that a customer gets if there is none in their language. */
 export const DEFAULT = 'default';
 
-const versions = (text) => (typeof text === 'string' ? { [DEFAULT]: text } : { ...text });
+/** The API's form of a text as an object of language versions. */
+export const versions = (text) => (typeof text === 'string' ? { [DEFAULT]: text } : { ...text });
 
-function plain(text) {
+/** The reverse of `versions`, without the empty ones. */
+export function plain(text) {
     const filled = Object.entries(text).filter(([key, words]) => key !== DEFAULT && words.trim());
     const first = text[DEFAULT] ?? '';
     return filled.length ? { [DEFAULT]: first, ...Object.fromEntries(filled.sort()) } : first;
@@ -90,17 +92,13 @@ export function textsOf(step) {
     return [step.text, step.retry, ...(step.answer === 'phone' ? [step.contactLabel] : [])];
 }
 
-const allTexts = (menu) => [
+export const allTexts = (menu) => [
     menu.back, ...menu.commands.map(({ description }) => description),
     ...menu.steps.flatMap(textsOf)];
 
-/** The languages in which some text has a version. */
-export const languagesOf = (menu) => [...new Set(allTexts(menu).flatMap((text) =>
+/** The languages in which one of the texts has a version. */
+export const languagesOf = (texts) => [...new Set(texts.flatMap((text) =>
     Object.keys(text).filter((key) => key !== DEFAULT && text[key].trim())))];
-
-export function removeLanguage(menu, language) {
-    for (const text of allTexts(menu)) delete text[language];
-}
 
 /** Whether a customer with this language would get the default version of one of the texts. */
 export const isUntranslated = (texts, language) => language !== DEFAULT && texts.some((text) =>

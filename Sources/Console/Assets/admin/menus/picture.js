@@ -9,8 +9,8 @@ import { iconButton } from '../projects/controls.js';
 
 await loadTexts('menu');
 
-const TYPES = ['image/jpeg', 'image/png', 'image/webp'];
-const MAX_BYTES = 10 * 1024 * 1024;
+export const PICTURE_TYPES = ['image/jpeg', 'image/png', 'image/webp'];
+export const MAX_BYTES = 10 * 1024 * 1024;
 
 export const pictureOf = (project, { picture }) => picture && h('img',
     { src: `/api/v1/projects/${project}/files/${picture}`, alt: t('menu.picture.alt') });
@@ -18,7 +18,8 @@ export const pictureOf = (project, { picture }) => picture && h('img',
 export function pictureControl(editor, step) {
     const node = h('div.mn-picture');
     const picker = h('input', {
-        type: 'file', accept: TYPES.join(), hidden: true, 'aria-label': t('menu.picture.add'),
+        type: 'file', accept: PICTURE_TYPES.join(), hidden: true,
+        'aria-label': t('menu.picture.add'),
         onchange: () => picker.files.length && upload(picker.files[0]),
     });
     const button = h('button', {
@@ -33,7 +34,7 @@ export function pictureControl(editor, step) {
 
     async function upload(file) {
         picker.value = '';
-        if (!TYPES.includes(file.type) || !file.size || file.size > MAX_BYTES) {
+        if (!PICTURE_TYPES.includes(file.type) || !file.size || file.size > MAX_BYTES) {
             alertOf(new Problem(0,
                 { title: t('menu.picture.failed'), detail: t('menu.picture.unfit') }));
             return;

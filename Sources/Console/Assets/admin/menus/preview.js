@@ -11,6 +11,10 @@ import { builtIn } from './words.js';
 
 const PLACEHOLDER = /(\{[\w.]+\})/;
 
+/** A text as children of an element, with its placeholders marked. */
+export const withPlaceholders = (text) => text.split(PLACEHOLDER)
+    .map((part, at) => (at % 2 ? h('var', part) : part));
+
 /** Returns { node, draw(), show(step) }. Without a step, `show` starts a new conversation. */
 export function preview(editor) {
     const { menu } = editor;
@@ -89,10 +93,9 @@ export function preview(editor) {
         const retry = isRetry && words(step.retry);
         const text = retry || words(step.text);
         const picture = !retry && pictureOf(editor.project, step);
-        const marked = text.split(PLACEHOLDER).map((part, at) => (at % 2 ? h('var', part) : part));
         return h('div.mn-message',
             (text || picture || step.type !== 'handover') && h('div.mn-bubble', picture,
-                text ? h('p', { dir: 'auto', lang: lang() }, marked)
+                text ? h('p', { dir: 'auto', lang: lang() }, withPlaceholders(text))
                     : h('p.mn-sample', t('menu.preview.noText'))),
             step.type === 'buttons' && keys(entry),
             ['end', 'handover'].includes(step.type) && h('p.mn-note', outcome(step)));

@@ -11,12 +11,10 @@ import {
 import { ICONS, TYPES, newButton } from './model.js';
 import { newField } from './newfield.js';
 import { pictureControl } from './picture.js';
-import { builtIn } from './words.js';
+import { PLACEHOLDERS, builtIn } from './words.js';
 
 const ANSWERS = ['text', 'number', 'email', 'phone'];
 const STEP_ID = /^[\w-]{1,32}$/;
-/** The server's placeholders, which the catalogues would take for their own. */
-const PLACEHOLDERS = { customer: '{customer}', project: '{project}', field: '{customer.KEY}' };
 
 function typeChoice(editor, step) {
     return h('fieldset.mn-group', h('legend', t('menu.step.type')),

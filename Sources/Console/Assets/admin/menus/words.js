@@ -9,10 +9,16 @@ await loadTexts('menu');
 const LANGUAGES = new Intl.DisplayNames([locale], { type: 'language', fallback: 'code' });
 const EXCERPT_LENGTH = 60;
 
-/** The labels that the server uses where a menu has none. They follow the customer's language. */
+/** The server's placeholders, which the catalogues would take for their own. */
+export const PLACEHOLDERS = {
+    customer: '{customer}', project: '{project}', field: '{customer.KEY}',
+};
+
+/** The labels that the server uses where none is given. They follow the customer's language. */
 const BUILT_IN = {
     back: { [DEFAULT]: '‹ Back', zh: '‹ 返回' },
     contact: { [DEFAULT]: 'Share my phone number', zh: '分享我的手机号' },
+    unsubscribe: { [DEFAULT]: 'Unsubscribe', zh: '退订' },
 };
 
 export const builtIn = (name, language) => textIn(BUILT_IN[name], language);

@@ -7,7 +7,7 @@ import { announceEdit, iconButton, line, tagsError, tagsIn } from './controls.js
 import { facts } from './form.js';
 import { reorderable, step } from './reorder.js';
 
-const PERMISSIONS = ['reply', 'transfer', 'view', 'manage'];
+const PERMISSIONS = ['reply', 'transfer', 'view', 'manage', 'broadcast'];
 const LANGUAGE = 'lang:';
 const MAX_TAGS = 64;
 

@@ -6,7 +6,7 @@ import { kindName } from '../../lib/words.js';
 import { state } from '../../state/store.js';
 import { file, origins, time, words } from './content.js';
 import { delivery, trouble } from './delivery.js';
-import { nameOf } from './events.js';
+import { broadcastLabel, nameOf } from './events.js';
 import { messageTools } from './messages.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
@@ -43,6 +43,7 @@ export function bubble(row, content) {
 }
 
 function senderOf(item, isMe) {
+    if (item.broadcast) return broadcastLabel(item);
     if (item.from === 'system') return t('message.automatic');
     if (item.from === 'bot') return t('message.bot');
     if (item.from === 'customer') return t('common.customer');

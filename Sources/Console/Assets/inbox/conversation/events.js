@@ -17,6 +17,12 @@ export function nameOf(agent) {
     return state.agents.get(id)?.name ?? t('event.agentNumber', { id });
 }
 
+/** What an item has to do with a broadcast, whose name is null once it is deleted. */
+export function broadcastLabel({ broadcast: { event, name } }) {
+    const label = t(`event.broadcast.${event}`);
+    return name ? t('event.broadcastNamed', { label, name }) : label;
+}
+
 /** A line with an icon, a sentence and the time, and `below` under it. */
 export function eventLine({ item, id, isHidden, from }, mark, sentence, below) {
     const line = [icon(mark), h('span', sentence, ' ', time(item),

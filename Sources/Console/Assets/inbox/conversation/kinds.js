@@ -6,7 +6,7 @@ import { has, parts, t } from '../../lib/i18n.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
-import { eventLine, nameOf } from './events.js';
+import { broadcastLabel, eventLine, nameOf } from './events.js';
 import { menuLine, menuSummary } from './menupath.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
@@ -23,6 +23,8 @@ const RENDERERS = {
     blocked: line('warn'),
     bot: line('bot', (item) => item.source && 'botByLink'),
     botEnded: line('check', (item) => item.agent && 'completedBy'),
+    broadcast: (row) => eventLine(
+        row, 'send', broadcastLabel(row.item), note('p.remark.private')(row)),
     callback: line('info'),
     claimed: line('claim'),
     completed: line('check', (item) => item.agent && 'completedBy'),

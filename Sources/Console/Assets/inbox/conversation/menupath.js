@@ -6,7 +6,7 @@ import { session, state } from '../../state/store.js';
 import { profileFeature } from '../features.js';
 import { eventLine } from './events.js';
 
-const STARTS = ['start', 'command', 'link'];
+const STARTS = ['start', 'command', 'link', 'broadcast'];
 
 /** The label of a customer field in the open session's project, or the key of a removed one. */
 function labelOf(key) {

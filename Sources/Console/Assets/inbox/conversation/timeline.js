@@ -67,7 +67,7 @@ export function timelineRows(one, names, unread = null) {
         const isAnswered = isMessage && isAnswerable(item, one.id);
         const quote = quoted(item);
         const isNext = isMessage && before && before.from === item.from
-            && before.agent?.id === item.agent?.id
+            && before.agent?.id === item.agent?.id && !before.broadcast && !item.broadcast
             && Math.abs(timeOf(item) - timeOf(before)) < GROUP;
         const isShown = isWritable();
         // A message may open the session and bring the router's decision with it.

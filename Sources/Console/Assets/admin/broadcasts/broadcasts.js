@@ -1,0 +1,101 @@
+// The Broadcasts page: a project's list, the editor of a draft, and the report of a started one.
+
+import { get } from '../../lib/api.js';
+import { h, icon, loadStyles } from '../../lib/dom.js';
+import { t } from '../../lib/i18n.js';
+import { inform, trouble } from '../../lib/notice.js';
+import { broadcastProjects } from '../../state/store.js';
+import { listAll } from '../agents/accounts.js';
+import { empty, pageHead, parameter, projectFilter, setParameters } from '../page.js';
+import { Editor } from './editor.js';
+import { broadcastList } from './list.js';
+import { broadcastReport } from './report.js';
+import { addressOf, pathOf } from './words.js';
+
+await Promise.all([
+    loadStyles('/assets/admin/projects/projects.css'), loadStyles('/assets/admin/menus/menus.css'),
+    loadStyles('/assets/admin/broadcasts/broadcasts.css')]);
+
+/** Shows the list, the broadcast whose ID is `item`, or with the item "new" an empty editor. */
+export function openBroadcasts(page, item) {
+    const projects = broadcastProjects();
+    if (!projects.length) {
+        page.replaceChildren(pageHead(t('nav.page.broadcasts'), t('broadcast.intro')),
+            empty(t('broadcast.noProject'), t('broadcast.noProjectText')));
+        return null;
+    }
+    if (!item) return showList(page, projects);
+    const { id } = projects.find((each) => each.id === parameter('project')) ?? projects[0];
+    return showOne(page, id, item);
+}
+
+function showList(page, projects) {
+    const filter = projectFilter(draw, projects);
+    const create = h('a.button.primary', icon('plus'), t('broadcast.new'));
+    const body = h('div');
+    let list = null;
+
+    function draw() {
+        list?.stop();
+        setParameters({ project: filter.id() });
+        create.href = addressOf(filter.id(), 'new');
+        list = broadcastList(filter.id());
+        body.replaceChildren(list.node);
+    }
+
+    page.replaceChildren(pageHead(t('nav.page.broadcasts'), t('broadcast.intro'), create),
+        projects.length > 1 ? h('div.filters', filter.node) : '', body);
+    draw();
+    return () => list.stop();
+}
+
+/** The first content of a new draft, which is that of the broadcast named in `copy`, if any. */
+async function template(project) {
+    if (!/^\d+$/.test(parameter('copy'))) return {};
+    const { data } = await get(pathOf(project, parameter('copy')));
+    if (data.fileId && !data.file) inform(t('broadcast.file.notCopied'));
+    return { ...data, startAt: null };
+}
+
+function showOne(page, project, item) {
+    const body = h('div');
+    let stop = null;
+    let turn = 0;
+
+    async function load(id) {
+        const stored = id === 'new' ? null : (await get(pathOf(project, id))).data;
+        const context = { project, reopen: (next) => draw(next, true) };
+        if (stored && stored.state !== 'draft') return () => broadcastReport(context, stored);
+        const [segments, { data: { menuSteps } }, content] = await Promise.all([
+            listAll(`/projects/${project}/segments`), get(`${pathOf(project)}?limit=1`),
+            stored ?? template(project)]);
+        return () => new Editor({ ...context, segments, menuSteps }, stored, content);
+    }
+
+    async function draw(id, takesFocus = false) {
+        const mine = ++turn;
+        if (!page.isConnected) return;
+        stop?.();
+        body.replaceChildren(h('p.quiet', { role: 'status' }, t('common.loading')));
+        try {
+            const make = await load(id);
+            if (mine !== turn) return;
+            const view = make();
+            stop = view.stop;
+            body.replaceChildren(view.node);
+            view.begin?.();
+            if (takesFocus) document.getElementById('main').focus();
+        } catch (problem) {
+            if (problem.status === undefined) throw problem;
+            if (mine === turn) body.replaceChildren(trouble(problem, () => draw(id, true)));
+        }
+    }
+
+    page.replaceChildren(
+        h('a.bc-back', { href: addressOf(project) }, icon('left'), t('broadcast.all')), body);
+    draw(item);
+    return () => {
+        turn += 1;
+        stop?.();
+    };
+}

@@ -1,0 +1,113 @@
+// The form of a draft. As in the menu editor, controls write into the working copy.
+
+import { field, select } from '../../lib/dialog.js';
+import { h } from '../../lib/dom.js';
+import { parts, t } from '../../lib/i18n.js';
+import { manages } from '../../state/store.js';
+import { choiceControl, entryList, group, textControl } from '../menus/controls.js';
+import { PLACEHOLDERS, builtIn } from '../menus/words.js';
+import { fromLocal, toLocal, zoneField } from '../zone.js';
+import { LIMITS, newButton } from './draft.js';
+
+/** Not possible step IDs. */
+const [ANSWER, URL_CHOICE] = [' answer', ' url'];
+
+function segmentField({ draft, segments, project }) {
+    const options = segments.toSorted((a, b) => a.name.localeCompare(b.name)).map((each) =>
+        [each.id, each.problem ? t('broadcast.segment.outdated', each) : each.name]);
+    if (draft.segmentId && !segments.some(({ id }) => id === draft.segmentId)) {
+        options.push([draft.segmentId, t('broadcast.segment.deleted')]);
+    }
+    const page = h('a', { href: `#/admin/customers?project=${project}` }, t('nav.page.customers'));
+    return field(t('broadcast.segment.label'),
+        choiceControl(draft, 'segmentId', [['', t('broadcast.segment.choose')], ...options]),
+        manages(project) ? parts('broadcast.segment.hint', { page })
+            : t('broadcast.segment.hintForMember'));
+}
+
+function actionControl({ menuSteps }, button, path, name) {
+    const gone = button.step && !menuSteps.includes(button.step);
+    const url = h('input', {
+        value: button.url ?? '', hidden: button.url === null, inputmode: 'url', autocomplete: 'off',
+        spellcheck: 'false', placeholder: 'https://', 'aria-label': t('menu.urlOf', { name }),
+        'data-field': `${path}.url`, oninput: () => { button.url = url.value.trim(); },
+    });
+    const choice = select([
+        [URL_CHOICE, t('menu.openURL')], [ANSWER, t('broadcast.button.answer')],
+        ...menuSteps.map((step) => [step, t('broadcast.button.step', { step })]),
+        ...(gone ? [[button.step, t('menu.removedChoice', { name: button.step })]] : []),
+    ], button.url === null ? button.step ?? ANSWER : URL_CHOICE, {
+        'aria-label': t('menu.targetOf', { name }), 'data-field': `${path}.step`,
+        oninput: ({ target: { value } }) => {
+            url.hidden = value !== URL_CHOICE;
+            button.url = url.hidden ? null : url.value.trim();
+            button.step = [ANSWER, URL_CHOICE].includes(value) ? null : value;
+        },
+    });
+    return h('div.mn-target', choice, url);
+}
+
+function buttonFields(editor) {
+    const { buttons } = editor.draft;
+    return group(t('menu.type.buttons'), null, entryList(editor, buttons, {
+        path: 'buttons', fresh: () => newButton({ url: '' }), add: t('menu.button.add'),
+        isFull: buttons.length >= LIMITS.buttons,
+        nameOf: (number) => t('menu.button.name', { number }),
+        make: (button, path, name) => [
+            textControl(editor, button.label, `${path}.label`,
+                { label: t('menu.button.labelOf', { name }), fallback: t('menu.button.label') }),
+            actionControl(editor, button, path, name)],
+    }));
+}
+
+/** Another zone keeps the entered date and time, and so changes the moment. */
+function startFields(editor) {
+    const { draft } = editor;
+    const time = h('input', {
+        type: 'datetime-local', min: '1970-01-01T00:00', max: '2100-12-31T23:59',
+        value: draft.startAt ? toLocal(Date.parse(draft.startAt)) : '', 'data-field': 'startAt',
+        oninput: read,
+    });
+    const later = h('div.mn-pair', { hidden: !draft.isLater },
+        field(t('broadcast.when.time'), time),
+        zoneField(() => {
+            read();
+            editor.edited();
+        }));
+    const choice = (isLater, label) => h('label.check', h('input', {
+        type: 'radio', name: 'when', checked: draft.isLater === isLater,
+        oninput: () => {
+            draft.isLater = isLater;
+            later.hidden = !isLater;
+        },
+    }), label);
+
+    function read() {
+        draft.startAt = time.value && time.validity.valid ? fromLocal(time.value) : null;
+    }
+
+    return group(t('broadcast.when.label'), null,
+        h('div.bc-when', choice(false, t('broadcast.when.now')),
+            choice(true, t('broadcast.when.later'))), later);
+}
+
+/** The content of the form. */
+export function draftForm(editor) {
+    const { draft, language } = editor;
+    const name = h('input', {
+        value: draft.name, dir: 'auto', autocomplete: 'off', 'data-field': 'name',
+        oninput: () => { draft.name = name.value; },
+    });
+    return [
+        h('div.mn-pair', field(t('common.name'), name, t('broadcast.nameHint')),
+            segmentField(editor)),
+        field(t('menu.step.text'), textControl(editor, draft.text, 'text', { tag: 'textarea' }),
+            t('menu.step.textHint', PLACEHOLDERS)),
+        h('div.field', editor.attachment), buttonFields(editor),
+        field(t('broadcast.unsubscribe.label'),
+            textControl(editor, draft.unsubscribeLabel, 'unsubscribeLabel',
+                { fallback: builtIn('unsubscribe', language) }),
+            t('broadcast.unsubscribe.hint')),
+        startFields(editor),
+    ];
+}

@@ -1,0 +1,49 @@
+// A project's broadcasts, newest first, with figures that follow their progress.
+
+import { h, setText } from '../../lib/dom.js';
+import { number } from '../../lib/format.js';
+import { t } from '../../lib/i18n.js';
+import { listAll } from '../agents/accounts.js';
+import { empty, table } from '../page.js';
+import { refreshing, updateChildren, updateRows } from '../refresh.js';
+import { zone, zoned } from '../zone.js';
+import { addressOf, pathOf, revenueLines, segmentName, statePill } from './words.js';
+
+function row(project) {
+    const [link, segment] = [h('a', { dir: 'auto' }), h('p.hint', { dir: 'auto' })];
+    const [status, start] = [h('td'), h('td')];
+    const [sent, answered, revenue] = [h('td.numeric'), h('td.numeric'), h('td.numeric')];
+
+    function update(broadcast) {
+        const { id, name, state, startAt, startedAt, recipients, report } = broadcast;
+        const at = startedAt ?? (state === 'scheduled' && startAt);
+        link.href = addressOf(project, id);
+        setText(link, name);
+        setText(segment, segmentName(broadcast));
+        updateChildren(status, statePill(broadcast));
+        setText(start, at ? zoned(at) : '');
+        setText(sent, startedAt ? t('broadcast.sentOf', { sent: report.sent, recipients }) : '');
+        setText(answered, startedAt ? number(report.answered) : '');
+        updateChildren(revenue, ...revenueLines(broadcast));
+    }
+
+    return {
+        node: h('tr', h('td', link, segment), status, start, sent, answered, revenue), update,
+    };
+}
+
+/** Returns { node, stop() }. */
+export function broadcastList(project) {
+    const figures = ['sent', 'answered', 'revenue']
+        .map((name) => ({ name: t(`broadcast.report.${name}`), isNumeric: true }));
+    const rows = table(t('nav.page.broadcasts'), [
+        t('common.name'), t('common.status'), t('broadcast.startIn', { zone: zone() }), ...figures,
+    ], [[]]);
+    const none = empty(t('broadcast.none'), t('broadcast.noneText'));
+    const content = h('div.bc-list', rows, none);
+    return refreshing(content, () => listAll(pathOf(project)), (items) => {
+        rows.hidden = !items.length;
+        none.hidden = items.length > 0;
+        updateRows(rows.querySelector('tbody'), items, ({ id }) => id, () => row(project));
+    });
+}

@@ -1,0 +1,44 @@
+// The addresses of broadcasts, and their state and progress in words.
+
+import { h } from '../../lib/dom.js';
+import { loadTexts, t } from '../../lib/i18n.js';
+import { moneyText } from '../../lib/money.js';
+import { pill } from '../page.js';
+import { zone, zoned } from '../zone.js';
+
+await loadTexts('broadcast');
+
+const TONES = { sending: 'good', paused: 'warn' };
+
+const suffix = (id) => (id ? `/${encodeURIComponent(id)}` : '');
+
+/** The API path of a project's broadcasts, or of one of them. */
+export const pathOf = (project, id) => `/projects/${project}/broadcasts${suffix(id)}`;
+
+/** The console's address of the same. */
+export const addressOf = (project, id) => `#/admin/broadcasts${suffix(id)}?project=${project}`;
+
+/** Whether a broadcast is due, and the leader has yet to begin or continue it. */
+export const isWaiting = ({ state, startAt, startedAt }) => state === 'scheduled'
+    && (Boolean(startedAt) || !(Date.parse(startAt) > Date.now()));
+
+export function statePill(broadcast) {
+    const state = isWaiting(broadcast) ? 'waiting' : broadcast.state;
+    return pill(t(`broadcast.state.${state}`), broadcast.problem ? 'bad' : TONES[state]);
+}
+
+/** The number of recipients whose message has a result. */
+export const handled = ({ report }) =>
+    report.sent + report.uncertain + report.failed + report.blocked;
+
+export const segmentName = (broadcast) => broadcast.segmentName ?? t('broadcast.segment.deleted');
+
+export const timeWithZone = (at) => t('broadcast.timeIn', { time: zoned(at), zone: zone() });
+
+/** A list of [name, value] pairs. */
+export const facts = (pairs) => h('dl.facts',
+    pairs.map(([name, value]) => h('div', h('dt', name), h('dd', value))));
+
+/** One line per currency. */
+export const revenueLines = ({ report }) => report.revenue.map(({ amount, currency }) =>
+    h('span.bc-money', moneyText(amount, currency)));
