@@ -6187,6 +6187,9 @@ components:
               type: [string, 'null']
               enum: [blockedBot, deactivated, chatNotFound, notAllowed, null]
             isBarred: {type: boolean, description: Whether the team has blocked the customer.}
+            isUnsubscribed:
+              type: boolean
+              description: True if the customer has unsubscribed from broadcasts, otherwise absent.
             firstSource:
               $ref: '#/components/schemas/Source'
               description: The customer's first link across this session and all earlier ones.

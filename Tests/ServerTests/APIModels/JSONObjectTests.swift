@@ -20,7 +20,8 @@ import Wire
         text: "a\nb", kind: "text", at: "at", from: "customer", summary: true, forwarded: false)
     private static let customer = API.Customer(
         id: "6", name: "客户", username: "user", language: "zh", isBlocked: true,
-        unreachable: "blockedBot", isBarred: false, firstSource: source, lastSource: source)
+        unreachable: "blockedBot", isBarred: false, isUnsubscribed: true, firstSource: source,
+        lastSource: source)
 
     /// Expects one key for each stored property, in order, with the property's value. A property
     /// that is nil in the sample must be listed in `absent`, so that a new one fails the test.

@@ -3,11 +3,13 @@
 import { Problem } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { storeFile } from '../../state/upload.js';
 import { MAX_BYTES, PICTURE_TYPES } from '../menus/picture.js';
 import { iconButton } from '../projects/controls.js';
+
+await loadTexts('broadcast');
 
 export function attachmentControl(editor) {
     const { draft } = editor;

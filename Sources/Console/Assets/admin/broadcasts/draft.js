@@ -42,11 +42,14 @@ export const textsOf = (draft) =>
 /** The errors in the versions of a text. Translations need a default text to fall back on. */
 function textFaults(path, text, limit, isRequired) {
     const needsDefault = isRequired || Object.values(text).some((words) => words.trim());
-    return Object.entries({ [DEFAULT]: '', ...text }).map(([language, words]) => ({
-        path, language,
-        text: words.length > limit ? t('broadcast.error.tooLong', { size: words.length, limit })
-            : language === DEFAULT && textError(words, Infinity, needsDefault),
-    }));
+    return Object.entries({ [DEFAULT]: '', ...text }).map(([language, words]) => {
+        const size = [...words].length;
+        return {
+            path, language,
+            text: size > limit ? t('broadcast.error.tooLong', { size, limit })
+                : language === DEFAULT && textError(words, Infinity, needsDefault),
+        };
+    });
 }
 
 const needsWebURL = (url) => url !== null && !/^tg:/i.test(url);

@@ -14,6 +14,7 @@ import { firstFault, fromDocument, textsOf } from './draft.js';
 import { draftForm } from './form.js';
 import { preview } from './preview.js';
 import { toolbar } from './toolbar.js';
+import { problemNote } from './words.js';
 
 /** Has what the menu editor's controls need. They change `draft` and call `edited` or `rebuild`. */
 export class Editor {
@@ -41,7 +42,7 @@ export class Editor {
         this.#preview = preview(this.project);
         this.#toolbar = toolbar(this, stored);
         this.node = h('div.mn-editor.bc-editor', { onkeydown: (event) => this.#pressed(event) },
-            this.head, this.#toolbar.node, this.#languages,
+            this.head, stored && problemNote(stored), this.#toolbar.node, this.#languages,
             h('div.bc-panes', this.form, this.#preview.node));
     }
 

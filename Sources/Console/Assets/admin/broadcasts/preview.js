@@ -2,12 +2,14 @@
 
 import { face, h, icon, reconcile } from '../../lib/dom.js';
 import { sizeText } from '../../lib/format.js';
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { project as projectOf } from '../../state/store.js';
 import { DEFAULT, textIn } from '../menus/model.js';
 import { withPlaceholders } from '../menus/preview.js';
 import { builtIn } from '../menus/words.js';
+
+await loadTexts('broadcast');
 
 function attachment(project, { file, fileAs }) {
     if (fileAs === 'picture') {

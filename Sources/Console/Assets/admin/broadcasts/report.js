@@ -4,7 +4,7 @@ import { get } from '../../lib/api.js';
 import { ask, select } from '../../lib/dialog.js';
 import { h, set, setText } from '../../lib/dom.js';
 import { labelled, number, percent } from '../../lib/format.js';
-import { has, t } from '../../lib/i18n.js';
+import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
 import { DEFAULT, languagesOf } from '../menus/model.js';
 import { languageName } from '../menus/words.js';
@@ -14,8 +14,8 @@ import { act, deleteBroadcast } from './actions.js';
 import { fromDocument, textsOf } from './draft.js';
 import { preview } from './preview.js';
 import {
-    addressOf, facts, handled, isWaiting, pathOf, revenueLines, segmentName, statePill,
-    timeWithZone,
+    addressOf, facts, handled, isWaiting, pathOf, problemNote, revenueLines, segmentName,
+    statePill, timeWithZone,
 } from './words.js';
 
 const DELIVERY = ['sent', 'uncertain', 'failed', 'blocked', 'skipped'];
@@ -48,14 +48,8 @@ function details(broadcast) {
     ].filter(Boolean));
 }
 
-function note(broadcast) {
-    const { problem } = broadcast;
-    if (problem) {
-        const key = `broadcast.problem.${problem}`;
-        return h('p.alarm', has(key) ? t(key) : problem);
-    }
-    return isWaiting(broadcast) && h('p.hint', t('broadcast.waitingText'));
-}
+const note = (broadcast) => problemNote(broadcast)
+    || (isWaiting(broadcast) && h('p.hint', t('broadcast.waitingText')));
 
 /** The message, with a choice among its language versions. */
 function message(project, broadcast) {

@@ -2,7 +2,7 @@
 
 import { Problem, call, get, newKey } from '../../lib/api.js';
 import { h, set, setText } from '../../lib/dom.js';
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
 import { explain, inform, tell } from '../../lib/notice.js';
 import { mayLeave } from '../../lib/unsaved.js';
 import { DEFAULT } from '../menus/model.js';
@@ -11,6 +11,8 @@ import { updateChildren } from '../refresh.js';
 import { act, confirmStart, deleteBroadcast, trialDialog } from './actions.js';
 import { fromDocument, toDocument } from './draft.js';
 import { addressOf, pathOf } from './words.js';
+
+await loadTexts('menu');
 
 /** A text's path in an error, with the language of its version if it has several. */
 const TEXT_PATH = /^(text|unsubscribeLabel|buttons\[\d+\]\.label)(?:\.(.+))?$/;

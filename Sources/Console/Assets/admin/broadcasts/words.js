@@ -1,7 +1,7 @@
 // The addresses of broadcasts, and their state and progress in words.
 
 import { h } from '../../lib/dom.js';
-import { loadTexts, t } from '../../lib/i18n.js';
+import { has, loadTexts, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
 import { pill } from '../page.js';
 import { zone, zoned } from '../zone.js';
@@ -25,6 +25,12 @@ export const isWaiting = ({ state, startAt, startedAt }) => state === 'scheduled
 export function statePill(broadcast) {
     const state = isWaiting(broadcast) ? 'waiting' : broadcast.state;
     return pill(t(`broadcast.state.${state}`), broadcast.problem ? 'bad' : TONES[state]);
+}
+
+/** Why the cluster stopped a broadcast, if it did. One that had not begun is a draft again. */
+export function problemNote({ problem }) {
+    const key = `broadcast.problem.${problem}`;
+    return problem && h('p.alarm', t('broadcast.stopped', { reason: has(key) ? t(key) : problem }));
 }
 
 /** The number of recipients whose message has a result. */

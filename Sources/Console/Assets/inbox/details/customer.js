@@ -64,6 +64,7 @@ function profile(each, utm) {
                 rel: 'noopener noreferrer',
             }, `@${username}`))),
         isBarred && h('p.panel-warning', t('privacy.isBlocked')),
+        each.customer.isUnsubscribed && h('p.panel-warning', t('panel.unsubscribed')),
         unreachable && h('p.panel-warning', reachOf(unreachable).fact),
         h('dl.panel-facts',
             fact(t('privacy.telegramID'), !isErased(each) && id),
