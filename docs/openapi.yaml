@@ -3752,6 +3752,216 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/conversion-destinations:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listConversionDestinations
+      tags: [administration]
+      summary: List conversion destinations
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Things'}
+        - {$ref: '#/components/parameters/Behind'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The project's conversion destinations, oldest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConversionDestinations'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createConversionDestination
+      tags: [administration]
+      summary: Create a conversion destination
+      description: >-
+        Adds an ad platform or tracker that conversions are reported to. From then on the project keeps click IDs. A
+        project can have 8. Fails with 422 `private_address` as for outgoing webhooks. Requires the `manage` permission
+        and feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewConversionDestination'}}}
+      responses:
+        '201':
+          description: The new conversion destination.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConversionDestination'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/conversion-destinations/{destination}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: destination
+        in: path
+        required: true
+        description: The ID of the conversion destination.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    get:
+      operationId: getConversionDestination
+      tags: [administration]
+      summary: Retrieve a conversion destination
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The conversion destination.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConversionDestination'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateConversionDestination
+      tags: [administration]
+      summary: Update a conversion destination
+      description: >-
+        Omitted fields, including the secret, keep their values. `events` is replaced as a whole. Conversions that have
+        failed are retried at once. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ConversionDestinationChange'}}}
+      responses:
+        '200':
+          description: The updated conversion destination.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConversionDestination'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeConversionDestination
+      tags: [administration]
+      summary: Delete a conversion destination
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The conversion destination was deleted with its queue and history.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/conversion-destinations/{destination}/test:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: destination
+        in: path
+        required: true
+        description: The ID of the conversion destination.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    post:
+      operationId: testConversionDestination
+      tags: [administration]
+      summary: Send a test conversion
+      description: >-
+        Makes one attempt, also while the destination is disabled; the history has the result. A postback gets `test` as
+        its event and click IDs. Meta gets a `TestEvent` with the `testEventCode`. Fails with 422 for the type `google`
+        or without a secret. Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '202':
+          description: The event is queued for delivery.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/HookPing'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/conversion-destinations/{destination}/deliveries:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: destination
+        in: path
+        required: true
+        description: The ID of the conversion destination.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    get:
+      operationId: listConversionAttempts
+      tags: [administration]
+      summary: List conversion attempts
+      description: >-
+        Returns a destination's last 30 successful, 30 skipped and 30 failed attempts. They hold no customer data.
+        Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The attempts on one page, newest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ConversionAttempts'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/hooks:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -4047,7 +4257,8 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        menu draft, segment, outgoing webhook or link, and fails as that request would. A segment's tags, fields and link
+        menu draft, segment, outgoing webhook, conversion destination
+        or link, and fails as that request would. A segment's tags, fields and link
         are not looked up. The request may refer to planned objects that do not exist yet. The IDs of each kind of planned
         object count up from 9000000000000001. An API token needs the `read` or the `manage` scope.
       parameters:
@@ -8408,6 +8619,140 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, maxItems: 60, items: {$ref: '#/components/schemas/DeliveryAttempt'}}
         next: {$ref: '#/components/schemas/Next'}
+    ConversionEvent:
+      description: |
+        An event to report, for the customer's last click within the attribution window:
+
+        - `started`: the visitor started the bot. Once per click.
+        - `reachedPerson`: an agent was assigned for the first time after the click. Once per click.
+        - `outcome`: an outcome of this type was recorded. A correction applies to a conversion that still waits. One
+          that was sent is neither repeated nor recalled, but a change of type sends the new type's event.
+      type: object
+      required: ['on', name]
+      properties:
+        'on': {type: string, enum: [started, reachedPerson, outcome]}
+        outcome: {type: [string, 'null'], description: The key of the outcome type. Only with `outcome`.}
+        name:
+          type: string
+          minLength: 1
+          maxLength: 100
+          description: The status or event name that the platform receives, such as `sale` or `Purchase`.
+    ConversionDestinationChange:
+      type: object
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: Unique in the project. Up to 100 bytes.}
+        type:
+          type: string
+          enum: [postback, meta, google]
+          description: |
+            Cannot be changed.
+
+            - `postback` makes a GET request to `url`. Any 2xx status is a success, and redirects are not followed.
+            - `meta` posts one event with the action source `chat` to the Conversions API. It has the `fbclid` as `fbc`,
+              the click's IP address and user agent as far as they are kept, the amount if its currency is in ISO 4217,
+              and the transaction ID as `order_id`.
+            - `google` sends nothing, and offers a CSV file.
+
+            Failures are retried like those of outgoing webhooks, for 24 hours. The conversions of one click are sent in
+            order, at least once each, and always with the same event ID.
+        enabled:
+          type: boolean
+          description: True by default. A disabled destination gets no new conversions, and its queue waits.
+        events: {type: array, minItems: 1, maxItems: 32, items: {$ref: '#/components/schemas/ConversionEvent'}}
+        sendContactDetails:
+          type: boolean
+          description: >-
+            Whether the Telegram ID and the customer fields with the keys `email` and `phone` may be sent. Meta gets
+            their SHA-256 hashes, and only phone numbers with a country code. False by default. Not for `google`.
+        url:
+          type: string
+          minLength: 1
+          maxLength: 2048
+          writeOnly: true
+          description: |
+            A postback's URL template, which is a secret. Required while it is enabled. Values are percent-encoded, and
+            empty if there is none. The path and the query can have these placeholders:
+
+            - `{click_id}` (the project's `clickIdParameter`), `{fbclid}`, `{gclid}`, `{gbraid}`, `{wbraid}` and
+              `{ttclid}`. A conversion is skipped if the URL has some of these and all are empty.
+            - `{event}` (the event's `name`), `{event_id}`, `{time}` (Unix seconds) and `{link}` (its code).
+            - `{amount}` (never negative), `{currency}` and `{transaction_id}`.
+            - With `sendContactDetails`: `{email}`, `{phone}` and `{telegram_id}`, not hashed.
+        pixelId: {type: string, pattern: '^[0-9]{1,32}$', description: Meta's pixel or dataset ID. Required for `meta`.}
+        accessToken:
+          type: string
+          minLength: 1
+          maxLength: 2048
+          writeOnly: true
+          description: Meta's access token, which is a secret. Required while the destination is enabled.
+        testEventCode:
+          type: string
+          maxLength: 64
+          description: The code from Meta's Events Manager, which only test conversions carry. Empty removes it.
+    NewConversionDestination:
+      allOf:
+        - {$ref: '#/components/schemas/ConversionDestinationChange'}
+        - {type: object, required: [name, type, events]}
+    ConversionDestination:
+      type: object
+      required: [id, project, name, type, enabled, events, sendContactDetails, host, pixelId, testEventCode, hasSecret,
+        createdAt, waiting, delivered, skipped, givenUp, dropped, lastDelivered, lastFailed, lastError]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        project: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        type: {type: string, enum: [postback, meta, google]}
+        enabled: {type: boolean}
+        events: {type: array, items: {$ref: '#/components/schemas/ConversionEvent'}}
+        sendContactDetails: {type: boolean}
+        host: {type: [string, 'null'], description: The host and port of a postback's URL.}
+        pixelId: {type: [string, 'null']}
+        testEventCode: {type: [string, 'null']}
+        hasSecret: {type: boolean, description: Whether a URL or an access token is stored.}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        waiting: {type: integer, minimum: 0, description: The number of queued conversions.}
+        delivered: {type: integer, minimum: 0, description: 'The number of accepted conversions, without tests.'}
+        skipped: {type: integer, minimum: 0, description: The number that could not or must not be sent.}
+        givenUp: {type: integer, minimum: 0, description: The number that were abandoned after 24 hours.}
+        dropped:
+          type: integer
+          minimum: 0
+          description: The number that found the queue full. It holds 10,000, and from 5,000 on takes only outcomes.
+        lastDelivered: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        lastFailed: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+        lastError: {type: [string, 'null'], description: Why the latest request failed. Null after a success.}
+        etag: {type: string, description: The version for `If-Match`.}
+    ConversionDestinations:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/ConversionDestination'}}
+        next: {$ref: '#/components/schemas/Next'}
+    ConversionAttempt:
+      type: object
+      required: [at, delivery, event, attempt, outcome, status, error, durationMilliseconds, nextTry]
+      properties:
+        at: {$ref: '#/components/schemas/Time', description: When the result was recorded.}
+        delivery: {type: string, description: The delivery ID.}
+        event: {type: string, enum: [started, reachedPerson, outcome, test]}
+        attempt: {type: integer, minimum: 1, description: 1 for the first recorded attempt of the delivery.}
+        outcome: {type: string, enum: [delivered, failed, skipped]}
+        reason:
+          type: string
+          enum: [noClick, shared, gpc, erased, expired, notKept, noClickId, corrected, notChosen, tooOld, noAmount]
+          description: Why the conversion was skipped. `error` explains it.
+        status: {type: [integer, 'null'], description: The HTTP status. Null if there was no response.}
+        error: {type: [string, 'null'], description: Why the attempt failed or was skipped.}
+        durationMilliseconds: {type: [integer, 'null'], minimum: 0, description: Null if no request was made.}
+        nextTry: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
+    ConversionAttempts:
+      type: object
+      required: [index, items, next]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, maxItems: 90, items: {$ref: '#/components/schemas/ConversionAttempt'}}
+        next: {$ref: '#/components/schemas/Next'}
     HookDeliveries:
       type: object
       required: [index, items, next]
@@ -8806,13 +9151,14 @@ components:
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
             changedOutcomeTypes, correctedOutcome,
             changedModeration, createdHook, changedHook, removedHook,
+            createdDestination, changedDestination, removedDestination,
             erasedCustomer]
         subject:
           description: The resource that was changed.
           type: object
           required: [kind, id, name]
           properties:
-            kind: {type: string, enum: [agent, project, pool, link, token, hook, erasure, session, cluster]}
+            kind: {type: string, enum: [agent, project, pool, link, token, hook, conversionDestination, erasure, session, cluster]}
             status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
             id: {type: string}
             name: {type: string}
