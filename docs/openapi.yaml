@@ -7155,6 +7155,13 @@ components:
               value:
                 type: [string, number, boolean]
                 description: As in a profile, up to 200 bytes. `isSet` and `isNotSet` take none.
+        outcomes:
+          type: array
+          maxItems: 50
+          items: {type: string}
+          description: >-
+            Keys of outcome types. The customer has an outcome of any of them that is not voided. A refund does not undo
+            a sale, and an outcome counts until retention deletes its session.
         language: {type: string, maxLength: 35, description: The language of the latest session. `pt` includes `pt-br`.}
         link: {$ref: '#/components/schemas/ID', description: The first magic link that brought the customer.}
         activeWithinDays: {type: integer, minimum: 1, maximum: 3660, description: The last message is at most this old.}
@@ -7213,7 +7220,7 @@ components:
           required: [field, kind, name]
           properties:
             field: {type: string, description: 'The path of the part, such as `filter.tags[0]`.'}
-            kind: {type: string, enum: [tag, field, link]}
+            kind: {type: string, enum: [tag, field, outcome, link]}
             name: {type: string, description: "The tag's name, the field's key or the link's ID."}
     Segments:
       type: object
@@ -7690,6 +7697,14 @@ components:
           minimum: 0
           maximum: 3660
           description: How many days clicks on the project's links are kept. The default of 0 keeps clicks indefinitely.
+        clickIdParameter:
+          type: string
+          maxLength: 64
+          pattern: '^[A-Za-z0-9_.-]*$'
+          description: >-
+            The query parameter in which a tracker or ad network passes its click ID, such as `subid`. The name is
+            case-sensitive. While this is set or the project has a conversion destination, new clicks keep their
+            `clickIds` and `gpc`. Needs feature level 4.
         sessionRetentionSeconds:
           type: integer
           maximum: 316224000
@@ -8225,6 +8240,7 @@ components:
         autoCompleteSeconds: {type: [integer, 'null']}
         messagesPerMinute: {type: integer}
         clickRetentionDays: {type: [integer, 'null'], description: Null if clicks are kept indefinitely.}
+        clickIdParameter: {type: string}
         sessionRetentionSeconds: {type: [integer, 'null'], description: Null if sessions are kept indefinitely.}
         hours: {oneOf: [{$ref: '#/components/schemas/Hours'}, {type: 'null'}]}
         botProgram: {$ref: '#/components/schemas/BotProgramSettings'}
@@ -9718,7 +9734,7 @@ components:
       required: [at, node, kind, address, browser, system, device, referrer, language, query, utm, fingerprint]
       properties:
         at: {$ref: '#/components/schemas/Time'}
-        node: {type: string, description: The ID of the node that served the redirect.}
+        node: {type: string, description: "The ID of the node that served the redirect, or `0` for a link's `startUrl`."}
         kind:
           type: string
           enum: [human, head, prefetch, bot]
@@ -9741,6 +9757,17 @@ components:
           description: >-
             A keyed hash of the stored address, user agent and language, used to count unique visitors. Null if the
             visitor could not be identified.
+        clickIds:
+          type: object
+          additionalProperties: {type: string}
+          description: >-
+            The click's `fbclid`, `gclid`, `gbraid`, `wbraid` and `ttclid`, and as `custom` the value of the project's
+            `clickIdParameter`. An ID is percent-decoded and kept whole, or dropped if it exceeds 2,048 bytes. Absent
+            unless the project kept click IDs at the time. If the click led to a session, click retention spares them
+            until the attribution window ends. Erasure and the deletion of that session remove them.
+        gpc:
+          type: boolean
+          description: 'Whether the browser sent `Sec-GPC: 1`, in which case `clickIds` is empty. Absent with `clickIds`.'
     Clicks:
       type: object
       required: [index, items, next]
@@ -9765,6 +9792,13 @@ components:
         id: {$ref: '#/components/schemas/ID'}
         code: {type: string}
         url: {type: string, description: "The link's URL, based on the public URL of the responding node."}
+        startUrl:
+          type: string
+          description: >-
+            `https://t.me/BOT?start=CODE`, for ads that cannot use a redirect. While the link is active, enabled and not
+            expired, each start with exactly its code counts, attributes and routes as a click without parameters.
+            `start=CODE__ID` also passes a click ID, which is kept as `custom`; Telegram allows 64 characters in all. A
+            bot program receives the start value unchanged. Absent below feature level 4.
         status: {$ref: '#/components/schemas/Lifecycle'}
         projectStatus: {$ref: '#/components/schemas/Lifecycle'}
         name: {type: string}

@@ -211,6 +211,8 @@ extension API {
         var id: String
         var code: String
         var url: String
+        /// Absent below level 4, where a code as the start value is not attributed.
+        var startUrl: String?
         var name: String
         var project: String
         var status: String
@@ -235,6 +237,10 @@ extension API {
             id = "\(link.id)"
             code = link.settings.code.string
             url = base + "/" + link.settings.code.string
+            if state.level >= .fourth, let project = state.project(link.settings.project) {
+                let bot = project.settings.botUsername
+                startUrl = StartLink.web(bot: bot, payload: link.settings.code).string
+            }
             name = link.settings.name.string
             project = "\(link.settings.project)"
             status = link.lifecycle.word

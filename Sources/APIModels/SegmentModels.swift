@@ -14,6 +14,7 @@ extension API {
         var tags: [String]?
         var withoutTags: [String]?
         var fields: [Condition]?
+        var outcomes: [String]?
         var language: String?
         var link: String?
         var activeWithinDays: Int?
@@ -69,6 +70,7 @@ extension API.FilterBody {
                     ? API.FieldValue(condition.value, of: field?.kind ?? .text) : nil)
         }
         fields = conditions.isEmpty ? nil : conditions
+        outcomes = filter.outcomes.isEmpty ? nil : filter.outcomes.map(\.string)
         language = filter.language.isEmpty ? nil : filter.language.string
         link = filter.link.map { "\($0)" }
         activeWithinDays = filter.activeWithinDays.map { Int($0) }
@@ -81,6 +83,8 @@ extension API.FilterBody {
         filter.tags = try Self.each(tags, "tags", Self.tag)
         filter.withoutTags = try Self.each(withoutTags, "withoutTags", Self.tag)
         filter.fields = try Self.each(fields, "fields", Self.condition)
+        filter.outcomes = try Self.each(
+            outcomes, "outcomes", limit: OutcomeLimits.types, Self.outcome)
         filter.language = try API.checkedLanguage(language ?? "")
         if let link, !link.isEmpty {
             guard let number = Int64(link), number > 0 else {
@@ -94,10 +98,11 @@ extension API.FilterBody {
     }
 
     private static func each<Element, Value>(
-        _ list: [Element]?, _ name: String, _ check: (Element) throws(Problem) -> Value
+        _ list: [Element]?, _ name: String, limit: Int = Limits.conditions,
+        _ check: (Element) throws(Problem) -> Value
     ) throws(Problem) -> [Value] {
-        guard list?.count ?? 0 <= Limits.conditions else {
-            throw .invalidField(name, .count, "can have at most \(Limits.conditions) elements.")
+        guard list?.count ?? 0 <= limit else {
+            throw .invalidField(name, .count, "can have at most \(limit) elements.")
         }
         return try API.checkEach(of: list ?? [], name, check)
     }
@@ -107,6 +112,13 @@ extension API.FilterBody {
             throw .invalid("A tag's name is 1 to \(ProfileLimits.nameBytes) bytes long.", .length)
         }
         return CustomerFilter.Tag(Text(name))
+    }
+
+    private static func outcome(_ key: String) throws(Problem) -> Text {
+        guard CustomerField.isKey(Text(key)) else {
+            throw .invalid("An outcome is given by the key of its type, such as sale.", .format)
+        }
+        return Text(key)
     }
 
     private static func condition(_ body: Condition) throws(Problem) -> CustomerFilter.Condition {
@@ -148,6 +160,10 @@ extension API.FilterProblem {
         case .field(let place): self.init("key", ofCondition: place, in: filter)
         case .comparison(let place): self.init("op", ofCondition: place, in: filter)
         case .value(let place): self.init("value", ofCondition: place, in: filter)
+        case .outcome(let place):
+            self.init(
+                field: "filter.outcomes[\(place)]", kind: "outcome",
+                name: filter.outcomes[place].string)
         case .link:
             self.init(field: "filter.link", kind: "link", name: filter.link.map { "\($0)" } ?? "")
         }
@@ -173,6 +189,7 @@ extension Problem {
             case .comparison:
                 (.choice, "The type of the field \(part.name) does not allow this op.")
             case .value: (.format, "The field \(part.name) cannot have this value.")
+            case .outcome: (.reference, "The project has no outcome type \(part.name).")
             case .link: (.reference, "The project has no link \(part.name).")
             }
         return .invalid(detail, rule, field: part.field)

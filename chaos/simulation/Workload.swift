@@ -210,6 +210,8 @@ final class Workload {
                 link: link,
                 key: ClickKey(epoch: 7, sequence: UInt64(cluster.chance.number(1...40))),
                 clickedAt: LogTime(milliseconds: 1_800_000_000_000))
+        } else if let link, senderLevel >= .fourth, cluster.chance.happens(permille: 30) {
+            message.start = .code(CodeStart(link: link, value: "ad__7", clickID: "7"))
         }
         let update = InboundUpdate(project: project, updateID: id, content: .message(message))
         sent[id] = Sent(update)
@@ -271,6 +273,9 @@ final class Workload {
                     key: ClickKey(epoch: 7, sequence: nextClick), link: link,
                     at: LogTime(milliseconds: 1_800_000_000_000), node: 1, flag: .human,
                     fingerprint: nextClick.isMultiple(of: 4) ? nextClick : 0))
+            if senderLevel >= .fourth, nextClick.isMultiple(of: 3) {
+                clicks[clicks.count - 1].tracking = ClickTracking(hasOptedOut: true)
+            }
             nextClick += cluster.chance.happens(permille: 200) ? 0 : 1
         }
         try submit(.clicks(clicks))

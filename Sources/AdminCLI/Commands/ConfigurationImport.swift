@@ -274,7 +274,8 @@ final class ConfigurationImport {
         let (bot, name) = (project.text("botUsername"), wanted.text("name"))
         let kind = "segment of \(bot)"
         guard wanted.value["outdated"] != true else {
-            return note(kind, name, "skipped: it uses a tag, field or link that was removed")
+            return note(
+                kind, name, "skipped: it uses a tag, field, outcome or link that was removed")
         }
         let known = current.projects.first { $0["botUsername"]?.string == bot }
         let found = known?["segments"]?.elements?.first { $0["name"]?.text == Text(name) }

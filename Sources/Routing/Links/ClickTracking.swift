@@ -85,10 +85,9 @@ extension RoutingState {
         guard let id = session(startedBy: key), isErased(id) == false,
             let project = sessions[id]?.project ?? sessions.evicted.stub(of: id)?.project
         else { return false }
-        return time <= clickedAt.adding(milliseconds: attributionMilliseconds(of: project))
+        let window = outcomeTypes(of: project).attributionMilliseconds
+        return clickedAt >= time.adding(milliseconds: -window)
     }
-
-    private func attributionMilliseconds(of project: ProjectID) -> Int64 { 30 * 86_400_000 }
 
     /// What remains of a click after its retention period, if it led to a session.
     public func remainder(of click: Click, at time: LogTime) -> Click {

@@ -4,7 +4,7 @@ import Wire
 public struct CustomerFilter: Hashable, Sendable {
     /// The limits of one filter.
     public enum Limits {
-        /// Elements of each of the three lists.
+        /// Elements of each list of tags or fields.
         public static let conditions = 10
         /// The value of one condition.
         public static let valueBytes = 200
@@ -93,6 +93,8 @@ public struct CustomerFilter: Hashable, Sendable {
         case comparison(Int)
         /// The field cannot have the value.
         case value(Int)
+        /// The project has no such outcome type.
+        case outcome(Int)
         /// No such link leads to the project.
         case link
     }
@@ -103,6 +105,11 @@ public struct CustomerFilter: Hashable, Sendable {
     public var withoutTags: [Tag] = []
     /// All of these hold.
     public var fields: [Condition] = []
+    /// The customer has an outcome that is not voided, of any of the types with these keys.
+    public var outcomes: [Text] = []
+    /// The numbers of those types; empty until the filter is resolved. A key has several numbers
+    /// if its kind was changed.
+    public internal(set) var outcomeNumbers: [UInt32] = []
     /// In lower case. `pt` also selects `pt-br`; empty selects all.
     public var language: Text = ""
     /// The first link that brought the customer.
@@ -121,6 +128,7 @@ public struct CustomerFilter: Hashable, Sendable {
             && fields.allSatisfy {
                 CustomerField.isKey($0.key) && $0.value.utf8.count <= Limits.valueBytes
             }
+            && outcomes.count <= OutcomeLimits.types && outcomes.allSatisfy(CustomerField.isKey)
             && language.utf8.count <= Limits.languageBytes
             && [activeWithinDays, inactiveForDays].allSatisfy {
                 $0.map(Limits.days.contains) ?? true
@@ -132,6 +140,9 @@ public struct CustomerFilter: Hashable, Sendable {
         var parts = tags.map { "+\($0.name)" } + withoutTags.map { "-\($0.name)" }
         parts += fields.map {
             "\($0.key) \($0.comparison.word)" + ($0.value.isEmpty ? "" : " \($0.value)")
+        }
+        if !outcomes.isEmpty {
+            parts.append("outcome " + outcomes.map { "\($0)" }.joined(separator: " / "))
         }
         if !language.isEmpty { parts.append("language \(language)") }
         if let link { parts.append("link \(link)") }
@@ -176,6 +187,12 @@ extension RoutingState {
                 if value == nil { mismatches.append(.value(place)) }
             }
         }
+        let types = outcomeTypes(of: project)
+        if let place = filter.outcomes.firstIndex(where: { types.type($0) == nil }) {
+            mismatches.append(.outcome(place))
+        }
+        filter.outcomeNumbers = (types.types + types.removed)
+            .filter { filter.outcomes.contains($0.key) }.map(\.number)
         if let id = filter.link, !leads(id, to: project) { mismatches.append(.link) }
         return (filter, mismatches.first)
     }
@@ -219,11 +236,14 @@ extension CustomerFilter: Coded {
         writer.put(link)
         writer.put(activeWithinDays)
         writer.put(inactiveForDays)
+        writer.put(outcomes)
+        writer.put(outcomeNumbers)
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         (tags, withoutTags, fields) = (try reader.take(), try reader.take(), try reader.take())
         (language, link) = (try reader.take(), try reader.take())
         (activeWithinDays, inactiveForDays) = (try reader.take(), try reader.take())
+        (outcomes, outcomeNumbers) = (try reader.take(), try reader.take())
     }
 }

@@ -93,6 +93,44 @@ import Wire
         #expect(try shop.users("plan", .isNotSet) == [2, 3, 4])
     }
 
+    @Test func `Outcomes select customers over all their sessions, until voided or erased`() throws
+    {
+        let shop = try Shop()
+        func setTypes(_ kinds: KeyValuePairs<Text, OutcomeType.Kind>) {
+            let types = kinds.map { OutcomeType(key: $0, name: $0, kind: $1) }
+            shop.world.done(.outcomes(.setTypes(shop.project, by: nil, OutcomeTypes(types))))
+        }
+        func record(_ key: Text, _ user: Int64) -> (SessionID, OutcomeID) {
+            let session = shop.world.write(shop.project, user: user)
+            let id = shop.world.done(
+                .outcomes(.record(session, by: shop.manager, OutcomeEntry(key))))
+            return (session, OutcomeID(id))
+        }
+        setTypes(["lead": .lead, "sale": .sale])
+        let (first, sale) = record("sale", 1)
+        _ = [record("lead", 2), record("sale", 3)]
+        shop.world.write(shop.project, user: 4)
+        shop.world.done(.complete(first, by: shop.manager, version: shop.world.version(first)))
+        shop.world.pass(milliseconds: 2 * 86_400_000)
+        #expect(shop.world.write(shop.project, user: 1) != first)
+        #expect(try shop.users { $0.outcomes = ["sale"] } == [1, 3])
+        #expect(try shop.users { $0.outcomes = ["sale", "lead"] } == [1, 2, 3])
+
+        var change = OutcomeChange()
+        change.isVoided = true
+        shop.world.done(.outcomes(.correct(sale, in: first, by: shop.manager, change)))
+        #expect(try shop.users { $0.outcomes = ["sale"] } == [3])
+        shop.world.done(.erasure(.eraseCustomer(TelegramID(3), of: shop.project, by: shop.manager)))
+        shop.world.write(shop.project, user: 3)
+        #expect(try shop.users { $0.outcomes = ["sale"] } == [])
+
+        setTypes(["lead": .sale])
+        #expect(try shop.users { $0.outcomes = ["lead"] } == [2], "a new kind keeps the customers")
+        var filter = CustomerFilter()
+        filter.outcomes = ["lead", "sale"]
+        #expect(shop.world.state.resolve(filter, in: shop.project).mismatch == .outcome(1))
+    }
+
     @Test func `Tags, language, link and activity narrow the list together`() throws {
         let shop = try Shop()
         let link = shop.world.link(shop.project, "ad")

@@ -117,16 +117,34 @@ enum Samples {
             snoozesAndMentions,
             segments,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
+            clickIDs,
             sends,
             zonesAndBots,
         ]
         return parts.flatMap { $0 }
     }
 
+    private static var clickIDs: [Command] {
+        var click = Click(
+            key: ClickKey(epoch: 1, sequence: 2), link: LinkID(3), at: LogTime(milliseconds: 4),
+            node: 5, flag: .bot)
+        click.tracking = ClickTracking()
+        click.tracking?[.gclid] = "g"
+        let start = CodeStart(link: LinkID(3), value: "v", clickID: "c", query: "q", fingerprint: 6)
+        let message = InboundMessage(
+            user: TelegramID(7), name: "", language: "", messageID: 1, kind: "", text: "",
+            start: .code(start))
+        return [
+            .clicks([click]), .erasure(.forgetClicks([click])),
+            .update(InboundUpdate(project: ProjectID(8), updateID: 1, content: .message(message))),
+        ]
+    }
+
     private static var segments: [Command] {
         var filter = CustomerFilter()
         (filter.tags, filter.fields) = ([.init("t")], [.init("k", .atLeast, "5")])
         (filter.language, filter.link, filter.activeWithinDays) = ("de", LinkID(3), 7)
+        filter.outcomes = ["o"]
         let (id, project) = (SegmentID(9), ProjectID(8))
         return [
             .segments(.save(id, in: project, by: AgentID(2), name: "a", filter)),

@@ -122,6 +122,26 @@ export function linkCondition(links, id = '') {
     return { title, controls: [named(control, 'value', title)], read, part: () => 'link' };
 }
 
+/** Matches any of the checked types. A type that is no longer on offer is an error. */
+export function outcomeCondition(types, keys = []) {
+    const title = t('customers.outcome');
+    const gone = keys.filter((key) => !types.some((type) => type.key === key));
+    const offered = [...types, ...gone.map((key) => ({ key, name: key }))];
+    const boxes = offered.map(({ key }) =>
+        h('input', { type: 'checkbox', value: key, checked: keys.includes(key) }));
+    const group = h('div.customers-outcomes', { role: 'group', 'aria-label': title },
+        offered.map(({ name }, place) => h('label.check', boxes[place], h('bdi', name))));
+    return {
+        title, controls: [group], part: () => 'outcomes',
+        read: () => {
+            const value = boxes.filter((box) => box.checked).map((box) => box.value);
+            const name = value.find((key) => gone.includes(key));
+            if (name) return { error: t('customers.error.gone', { name }) };
+            return value.length > 0 && { value };
+        },
+    };
+}
+
 /** `part` is `activeWithinDays` or `inactiveForDays`. */
 export function activityCondition(part, days = 30) {
     const title = t(`customers.activity.${part}`);

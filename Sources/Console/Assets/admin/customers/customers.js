@@ -56,19 +56,23 @@ export async function openCustomers(page) {
 }
 
 async function loadProject(id) {
-    const [schema, segments, links] = await Promise.all([
+    const [schema, segments, links, outcomes] = await Promise.all([
         get(`/projects/${id}/customer-schema`), listAll(`/projects/${id}/segments`),
-        listAll('/links', 'all'),
+        listAll('/links', 'all'), get(`/projects/${id}/outcome-types`),
     ]);
     const leadsHere = (link) => [link, ...link.rules ?? []].some((each) => each.project === id);
-    return { id, schema: schema.data, segments, links: links.filter(leadsHere) };
+    return {
+        id, schema: schema.data, segments, links: links.filter(leadsHere),
+        outcomeTypes: outcomes.data.types,
+    };
 }
 
 /** Fills the page's parts for one project. Returns the function that stops it. */
-function showCustomers({ id, schema, links, segments }, { actions, controls, content, reopen }) {
+function showCustomers(project, { actions, controls, content, reopen }) {
+    const { id, schema, segments } = project;
     const byID = new Map(segments.map((each) => [each.id, each]));
     const results = customerResults(id, schema);
-    const editor = filterEditor(schema, links, edited);
+    const editor = filterEditor(project, edited);
     const search = h('input', {
         type: 'search', value: parameter('text') ?? '', maxlength: 200, dir: 'auto',
         placeholder: t('customers.searchHint'), oninput: () => edited(true),

@@ -3,7 +3,8 @@
 import { h, icon, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import {
-    activityCondition, fieldCondition, languageCondition, linkCondition, tagCondition,
+    activityCondition, fieldCondition, languageCondition, linkCondition, outcomeCondition,
+    tagCondition,
 } from './conditions.js';
 
 await loadTexts('customers');
@@ -18,7 +19,7 @@ const listOf = (isItem) => (value) => Array.isArray(value) && value.every(isItem
 const SHAPES = new Map(Object.entries({
     tags: listOf(isText), withoutTags: listOf(isText), language: isText, link: isText,
     fields: listOf((each) => isText(each?.key) && isText(each.op)),
-    activeWithinDays: Number.isInteger, inactiveForDays: Number.isInteger,
+    outcomes: listOf(isText), activeWithinDays: Number.isInteger, inactiveForDays: Number.isInteger,
 }));
 
 /** The filter in a page's address, or null if the text is no filter. */
@@ -37,11 +38,11 @@ export function parseFilter(text) {
  * `changed(isTyping)` is called after each edit. Returns { node, fill, read, focusFault }.
  * `read` marks the errors and returns { filter, error }, without the incomplete conditions.
  */
-export function filterEditor(schema, links, changed) {
+export function filterEditor({ schema, links, outcomeTypes }, changed) {
     const conditions = new Map();
     const list = h('ul.customers-conditions', {
         'aria-label': t('customers.conditions'),
-        oninput: ({ target }) => changed(target.matches('input')),
+        oninput: ({ target }) => changed(target.matches('input:not([type=checkbox])')),
     });
     const menu = h('div.menu.customers-menu', {
         id: 'filter-menu', popover: true,
@@ -89,6 +90,7 @@ export function filterEditor(schema, links, changed) {
             schema.tags.length > 0
                 && item(tagCondition(schema), count('tags', 'withoutTags') >= MAX_PER_LIST),
             single(languageCondition()), links.length > 0 && single(linkCondition(links)),
+            outcomeTypes.length > 0 && single(outcomeCondition(outcomeTypes)),
             ...ACTIVITY.map((part) => single(activityCondition(part))),
             schema.fields.length > 0 && h('hr'),
             ...schema.fields.map(({ key }) =>
@@ -99,12 +101,15 @@ export function filterEditor(schema, links, changed) {
         menu.style.setProperty('--top', `${bottom + 4}px`);
     }
 
-    function fill({ tags = [], withoutTags = [], fields = [], language, link, ...activity }) {
+    function fill({
+        tags = [], withoutTags = [], fields = [], outcomes = [], language, link, ...activity
+    }) {
         conditions.clear();
         list.replaceChildren();
         for (const name of tags) append(tagCondition(schema, 'tags', name));
         for (const name of withoutTags) append(tagCondition(schema, 'withoutTags', name));
         for (const each of fields) append(fieldCondition(schema, each));
+        if (outcomes.length > 0) append(outcomeCondition(outcomeTypes, outcomes));
         if (language) append(languageCondition(language));
         if (link) append(linkCondition(links, link));
         for (const part of ACTIVITY) {
@@ -140,6 +145,6 @@ export function filterEditor(schema, links, changed) {
 
 /** A text that is equal for filters with the same conditions. */
 export const filterStamp = (filter) => JSON.stringify([...SHAPES.keys()].map((part) => (
-    LISTS.includes(part)
+    [...LISTS, 'outcomes'].includes(part)
         ? (filter[part] ?? []).map((each) => JSON.stringify(each, ['key', 'op', 'value'])).sort()
         : filter[part])));

@@ -48,6 +48,6 @@ function row(click) {
         zoned(click.at), has(`link.kind.${click.kind}`) ? t(`link.kind.${click.kind}`) : click.kind,
         click.utm.source, click.utm.campaign, click.referrer,
         [...new Set([click.device, click.system, click.browser].map(deviceName))].join(' · '),
-        click.language, click.address, click.query, click.node,
+        click.language, click.address, click.query, click.node === '0' ? '' : click.node,
     ].map((text) => h('span', { title: text }, text || '—'));
 }

@@ -11,7 +11,7 @@ import { linkForm } from './linkform.js';
 import { lifecycleOf, linkStatus } from './linkparts.js';
 import { linkReport } from './linkreport.js';
 
-const TABS = { settings: linkForm, qr: qrCode, clicks: clickList };
+const TABS = { settings: linkForm, qr: qrCode, telegram: telegramAddress, clicks: clickList };
 
 /** Shows a tab of a link, by default its report. Returns the function that stops it. */
 export async function openLink(page, id, tab) {
@@ -27,7 +27,8 @@ export async function openLink(page, id, tab) {
 
 async function showTab(page, link, tab, reload) {
     const isDeleted = lifecycleOf(link) === 'deleted';
-    const names = ['report', ...(isDeleted ? ['clicks'] : Object.keys(TABS))];
+    const names = ['report', ...(isDeleted ? ['clicks'] : Object.keys(TABS))]
+        .filter((name) => name !== 'telegram' || link.startUrl);
     const current = names.includes(tab) ? tab : 'report';
     const head = [
         pageHead(link.name, [h('code.link-address', address(link)), ' ', linkStatus(link)],
@@ -43,6 +44,15 @@ async function showTab(page, link, tab, reload) {
     if (current === 'report') return linkReport(page, head, link);
     page.replaceChildren(...head, await TABS[current](link, reload));
     return null;
+}
+
+function telegramAddress({ startUrl }) {
+    return card(t('link.tab.telegram'), h('div.link-start',
+        h('p', t('link.startHint')),
+        h('code.link-address', startUrl),
+        h('button', { type: 'button', onclick: () => copy(startUrl) }, icon('copy'),
+            t('link.startCopy')),
+        h('p.hint', t('link.startClickId'))));
 }
 
 function qrCode(link) {

@@ -25,6 +25,11 @@ enum CustomerSQL {
         if !filter.language.isEmpty {
             all.append("instr(language || '-', \(literal(filter.language)) || '-') = 1")
         }
+        if !filter.outcomes.isEmpty {
+            all.append(
+                "EXISTS(SELECT 1 FROM customer_outcomes o WHERE o.project = c.project AND o.user ="
+                    + " c.user AND +o.type IN \(list(filter.outcomeNumbers.map { "\($0)" })))")
+        }
         all += filter.tags.map { has("number = -\($0.number)") }
         all += filter.withoutTags.map { "NOT " + has("number = -\($0.number)") }
         return all

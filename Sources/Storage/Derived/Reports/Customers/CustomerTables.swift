@@ -30,7 +30,8 @@ public struct AudienceMember: Hashable, Sendable {
     public let isReachable: Bool
 }
 
-/// One row for each customer in reports.db, and one for each tag and value of their profile.
+/// One row for each customer in reports.db, one for each tag and value of their profile, and one
+/// for each type of outcome that any of their sessions has.
 ///
 /// A customer's row follows their newest session. Retention deletes that session last and erasure
 /// reaches it first, so the row goes when that session is deleted or erased.
@@ -46,6 +47,9 @@ struct CustomerTables: ReportAggregate {
         // `number` is a field's number, or a tag's number negated.
         "CREATE TABLE customer_values(session INTEGER, number INTEGER, value TEXT, words TEXT,"
             + " PRIMARY KEY(session, number)) WITHOUT ROWID",
+        "CREATE TABLE customer_outcomes(session INTEGER, type INTEGER, project INTEGER,"
+            + " user INTEGER, PRIMARY KEY(session, type)) WITHOUT ROWID",
+        "CREATE INDEX customer_outcomes_by_user ON customer_outcomes(project, user)",
     ]
     private static let columns = "session, user, active, link, language, name, username, reachable"
 
@@ -61,7 +65,12 @@ struct CustomerTables: ReportAggregate {
 
     mutating func take(_ change: ReportChange) throws(StorageError) {
         guard case .session(let id, let session, _) = change else { return }
-        guard let session, !session.isErased else { return try remove(id) }
+        guard let session, !session.isErased else {
+            try removeOutcomes(id)
+            return try remove(id)
+        }
+        // A session never loses its outcomes, so most changes need not touch their table.
+        if session.hasOutcomes { try replaceOutcomes(of: session) }
         let known = try sql.one(
             "SELECT \(Self.columns), profiled FROM customers WHERE project = ? AND user = ?",
             [session.project.rawValue, session.user.rawValue]
@@ -80,6 +89,19 @@ struct CustomerTables: ReportAggregate {
             "UPDATE customers SET active = ? WHERE session = ?", [new.activeAt, id.rawValue])
     }
 
+    private func removeOutcomes(_ id: SessionID) throws(StorageError) {
+        try sql.run("DELETE FROM customer_outcomes WHERE session = ?", [id.rawValue])
+    }
+
+    private func replaceOutcomes(of session: Session) throws(StorageError) {
+        try removeOutcomes(session.id)
+        for type in Set(session.outcomes.filter { !$0.isVoided }.map(\.type)) {
+            try sql.run(
+                "INSERT INTO customer_outcomes VALUES(?, ?, ?, ?)",
+                [session.id.rawValue, Int64(type), session.project.rawValue, session.user.rawValue])
+        }
+    }
+
     private func remove(_ id: SessionID) throws(StorageError) {
         try sql.run("DELETE FROM customers WHERE session = ?", [id.rawValue])
         guard database.changedRows > 0 else { return }
@@ -91,6 +113,7 @@ struct CustomerTables: ReportAggregate {
         let names = record.name.joined(record.username).joined(Text("\(record.user)"))
         // After a snapshot install, the same ID can be another customer's session.
         try remove(session.id)
+        if !session.hasOutcomes { try removeOutcomes(session.id) }
         try sql.run(
             "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             [
