@@ -3243,7 +3243,7 @@ paths:
       operationId: listSegments
       tags: [administration]
       summary: List segments
-      description: Requires the `manage` permission.
+      description: Requires the `manage` or `broadcast` permission.
       parameters:
         - {$ref: '#/components/parameters/Things'}
         - {$ref: '#/components/parameters/Behind'}
@@ -3301,7 +3301,7 @@ paths:
       operationId: getSegment
       tags: [administration]
       summary: Retrieve a segment
-      description: Requires the `manage` permission.
+      description: Requires the `manage` or `broadcast` permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -3374,6 +3374,343 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/broadcasts:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: listBroadcasts
+      tags: [administration]
+      summary: List broadcasts
+      description: >-
+        Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: All of the project's broadcasts, newest first.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcasts'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: createBroadcast
+      tags: [administration]
+      summary: Create a broadcast
+      description: >-
+        Creates a draft, from feature level 4. A project can have 100 broadcasts. A text, label, URL or file name that
+        an outbound moderation rule blocks gives `text_blocked`, here and when the broadcast is changed, tried, started
+        or resumed. Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewBroadcast'}}}
+      responses:
+        '201':
+          description: The new draft.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    get:
+      operationId: getBroadcast
+      tags: [administration]
+      summary: Retrieve a broadcast
+      description: >-
+        Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The broadcast with its report.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateBroadcast
+      tags: [administration]
+      summary: Update a draft
+      description: >-
+        Omitted fields keep their values. Any state but `draft` gives `wrong_state`. Requires the `broadcast`
+        permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastChange'}}}
+      responses:
+        '200':
+          description: The updated draft.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+    delete:
+      operationId: removeBroadcast
+      tags: [administration]
+      summary: Delete a broadcast
+      description: >-
+        Deletes a draft, or an ended broadcast with its report. Its messages stay in the histories, and of its buttons
+        only the URLs and Unsubscribe still work. Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '204':
+          description: The broadcast was deleted.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/estimate:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    get:
+      operationId: estimateBroadcast
+      tags: [administration]
+      summary: Estimate a broadcast's recipients and duration
+      description: >-
+        Counts the whole segment as it is now. A segment that no longer fits the project gives `segment_outdated`.
+        Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The estimate.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastEstimate'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/trial:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    post:
+      operationId: sendBroadcastTrial
+      tags: [administration]
+      summary: Send a trial
+      description: >-
+        Sends the message to one customer of the project, in or outside the segment, who has not unsubscribed. The trial
+        is not in the report, and the customer still gets the broadcast. Its buttons work. Requires the `broadcast`
+        permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/BroadcastTrial'}}}
+      responses:
+        '202':
+          description: The trial is queued.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/QueuedTrial'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/start:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    post:
+      operationId: startBroadcast
+      tags: [administration]
+      summary: Start a broadcast
+      description: >-
+        Makes a draft `scheduled`. It begins at `startAt`, or now, but not while another broadcast of the project is
+        sending. Later changes of the segment's filter do not apply; the filter is evaluated while the broadcast is
+        sent, in the order of Telegram IDs. A `startAt` more than a minute ago is refused. Requires the `broadcast`
+        permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The broadcast.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/pause:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    post:
+      operationId: pauseBroadcast
+      tags: [administration]
+      summary: Pause a broadcast
+      description: >-
+        Stops a `sending` or `scheduled` broadcast, including its queued messages. Calls to Telegram that have begun
+        still finish. A broadcast that has not begun becomes a draft again. Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The broadcast.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/resume:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    post:
+      operationId: resumeBroadcast
+      tags: [administration]
+      summary: Resume a broadcast
+      description: >-
+        Continues a `paused` broadcast. It is `scheduled` while another broadcast of the project is sending. After a
+        `problem` with its segment, it takes the segment's present filter. Requires the `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The broadcast.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/broadcasts/{broadcast}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - {$ref: '#/components/parameters/BroadcastID'}
+    post:
+      operationId: cancelBroadcast
+      tags: [administration]
+      summary: Cancel a broadcast
+      description: >-
+        Ends a `scheduled`, `sending` or `paused` broadcast for good, and withdraws its queued messages. Requires the
+        `broadcast` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      responses:
+        '200':
+          description: The broadcast.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Broadcast'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/projects/{id}/files:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -3404,7 +3741,7 @@ paths:
       description: |
         Stores a file of up to 10 MB on every node, for use in canned replies. Send it as the raw request body with its
         own `Content-Type`. A project can store 100 files and 50 MB, and all projects together 500 MB. Requires the
-        `manage` permission and feature level 4.
+        `manage` or `broadcast` permission and feature level 4.
 
         An unused file is deleted after 24 hours. If the project needs the space, it is deleted sooner, but not within
         15 minutes of an upload that is yet to be used. A retry with the same `Idempotency-Key` continues an interrupted
@@ -5562,6 +5899,12 @@ components:
       in: path
       required: true
       schema: {$ref: '#/components/schemas/ID'}
+    BroadcastID:
+      name: broadcast
+      in: path
+      required: true
+      description: The ID of the broadcast.
+      schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
     Limit:
       name: limit
       in: query
@@ -5948,7 +6291,7 @@ components:
         - `offline`: The agent has no console connected.
     Permission:
       type: string
-      enum: [view, reply, transfer, manage]
+      enum: [view, reply, transfer, manage, broadcast]
       description: |
         A member's permission in a project:
 
@@ -5956,6 +6299,8 @@ components:
         - `reply`: Receive, claim and reply to sessions. See unassigned sessions and the member's own sessions.
         - `transfer`: Transfer the member's own sessions.
         - `manage`: See and act on all sessions, change the project's settings and read its reports.
+        - `broadcast`: Create and send broadcasts, from feature level 4. `manage` does not include it; administrators
+          need no entry.
     Mode:
       type: string
       enum: [roundRobin, onlineFirst]
@@ -6729,6 +7074,8 @@ components:
             - `returnedToBot`: `agent` gave the session to the bot.
             - `botEnded`: The session was completed while the bot had it: by `agent`, by an end step of the menu, or
               because the customer stayed silent.
+            - `broadcast`: The customer unsubscribed or subscribed again, or the next item answers a broadcast. See
+              `broadcast`.
             - `menu`: The customer came to a step of the menu. See `menu`.
             - `rating`: The customer was asked to rate `agent`, gave a score or commented.
             - `outcome`: An outcome was recorded or corrected, by `agent` unless it came from Telegram. See `outcome`.
@@ -6738,7 +7085,7 @@ components:
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            menu, outcome, rating]
+            broadcast, menu, outcome, rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -6915,11 +7262,22 @@ components:
             type: {type: string, enum: [buttons, question, handover, end]}
             via:
               type: string
-              enum: [start, command, link, button, back, answer, closed]
+              enum: [start, command, link, button, back, answer, closed, broadcast]
               description: How the customer came to the step. `closed` is the `whenClosed` branch of a handover step.
             text: {type: string, description: "The button's default label, the command or the answer."}
             field: {type: string, description: The key of the field that was answered.}
         rating: {$ref: '#/components/schemas/Rating'}
+        broadcast:
+          description: For the kind `broadcast`, and for a `message` that is a broadcast or its trial.
+          type: object
+          required: [id, name, event]
+          properties:
+            id: {$ref: '#/components/schemas/ID'}
+            name: {type: [string, 'null'], description: Null once the broadcast is deleted.}
+            event:
+              type: string
+              enum: [sent, trial, answered, unsubscribed, resubscribed]
+              description: '`answered` precedes an answer to a message in another session, and has a copy in `text`.'
         outcome: {$ref: '#/components/schemas/OutcomeDetails'}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
@@ -7229,6 +7587,138 @@ components:
         index: {$ref: '#/components/schemas/Index'}
         items: {type: array, items: {$ref: '#/components/schemas/Segment'}}
         next: {$ref: '#/components/schemas/Next'}
+    BroadcastChange:
+      description: The lengths of texts are in characters and apply to each language. All together can have 128 KiB.
+      type: object
+      properties:
+        name: {type: string, minLength: 1, maxLength: 100, description: Shown only to the team. Up to 100 bytes.}
+        segmentId: {$ref: '#/components/schemas/ID'}
+        text:
+          $ref: '#/components/schemas/LocalizedText'
+          description: >-
+            Up to 4,096 characters, or 1,024 as the caption of a file, which may be empty. It can have the placeholders
+            of automatic messages, and is cut if they make it too long.
+        fileId: {type: [string, 'null'], description: A stored file of the project. Null removes it.}
+        fileAs: {type: string, enum: [picture, document], default: picture, description: 'A picture is JPEG, PNG or WebP.'}
+        buttons:
+          description: >-
+            A press of a button without `url` is a message with its label. It opens `step` if the menu still has that and
+            no person has the chat, and otherwise goes to a person. A bot program does not get it.
+          type: array
+          maxItems: 8
+          items:
+            type: object
+            required: [label]
+            properties:
+              label:
+                $ref: '#/components/schemas/LocalizedText'
+                description: At most 64 characters.
+              step: {$ref: '#/components/schemas/MenuTarget'}
+              url: {type: string, maxLength: 1024, description: 'An `https`, `http` or `tg` URL, instead of `step`.'}
+        unsubscribeLabel:
+          $ref: '#/components/schemas/LocalizedText'
+          description: The label of the last button, at most 64 characters. Empty for the built-in one, in 15 languages.
+        startAt: {type: [string, 'null'], format: date-time, description: Null sends as soon as the broadcast is started.}
+    NewBroadcast:
+      allOf:
+        - {$ref: '#/components/schemas/BroadcastChange'}
+        - {required: [name, segmentId]}
+    Broadcast:
+      type: object
+      required: [id, name, segmentId, segmentName, text, fileId, file, fileAs, buttons, unsubscribeLabel, startAt, state,
+        problem, createdBy, createdAt, startedAt, endedAt, recipients, report]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        segmentId: {$ref: '#/components/schemas/ID'}
+        segmentName: {type: [string, 'null'], description: Null once the segment is deleted.}
+        text: {$ref: '#/components/schemas/LocalizedText'}
+        fileId: {type: [string, 'null']}
+        file:
+          description: Null without a file, and once an ended broadcast's file has expired.
+          type: [object, 'null']
+          required: [name, size]
+          properties:
+            name: {type: string}
+            size: {type: integer}
+        fileAs: {type: string, enum: [picture, document]}
+        buttons:
+          type: array
+          items:
+            type: object
+            required: [label]
+            properties:
+              label: {$ref: '#/components/schemas/LocalizedText'}
+              step: {type: string}
+              url: {type: string}
+        unsubscribeLabel: {$ref: '#/components/schemas/LocalizedText'}
+        startAt: {type: [string, 'null'], format: date-time}
+        state: {type: string, enum: [draft, scheduled, sending, paused, cancelled, done]}
+        problem:
+          description: Why the cluster paused the broadcast, or made it a draft again before it began.
+          type: [string, 'null']
+          enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived, null]
+        createdBy: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        startedAt: {type: [string, 'null'], format: date-time, description: When it began to send.}
+        endedAt: {type: [string, 'null'], format: date-time}
+        recipients: {type: [integer, 'null'], description: The estimate's `recipients` at `startedAt`.}
+        report:
+          type: object
+          required: [sent, uncertain, failed, blocked, skipped, unsubscribed, answered, revenue]
+          properties:
+            sent: {type: integer, description: Messages that Telegram accepted.}
+            uncertain: {type: integer, description: Messages that may have arrived. They cannot be sent again.}
+            failed: {type: integer, description: Messages that failed for another reason than `blocked`.}
+            blocked: {type: integer, description: Customers who turned out to have blocked the bot or deleted their account.}
+            skipped:
+              type: integer
+              description: >-
+                Customers who had unsubscribed, were blocked or were known to be unreachable, and queued messages that
+                were withdrawn.
+            unsubscribed: {type: integer, description: Customers who pressed its Unsubscribe and have not subscribed again.}
+            answered:
+              type: integer
+              description: >-
+                Customers who wrote or pressed one of its buttons within 72 hours, before their next broadcast. `/start`,
+                payments and URL buttons do not count.
+            revenue:
+              description: >-
+                Sales less refunds of the customers whose last broadcast this was, within the project's attribution
+                window. A refund that names its sale follows that sale. Currencies with a sum of zero are left out.
+              type: array
+              items:
+                type: object
+                required: [currency, amount]
+                properties:
+                  currency: {type: string}
+                  amount: {type: string, description: 'A decimal, which can be negative.'}
+        etag: {type: string, description: The version for `If-Match`. Sending does not change it.}
+    Broadcasts:
+      type: object
+      required: [index, items, next, menuSteps]
+      properties:
+        index: {$ref: '#/components/schemas/Index'}
+        items: {type: array, items: {$ref: '#/components/schemas/Broadcast'}}
+        next: {$ref: '#/components/schemas/Next'}
+        menuSteps: {type: array, items: {type: string}, description: The IDs of the published menu's steps.}
+    BroadcastEstimate:
+      type: object
+      required: [recipients, excluded, seconds]
+      properties:
+        recipients: {type: integer}
+        excluded: {type: integer, description: 'Members of the segment who have unsubscribed, are blocked or cannot be reached.'}
+        seconds: {type: integer, description: The duration if the bot has nothing else to send.}
+    BroadcastTrial:
+      type: object
+      required: [telegramId]
+      properties:
+        telegramId: {type: string, description: The customer's Telegram user ID.}
+    QueuedTrial:
+      type: object
+      required: [sessionId]
+      properties:
+        sessionId: {$ref: '#/components/schemas/ID', description: The session whose history shows the delivery.}
     StoredFiles:
       type: object
       required: [index, items, next]
@@ -9162,6 +9652,8 @@ components:
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
             createdSegment, changedSegment, removedSegment, exportedCustomers,
+            createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
+            cancelledBroadcast, sentBroadcastTrial,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
@@ -9174,7 +9666,7 @@ components:
           type: object
           required: [kind, id, name]
           properties:
-            kind: {type: string, enum: [agent, project, pool, link, token, hook, conversionDestination, erasure, session, cluster]}
+            kind: {type: string, enum: [agent, project, pool, link, token, hook, conversionDestination, broadcast, erasure, session, cluster]}
             status: {type: string, enum: [archived, deleted], description: Absent for anything in use.}
             id: {type: string}
             name: {type: string}
@@ -9447,6 +9939,7 @@ components:
         project: {$ref: '#/components/schemas/Named'}
         user: {$ref: '#/components/schemas/ID', description: The customer's Telegram user ID.}
         isBarred: {type: boolean, description: Whether the team has blocked the customer.}
+        isUnsubscribed: {type: boolean, description: True if the customer has unsubscribed from broadcasts; otherwise absent.}
         whole: {type: boolean, description: False if more data follows this response.}
         next:
           type: [string, 'null']

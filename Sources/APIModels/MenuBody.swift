@@ -89,9 +89,7 @@ extension API {
             for (place, step) in steps.enumerated() {
                 menu.steps.append(try step.checked("steps[\(place)]"))
             }
-            if let violation = menu.violation {
-                throw .invalidField(violation.field, violation.kind.rule, violation.rule + ".")
-            }
+            if let violation = menu.violation { throw Problem(violation) }
             return menu
         }
     }
@@ -109,9 +107,7 @@ extension API.MenuBody.Step: Codable {
             picture: step.picture.map { "\($0)" })
         switch step.action {
         case .buttons(let list):
-            buttons = list.map {
-                .init(label: API.LocalizedText($0.label), step: $0.step.ifSet, url: $0.url.ifSet)
-            }
+            buttons = list.map(API.MenuBody.Button.init)
         case .question(let question):
             (answer, field) = (question.answer.word, question.field.ifSet)
             (next, retry) = (question.next.ifSet, question.retry.ifSet)
@@ -176,10 +172,7 @@ extension API.MenuBody.Step: Codable {
         case .buttons:
             var checked: [Menu.Button] = []
             for (place, button) in (buttons ?? []).enumerated() {
-                checked.append(
-                    Menu.Button(
-                        try button.label.checked("\(path).buttons[\(place)].label"),
-                        step: Text(button.step ?? ""), url: Text(button.url?.unpadded ?? "")))
+                checked.append(try button.checked("\(path).buttons[\(place)]"))
             }
             return .buttons(checked)
         case .question:
@@ -201,6 +194,25 @@ extension API.MenuBody.Step: Codable {
     }
 }
 
+extension API.MenuBody.Button {
+    init(_ button: Menu.Button) {
+        self.init(
+            label: API.LocalizedText(button.label), step: button.step.ifSet, url: button.url.ifSet)
+    }
+
+    func checked(_ path: String) throws(Problem) -> Menu.Button {
+        Menu.Button(
+            try label.checked("\(path).label"), step: Text(step ?? ""),
+            url: Text(url?.unpadded ?? ""))
+    }
+}
+
+extension Problem {
+    init(_ violation: Menu.Violation) {
+        self = .invalidField(violation.field, violation.kind.rule, violation.rule + ".")
+    }
+}
+
 private func identifier<ID: Identifier>(_ text: String, _ field: String) throws(Problem) -> ID {
     guard let number = Int64(text), number > 0 else {
         throw .invalidField(field, .format, "must be an ID.")
@@ -208,7 +220,7 @@ private func identifier<ID: Identifier>(_ text: String, _ field: String) throws(
     return ID(number)
 }
 
-private func optionalIdentifier<ID: Identifier>(_ text: String?, _ field: String) throws(Problem)
+func optionalIdentifier<ID: Identifier>(_ text: String?, _ field: String) throws(Problem)
     -> ID?
 {
     guard let text, !text.isEmpty else { return nil }
@@ -217,7 +229,7 @@ private func optionalIdentifier<ID: Identifier>(_ text: String?, _ field: String
 
 extension API.LocalizedText? {
     /// `Menu.violation` checks the lengths, in characters.
-    fileprivate func checked(_ field: String) throws(Problem) -> Localized {
+    func checked(_ field: String) throws(Problem) -> Localized {
         try self?.localized(field, maxBytes: .max) ?? ""
     }
 }

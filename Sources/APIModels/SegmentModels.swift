@@ -197,12 +197,12 @@ extension Problem {
 
     /// A segment's filter no longer fits the project.
     package static func outdatedSegment(
-        _ mismatch: CustomerFilter.Mismatch, in filter: CustomerFilter
+        _ mismatch: CustomerFilter.Mismatch, in filter: CustomerFilter, field: String? = nil
     ) -> Problem {
         let part = API.FilterProblem(mismatch, in: filter)
         return Problem(
             409, "segment_outdated", "Segment is out of date",
             detail: "The segment uses the \(part.kind) \(part.name), which was removed or changed.",
-            hint: "Change the segment's filter.")
+            hint: "Change the segment's filter.", field: field)
     }
 }

@@ -64,6 +64,7 @@ extension APIServer {
         addOutcomeRoutes(&routes)
         addCustomerListRoutes(&routes)
         addSegmentRoutes(&routes)
+        addBroadcastRoutes(&routes)
         addExportRoutes(&routes)
         addTokenRoutes(&routes)
         addHookRoutes(&routes)

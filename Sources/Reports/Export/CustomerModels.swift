@@ -33,6 +33,8 @@ extension API {
         var project: Named
         var user: String
         var isBarred: Bool
+        /// Absent unless the customer has unsubscribed from broadcasts.
+        var isUnsubscribed: Bool?
         /// Absent if the customer has none.
         var profile: Profile?
         /// The values of removed fields and choices, which stay until the profile next changes.
@@ -102,7 +104,9 @@ extension API.CustomerData {
     /// What a scan found; nil: nothing.
     package init?(index: String, _ scan: CustomerScan, in state: RoutingState) {
         let queued = state.program(of: scan.project).backlog.updates(of: scan.user)
-        guard !scan.sessions.isEmpty || !queued.isEmpty, let project = state.project(scan.project)
+        isUnsubscribed = state.isUnsubscribed(scan.user, of: scan.project) ? true : nil
+        guard !scan.sessions.isEmpty || !queued.isEmpty || isUnsubscribed == true,
+            let project = state.project(scan.project)
         else { return nil }
         self.index = index
         self.project = API.Named(id: "\(project.id)", name: project.settings.name.string)

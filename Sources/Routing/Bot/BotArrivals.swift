@@ -177,9 +177,12 @@ extension Session {
 extension InboundUpdate {
     /// The kind of its message, if that reports a payment or a refund.
     var paymentKind: Text? {
-        guard case .message(let message) = content,
-            message.kind == "successful_payment" || message.kind == "refunded_payment"
-        else { return nil }
+        guard case .message(let message) = content, message.isPayment else { return nil }
         return message.kind
     }
+}
+
+extension InboundMessage {
+    /// Whether it reports a payment or a refund.
+    var isPayment: Bool { kind == "successful_payment" || kind == "refunded_payment" }
 }

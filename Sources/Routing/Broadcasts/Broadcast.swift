@@ -139,6 +139,8 @@ public struct BroadcastReport: Hashable, Sendable {
     public internal(set) var unsubscribed: Int64 = 0
     /// Customers who answered.
     public internal(set) var answered: Int64 = 0
+    /// Ascending by currency, without sums of zero.
+    public internal(set) var revenue: [BroadcastRevenue] = []
 }
 
 extension Broadcast {
@@ -179,6 +181,7 @@ extension BroadcastProgress: Coded {
         .init(3, \.report.uncertain, default: 0), .init(4, \.report.failed, default: 0),
         .init(5, \.report.blocked, default: 0), .init(6, \.report.skipped, default: 0),
         .init(7, \.report.unsubscribed, default: 0), .init(8, \.report.answered, default: 0),
+        .init(9, \.report.revenue, default: []),
     ])
 
     func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }

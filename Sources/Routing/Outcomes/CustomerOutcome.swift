@@ -18,6 +18,8 @@ public struct OutcomeCredit: Hashable, Sendable {
     public var lastTouch: Touch?
     /// The agent who served the customer.
     public var agent: AgentID?
+    /// The last broadcast that the customer got within the window.
+    public var broadcast: BroadcastID?
 
     /// No credit.
     public init() {}
@@ -25,7 +27,7 @@ public struct OutcomeCredit: Hashable, Sendable {
 
 extension OutcomeCredit: Coded {
     private static let extras = ExtraFields<OutcomeCredit>([
-        .init(1, \.firstTouch), .init(2, \.lastTouch), .init(3, \.agent),
+        .init(1, \.firstTouch), .init(2, \.lastTouch), .init(3, \.agent), .init(4, \.broadcast),
     ])
 
     func encode(into writer: inout ByteWriter) { Self.extras.encode(self, into: &writer) }

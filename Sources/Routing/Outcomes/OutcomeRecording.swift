@@ -115,6 +115,7 @@ extension RoutingState {
         credit.firstTouch = credited(session.customersFirstTouch)
         credit.lastTouch = credited(session.customersLastTouch)
         credit.agent = agent
+        credit.broadcast = creditedBroadcast(in: session, types)
         return credit
     }
 
@@ -171,6 +172,7 @@ extension RoutingState {
             content.transactionID = new.transactionID
         }
         convert(from: old, to: new, in: session)
+        countBroadcastRevenue(from: old, to: new)
     }
 
     /// Removes the transaction IDs of a session that is erased. The amounts stay for reports.

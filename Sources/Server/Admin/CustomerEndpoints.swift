@@ -59,6 +59,7 @@ extension APIServer {
     private func hasData(of user: TelegramID, in project: ProjectID) -> Bool {
         state.latestSession(project: project, user: user) != nil
             || state.hasProgramUpdates(of: Chat(project: project, user: user))
+            || state.isUnsubscribed(user, of: project)
     }
 
     /// The place in an export behind an earlier answer; nil: its beginning.

@@ -5,11 +5,13 @@ import HTTPService
 import NodeRuntime
 import Routing
 
-/// A project's saved filters of customers, for its managers.
+/// A project's saved filters of customers, for its managers. Members who may send broadcasts can
+/// read them.
 extension APIServer {
     func addSegmentRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/projects/*/segments", &routes) { server, call throws(Problem) in
-            let segments = server.state.segments(of: try server.managedProject(call).id)
+            let project = try server.managedOrBroadcastingProject(call).id
+            let segments = server.state.segments(of: project)
             try call.respondPage(segments, id: { $0.id.rawValue }) {
                 API.SegmentView($0, in: server.state)
             }
@@ -18,7 +20,8 @@ extension APIServer {
             try server.saveSegment(nil, call)
         }
         api(.get, "/api/v1/projects/*/segments/*", &routes) { server, call throws(Problem) in
-            server.respond(try server.managedSegment(call), status: 200, call)
+            let project = try server.managedOrBroadcastingProject(call)
+            server.respond(try server.segment(of: project.id, call), status: 200, call)
         }
         api(.put, "/api/v1/projects/*/segments/*", &routes) { server, call throws(Problem) in
             try server.saveSegment(try server.managedSegment(call), call)
@@ -40,7 +43,10 @@ extension APIServer {
     }
 
     private func managedSegment(_ call: APICall) throws(Problem) -> Segment {
-        let project = try managedProject(call).id
+        try segment(of: try managedProject(call).id, call)
+    }
+
+    private func segment(of project: ProjectID, _ call: APICall) throws(Problem) -> Segment {
         guard let segment = state.segment(try call.id(1, as: SegmentID.self), of: project) else {
             throw .notFound
         }

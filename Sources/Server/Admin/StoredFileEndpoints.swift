@@ -10,6 +10,7 @@ import Storage
 import Wire
 
 /// A project's stored files. Managers add, list and delete them; every member can download them.
+/// Members who may send broadcasts can add one too.
 extension APIServer {
     static let storedFilesPattern = "/api/v1/projects/*/files"
 
@@ -49,7 +50,7 @@ extension APIServer {
 
     /// Memory for the body of an upload that the caller may store.
     func roomToStore(_ byteCount: Int, _ call: APICall) throws(Problem) -> UploadShare {
-        _ = try managedProject(call)
+        _ = try managedOrBroadcastingProject(call)
         _ = try call.fileName
         if let problem = node.outOfRoom { throw problem }
         guard node.level >= .fourth else { throw .needsLevel }
@@ -63,7 +64,7 @@ extension APIServer {
     }
 
     private func storeFile(_ call: APICall) throws(Problem) {
-        let project = try managedProject(call).id
+        let project = try managedOrBroadcastingProject(call).id
         let size = call.exchange.request.body.count
         let share =
             if let known = call.exchange.room as? UploadShare { known } else {
@@ -127,6 +128,7 @@ extension Problem {
         detail: "A stored file can be at most \(StoredFile.Limits.fileBytes >> 20) MB.",
         hint: "Make it smaller, or put a link to it in the text.")
     fileprivate static let fileInUse = Problem(
-        409, "wrong_state", "File in use", detail: "A canned reply or a menu has this file.",
-        hint: "Remove the file from the canned reply or the menu first.")
+        409, "wrong_state", "File in use",
+        detail: "A canned reply, a menu or a broadcast has this file.",
+        hint: "Remove the file from the canned reply, menu or broadcast first.")
 }

@@ -180,7 +180,10 @@ extension APIServer {
             let session = state.latestSession(project: project, user: TelegramID(query.from.id))
             let language = session.flatMap(state.session)?.spokenLanguage ?? query.from.languageCode
             let isOutdated = result == .outdated && node.level >= .fourth
-            let notice = isOutdated ? Localized.outdatedButton.text(for: language) : nil
+            // A broadcast's button may send the customer nothing else until an agent answers.
+            let isAnswer = ButtonPress(data: query.data)?.feature == .broadcast
+            let notice =
+                isOutdated ? Localized.outdatedButton.text(for: language) : isAnswer ? "✓" : nil
             answerCallback(query.id, notice: notice, of: project)
         }
     }

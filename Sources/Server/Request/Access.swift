@@ -29,6 +29,15 @@ extension APIServer {
         return project
     }
 
+    /// The project in the path, if the caller manages it or may send its broadcasts.
+    func managedOrBroadcastingProject(_ call: APICall) throws(Problem) -> Project {
+        let project = try visibleProject(call)
+        guard state.mayBroadcast(call.caller.agent, in: project.id) else {
+            return try managedProject(call)
+        }
+        return project
+    }
+
     /// A pool, link or hook, which only the managers of its project see.
     func managed<Thing>(
         _ thing: Thing?, in project: (Thing) -> ProjectID, _ call: APICall

@@ -95,6 +95,9 @@ enum InvalidRefusal {
         "segments": .invalid(
             "A project can have at most \(Segment.limit) segments.", .limit,
             hint: "Delete an unused segment."),
+        "broadcasts": .invalid(
+            "A project can have at most \(Broadcast.Limits.perProject) broadcasts.", .limit,
+            hint: "Delete a draft or a broadcast that has ended."),
         "pools": .invalid(
             "The project has reached its limit of pools.", .limit, hint: "Remove an unused pool."),
         "the number of tokens": .invalid(

@@ -54,6 +54,29 @@ extension APIServer {
         call.offLoop({ moderator.verdict(on: whole, .outbound) }, completion: judge)
     }
 
+    /// Checks the texts of a request that belongs to no session. Calls `accepted` unless a rule
+    /// blocks one of them.
+    func refuseBlocked(
+        _ texts: [(field: String, text: Text)], in project: ProjectID, _ call: APICall,
+        accepted: @escaping () -> Void
+    ) {
+        let moderator = moderator(of: project)
+        call.offLoop { () -> (field: String, verdict: Verdict)? in
+            for (field, text) in texts {
+                guard let verdict = moderator.verdict(on: text, .outbound) else { continue }
+                if verdict.action == .block { return (field, verdict) }
+            }
+            return nil
+        } completion: { [self] found throws(Problem) in
+            guard let found else { return accepted() }
+            throw Problem(
+                422, "text_blocked", "Message blocked",
+                detail: "The moderation rule \"\(found.verdict.rule)\" blocks \(found.field).",
+                hint: "Change the text.", rule: .moderation, field: found.field,
+                verdict: count(found.verdict))
+        }
+    }
+
     /// Responds that the text needs confirmation, unless the request is a retry: its first attempt
     /// may have been sent before the rule existed.
     private func askToConfirm(

@@ -21,11 +21,13 @@ struct RandomWorld {
     var hasMenus = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
     let hasRatings: Bool
+    let hasBroadcasts: Bool
 
     /// Every other world is at the newest level, the others at the first.
     init(seed: UInt64, hasBots: Bool = false) {
         self.hasBots = hasBots && seed.isMultiple(of: 2)
         hasRatings = seed % 6 == 4
+        hasBroadcasts = seed % 10 == 8
         dice = Dice(seed: seed)
         if seed.isMultiple(of: 2) { commit(.raiseLevel(to: .newest)) }
         for number in 0..<dice.roll(1...6) {
@@ -90,6 +92,7 @@ struct RandomWorld {
         if hasBots, dice.once(in: 6) { return handingOver() }
         if hasRatings, dice.once(in: 4) { return rating() }
         if hasBots, dice.once(in: 8) { return profiling() }
+        if hasBroadcasts, dice.once(in: 4) { return broadcasting() }
         return switch dice.roll(1...56) {
         case 1...14: inbound()
         case 56: configure()

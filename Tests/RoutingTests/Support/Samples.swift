@@ -115,7 +115,7 @@ enum Samples {
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, programUpdates,
             snoozesAndMentions,
-            segments,
+            segments, broadcasts,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
             clickIDs,
             sends,
@@ -151,6 +151,19 @@ enum Samples {
             .segments(.remove(id, of: project, by: nil)),
             .segments(.recordExport(of: project, by: AgentID(2), customers: 3, segment: "a")),
         ]
+    }
+
+    private static var broadcasts: [Command] {
+        var content = BroadcastContent(name: "a", segment: SegmentID(3), text: "t")
+        (content.isDocument, content.buttons) = (true, [.init("b")])
+        let (id, user) = (BroadcastID(9), TelegramID(7))
+        let commands: [BroadcastCommand] = [
+            .save(nil, in: ProjectID(8), by: nil, content), .remove(id, by: nil),
+            .start(id, by: nil), .pause(id, by: nil), .resume(id, by: nil), .cancel(id, by: nil),
+            .trial(id, by: nil, to: user), .begin(id, recipients: 3),
+            .queue(id, from: TelegramID(1), [user]), .finish(id), .halt(id, .projectArchived),
+        ]
+        return commands.map(Command.broadcast)
     }
 
     private static var botCalls: [Command] {

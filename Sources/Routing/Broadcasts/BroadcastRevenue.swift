@@ -1,0 +1,53 @@
+import Wire
+
+/// The sales less the refunds that are credited to a broadcast, in one currency.
+public struct BroadcastRevenue: Hashable, Sendable {
+    /// The currency.
+    public let currency: Currency
+    /// In minor units; negative if the refunds are larger.
+    public internal(set) var units: Int128
+}
+
+extension BroadcastRevenue: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(currency)
+        writer.put(Int64(truncatingIfNeeded: units >> 64))
+        writer.put(UInt64(truncatingIfNeeded: units))
+    }
+
+    init(from reader: inout ByteReader) throws(WireError) {
+        currency = try reader.take()
+        let (high, low): (Int64, UInt64) = (try reader.take(), try reader.take())
+        units = Int128(high) << 64 | Int128(low)
+    }
+}
+
+extension BroadcastReport {
+    fileprivate mutating func add(_ units: Int64, _ currency: Currency?) {
+        guard let currency, units != 0 else { return }
+        let before = revenue.first { $0.currency == currency }?.units ?? 0
+        let sum = BroadcastRevenue(currency: currency, units: before &+ Int128(units))
+        revenue.removeAll { $0.currency == currency }
+        guard sum.units != 0 else { return }
+        revenue.insert(sum, at: revenue.firstIndex { $0.currency > currency } ?? revenue.count)
+    }
+}
+
+extension RoutingState {
+    /// The last broadcast that a customer got, if that was within the attribution window.
+    func creditedBroadcast(in session: Session, _ types: OutcomeTypes) -> BroadcastID? {
+        guard let receipt = session.broadcastMark.receipt,
+            now.time <= receipt.at.adding(milliseconds: types.attributionMilliseconds)
+        else { return nil }
+        return receipt.broadcast
+    }
+
+    /// Adds an outcome, or the difference that a correction makes, to its broadcast's revenue.
+    mutating func countBroadcastRevenue(from old: CustomerOutcome?, to new: CustomerOutcome) {
+        guard let id = new.credit.broadcast else { return }
+        changeProgress(of: id) {
+            if let old { $0.report.add(-old.revenueUnits, old.amount?.currency) }
+            $0.report.add(new.revenueUnits, new.amount?.currency)
+        }
+    }
+}
