@@ -100,12 +100,14 @@ def start_shift(office, seeded, page, feeds):
 
 def addresses(seeded, own, waiting):
     project, link = seeded.project, seeded.links[0]["id"]
+    [broadcast] = seeded.admin.get(f"/api/v1/projects/{project}/broadcasts")["items"]
     return [
         "mine", f"mine/{own}", f"waiting/{waiting}", "completed", "all", "alerted",
         *(f"admin/{part}" for part in PARTS),
         *(f"admin/projects/{project}/{tab}" for tab in PROJECT_TABS),
         *(f"admin/setup/{project}/{step}" for step in ("connect", "team", "mode", "test")),
         "admin/links/compare", "admin/menus/report",
+        "admin/broadcasts/new", f"admin/broadcasts/{broadcast['id']}",
         *(f"admin/links/{link}/{tab}" for tab in ("report", "settings", "qr", "clicks"))]
 
 

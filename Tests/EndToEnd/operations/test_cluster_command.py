@@ -107,8 +107,11 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
         project = f"/api/v1/projects/{project}"
         wait_until("customers use the menu",
                    lambda: api.get(f"{project}/menu/report")["conversations"], 60, every=0.5)
-        [segment] = api.get(f"{project}/segments")["items"]
-        assert api.get(f"{project}/customers", segment=segment["id"])["total"] > 5
+        segments = api.get(f"{project}/segments")["items"]
+        assert {each["name"] for each in segments} == {"Active VIPs", "Buyers"}
+        for segment in segments:
+            assert api.get(f"{project}/customers", segment=segment["id"])["total"] > 5
+        assert [each["state"] for each in api.get(f"{project}/broadcasts")["items"]] == ["done"]
         assert api.get(project)["ratings"]["enabled"]
         # From another terminal, a node restarts with the demo's build.
         program = os.path.realpath(binary("roundhouse"))

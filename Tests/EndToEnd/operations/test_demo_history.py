@@ -33,5 +33,14 @@ def test_every_node_reports_the_same_two_weeks(tmp_path):
         links = you.at(cluster[3].url).get(f"{project}/links/report", by="source", **week)
         assert len(links["groups"]) > 4
         assert all(0 < x["funnel"]["starts"] < x["funnel"]["clicks"] for x in links["items"])
+        earning = [row for row in links["outcomes"]["links"] if row["link"]
+                   and {each["currency"] for each in row["figures"]["revenue"]} == {"EUR", "USD"}]
+        assert len(earning) >= 3
+        assert set(links["outcomes"]["total"]["counts"]) == {"lead", "sale", "refund"}
+        [offer] = you.at(cluster[2].url).get(f"{project}/broadcasts")["items"]
+        assert (offer["state"], offer["segmentName"]) == ("done", "Buyers")
+        figures = offer["report"]
+        assert figures["sent"] + figures["blocked"] == offer["recipients"] > 50
+        assert all(figures[name] for name in ("blocked", "unsubscribed", "answered", "revenue"))
     finally:
         cluster.kill()

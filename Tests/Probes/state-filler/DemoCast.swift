@@ -34,7 +34,7 @@ enum DemoCast {
     static let team = [
         Colleague(
             login: "you", name: "Alex Kim", weekdays: [9..<12.5, 13.5..<17], replySeconds: 55,
-            permissions: .all),
+            permissions: [.all, .broadcast]),
         Colleague(
             login: "ana", name: "Ana Costa", weekdays: [7..<12, 12.75..<15.5], replySeconds: 35),
         Colleague(
@@ -109,6 +109,11 @@ enum DemoCast {
     static let transferNotes: [Text] = [
         "You know this carrier best. Could you take it?", "I am about to go into a meeting.",
         "This one needs access to billing.",
+    ]
+
+    static let offerConversation: [Exchange] = [
+        ("Does the 15% apply to backpacks too?", "It does. Which one would you like?"),
+        ("The green one, please.", "Here is your order link, with the discount applied."),
     ]
 
     static let conversations: [[Exchange]] = [

@@ -4,8 +4,9 @@ import Routing
 import Wire
 
 /// Plays the demo's past through the state machine: agents work their shifts, visitors click links
-/// and write, and the router assigns their sessions. The history covers the last seven days and the
-/// seven before, with which reports compare them. Every session is completed at its end.
+/// and write, the router assigns their sessions, and some of them buy. The history covers the last
+/// seven days and the seven before, with which reports compare them. Every session is completed at
+/// its end.
 final class DemoHistory {
     private static let days: Int64 = 14
     private static let hour: Int64 = 3_600_000
@@ -21,6 +22,7 @@ final class DemoHistory {
         var exchanges: ArraySlice<DemoCast.Exchange>
         var next = Step.ask
         var due: Int64
+        var saleProbability = 0.3
     }
     private enum Step { case ask, read, reply, complete }
 
@@ -32,6 +34,7 @@ final class DemoHistory {
     private let project: ProjectID
     private let agents: [AgentID]
     private let links: [LinkID]
+    private let sales: DemoSales
     private let start: Int64
     private let end: Int64
     private let zoneOffset = Int64(TimeZone.current.secondsFromGMT()) * 1000
@@ -41,6 +44,8 @@ final class DemoHistory {
     private var signIns: [Int: [UInt8]] = [:]
     private var visits: [Visit] = []
     private var formerCustomers: [Int64] = []
+    /// The customers who will answer the broadcast; nil until it is sent.
+    private var interested: [Int64]?
     private var nextCustomer = DemoCast.firstCustomer
     private var updates: Int64 = 0
     /// Starts high, because the fake Bot API numbers later messages of the same chats from 1.
@@ -77,7 +82,8 @@ final class DemoHistory {
         let members = zip(agents, DemoCast.team).map {
             Member(agent: $0, permissions: $1.permissions)
         }
-        run(.setMembers(project, by: admin, members))
+        _ = node.run([.setMembers(project, by: admin, members)])
+        sales = DemoSales(at: node, project: project, manager: agents[0])
         node.pass(milliseconds: max(0, start - now))
     }
 
@@ -92,6 +98,9 @@ final class DemoHistory {
             while let arrival = arrivals.first, arrival <= now {
                 arrivals.removeFirst()
                 arrive()
+            }
+            if interested == nil, now >= end - 3 * Self.day, local(now).hour >= 10 {
+                interested = sales.sendOffer().map(\.rawValue).filter { _ in chance(0.2) }
             }
             visits = visits.compactMap { $0.due <= now ? advance($0) : $0 }
             let next = (visits.map(\.due) + [renewalDue, arrivals.first ?? end, end]).min()!
@@ -179,6 +188,7 @@ final class DemoHistory {
         guard soon < end, agents.indices.contains(where: { isOnShift($0, at: soon) }) else {
             return
         }
+        if case .plain = origin, answerOffer() { return }
         var customer = nextCustomer
         if formerCustomers.count > 50, chance(0.15) {
             customer = formerCustomers.remove(at: Int(random.below(50)))
@@ -190,6 +200,20 @@ final class DemoHistory {
             Visit(
                 session: session, customer: customer,
                 exchanges: pick(DemoCast.conversations)[...], due: after(seconds: 12)))
+    }
+
+    /// Lets the next interested customer answer the broadcast, unless they are in a conversation.
+    private func answerOffer() -> Bool {
+        guard let customer = interested?.popLast(),
+            let index = formerCustomers.firstIndex(of: customer)
+        else { return false }
+        formerCustomers.remove(at: index)
+        let exchanges = DemoCast.offerConversation
+        visits.append(
+            Visit(
+                session: SessionID(write(exchanges[0].customer, as: customer)), customer: customer,
+                exchanges: exchanges[...], next: .read, due: now, saleProbability: 0.7))
+        return true
     }
 
     private func click(on index: Int) -> Click {
@@ -251,6 +275,7 @@ final class DemoHistory {
             visit.next = visit.exchanges.isEmpty ? .complete : .ask
             visit.due = after(seconds: 45)
         case (.complete, _):
+            sales.conclude(session, saleProbability: visit.saleProbability)
             complete(session.id)
             formerCustomers.append(visit.customer)
             return nil
