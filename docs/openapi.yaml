@@ -4268,6 +4268,51 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/conversion-destinations/{destination}/conversions.csv:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+      - name: destination
+        in: path
+        required: true
+        description: The ID of a conversion destination of the type `google`.
+        schema: {type: string, pattern: '^[1-9][0-9]{0,17}$'}
+    get:
+      operationId: downloadConversions
+      tags: [administration]
+      summary: Download conversions for Google Ads
+      description: >-
+        Returns the destination's events as a file for Google Ads' offline conversion import, also while it is disabled.
+        The columns are `Google Click ID`, `GBRAID`, `WBRAID`, `Conversion Name`, `Conversion Time` (such as
+        `2026-12-31 23:59:59+0000`), `Conversion Value`, `Conversion Currency` and `Order ID`, which is the same in every
+        download. A line has the first of the three IDs that the customer's last click had, unaltered. An ID with
+        characters other than `A-Z a-z 0-9 _ -` is ignored. An amount is omitted unless its currency is in ISO 4217.
+        The file is computed from the stored sessions and clicks, so it follows corrections. It has no voided outcome, and
+        nothing for a shared start token, a visitor who sent `Sec-GPC`, an erased customer or a click whose IDs retention
+        has removed. It writes an audit entry first, so it needs a quorum. Requires the `manage` permission.
+      parameters:
+        - name: from
+          in: query
+          description: The earliest time of a conversion, at most 366 days before `to`. The default is 30 days before it.
+          schema: {type: string, format: date-time}
+        - name: to
+          in: query
+          description: Conversions at or after this time are left out. The default is now.
+          schema: {type: string, format: date-time}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The conversions, in the order of their sessions.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {text/csv: {schema: {type: string}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/conversion-destinations/{destination}/deliveries:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -9651,9 +9696,9 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
-            createdSegment, changedSegment, removedSegment, exportedCustomers,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
+            createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,

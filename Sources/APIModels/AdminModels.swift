@@ -412,7 +412,7 @@ extension API {
         // of no consequence, as codes are public.
         return Text(SecureRandom.bytes(8).map { alphabet[Int($0) % alphabet.count] })
     }
-    static func isWordByte(_ byte: UInt8) -> Bool {
+    package static func isWordByte(_ byte: UInt8) -> Bool {
         switch byte {
         case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
             UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "-"):

@@ -117,7 +117,7 @@ extension API.AuditView.Subject {
         case .createdHook, .changedHook, .removedHook:
             kind = "hook"
             known = state.hook(HookID(number))?.settings.url.string
-        case .createdDestination, .changedDestination, .removedDestination:
+        case .createdDestination, .changedDestination, .removedDestination, .exportedConversions:
             kind = "conversionDestination"
             known =
                 state.conversionDestination(ConversionDestinationID(number))?.settings.name.string
@@ -202,6 +202,7 @@ extension AuditLine.Act {
         case .createdDestination: "createdDestination"
         case .changedDestination: "changedDestination"
         case .removedDestination: "removedDestination"
+        case .exportedConversions: "exportedConversions"
         case .erasedCustomer: "erasedCustomer"
         }
     }

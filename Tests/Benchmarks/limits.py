@@ -22,6 +22,7 @@ from driver.standin import StandIn
 from driver.waiting import free_ports
 from limit_cases import (  # noqa: F401
     administration,
+    click_ids,
     customer_list,
     intake,
     menus,

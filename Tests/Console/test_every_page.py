@@ -108,7 +108,8 @@ def addresses(seeded, own, waiting):
         *(f"admin/setup/{project}/{step}" for step in ("connect", "team", "mode", "test")),
         "admin/links/compare", "admin/menus/report",
         "admin/broadcasts/new", f"admin/broadcasts/{broadcast['id']}",
-        *(f"admin/links/{link}/{tab}" for tab in ("report", "settings", "qr", "clicks"))]
+        *(f"admin/links/{link}/{tab}"
+          for tab in ("report", "settings", "qr", "telegram", "clicks"))]
 
 
 @pytest.mark.parametrize(("width", "locale"), [(1440, "en-GB"), (390, "zh-CN")])

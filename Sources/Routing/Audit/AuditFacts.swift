@@ -97,6 +97,7 @@ extension RoutingState {
                 facts.add("token", secret: token.tokenHash)
             }
         case .hook(let id): id.flatMap { hook($0) }.map { add($0, to: &facts) }
+        case .destination where act == .exportedConversions: break
         case .destination(let id):
             facts.list += id.flatMap { conversionDestination($0) }.map(auditFacts) ?? []
         case .broadcast(let id): facts.list = id.flatMap { broadcast($0) }?.auditFacts ?? []

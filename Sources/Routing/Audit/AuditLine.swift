@@ -119,6 +119,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedHook = 41
         /// A hook is no more.
         case removedHook = 42
+        /// A destination's conversions were downloaded.
+        case exportedConversions = 122
         /// A conversion destination was created.
         case createdDestination = 124
         /// A conversion destination was changed.

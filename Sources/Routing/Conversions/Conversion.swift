@@ -13,6 +13,20 @@ public struct Conversion: Hashable, Sendable {
         public let touch: Touch?
         /// The session's outcome, if that is the trigger.
         public let outcome: OutcomeID?
+
+        /// A subject of these parts.
+        public init(
+            trigger: ConversionRule.Trigger, session: SessionID, touch: Touch?, outcome: OutcomeID?
+        ) {
+            (self.trigger, self.session, self.touch) = (trigger, session, touch)
+            self.outcome = outcome
+        }
+
+        /// The ID by which the platform recognises a repetition. It depends only on what happened.
+        public var eventID: String {
+            let click = touch.map { "\(String($0.key.epoch, radix: 16))-\($0.key.sequence)" }
+            return "\(click ?? "0")-\(outcome.map { "\($0)" } ?? trigger.kind.word)"
+        }
     }
 
     /// The type of a conversion in a `DeliveryHistory`, which stores these numbers.
@@ -61,12 +75,8 @@ public struct Conversion: Hashable, Sendable {
         return Int64(truncatingIfNeeded: click << 1 | 1)
     }
 
-    /// The ID by which the platform recognises a repetition. It depends only on what happened.
-    public var eventID: String {
-        guard let subject else { return "test-\(sequence)" }
-        let click = subject.touch.map { "\(String($0.key.epoch, radix: 16))-\($0.key.sequence)" }
-        return "\(click ?? "0")-\(subject.outcome.map { "\($0)" } ?? kind.word)"
-    }
+    /// The ID by which the platform recognises a repetition.
+    public var eventID: String { subject?.eventID ?? "test-\(sequence)" }
 }
 
 extension ConversionRule.Trigger {

@@ -36,6 +36,8 @@ public enum ConversionCommand: Hashable, Sendable {
     case test(ConversionDestinationID, by: AgentID?)
     /// Records the results of attempts. Idempotent by sequence number and failure count.
     case finish([ConversionReport])
+    /// Records in the audit log that the file for a range of times is downloaded.
+    case recordExport(ConversionDestinationID, by: AgentID, from: Text, to: Text)
 }
 
 extension Command {
@@ -58,12 +60,15 @@ extension ConversionCommand: CommandFamily {
                 on: .setting(Setting(.conversionDestination, of: id)))
         case .test(_, let by): CommandTraits(.fourth, by: by)
         case .finish: CommandTraits(.fourth, isIdempotent: true)
+        case .recordExport(let id, let by, let from, let to):
+            CommandTraits(.fourth, by: by, audit: (.exportedConversions, .destination(id)))
+                .adding([AuditFact(field: "from", value: from), AuditFact(field: "to", value: to)])
         }
     }
 
     var forJournal: Command {
         switch self {
-        case .create, .update, .remove, .test, .finish: .advance
+        case .create, .update, .remove, .test, .finish, .recordExport: .advance
         }
     }
 
@@ -78,6 +83,10 @@ extension ConversionCommand: CommandFamily {
         case .remove(let id, let by): state.removeDestination(id, by: by)
         case .test(let id, let by): state.testDestination(id, by: by)
         case .finish(let reports): state.finishConversions(reports)
+        case .recordExport(let id, let by, _, _):
+            state.conversionDestination(id).map {
+                state.isManager(by, of: $0.project) ? .done(id: id.rawValue) : .refused(.forbidden)
+            } ?? .refused(.notFound)
         }
     }
 
@@ -87,6 +96,7 @@ extension ConversionCommand: CommandFamily {
         case remove = 55
         case test = 56
         case finish = 57
+        case recordExport = 44
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -98,6 +108,8 @@ extension ConversionCommand: CommandFamily {
         case .remove(let id, let by): put(.remove, id, by, into: &writer)
         case .test(let id, let by): put(.test, id, by, into: &writer)
         case .finish(let reports): put(.finish, reports, into: &writer)
+        case .recordExport(let id, let by, let from, let to):
+            put(.recordExport, id, by, from, to, into: &writer)
         }
     }
 
@@ -110,6 +122,17 @@ extension ConversionCommand: CommandFamily {
         case .remove: self = .remove(try r.take(), by: try r.take())
         case .test: self = .test(try r.take(), by: try r.take())
         case .finish: self = .finish(try r.take())
+        case .recordExport:
+            self = .recordExport(
+                try r.take(), by: try r.take(), from: try r.take(), to: try r.take())
         }
+    }
+}
+
+extension CommandTraits {
+    fileprivate func adding(_ details: [AuditFact]) -> CommandTraits {
+        var traits = self
+        traits.audit?.details = details
+        return traits
     }
 }

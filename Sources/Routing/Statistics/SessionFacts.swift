@@ -43,6 +43,9 @@ public struct SessionFacts: Sendable {
     /// Starts with an empty history.
     public init() {}
 
+    /// Whether an agent has the session after the items taken so far.
+    public var hasOwner: Bool { ownership != nil }
+
     /// The facts of the items taken so far.
     public var all: [Fact] {
         var all = facts + targets.keys.sorted().compactMap { targets[$0] }

@@ -43,6 +43,10 @@ extension APIServer {
             server, call throws(Problem) in
             try server.listConversionAttempts(call)
         }
+        api(.get, "/api/v1/projects/*/conversion-destinations/*/conversions.csv", &routes) {
+            server, call throws(Problem) in
+            try server.downloadConversions(call)
+        }
     }
 
     /// The destination in the path, if the caller manages its project.

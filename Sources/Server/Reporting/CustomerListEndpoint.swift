@@ -85,8 +85,20 @@ extension APIServer {
 
     // MARK: CSV
 
-    /// No customer is sent before the audit entry is committed. The command has no idempotency key,
-    /// so that a repeated download is recorded again.
+    /// Commits the audit entry of a download, before which nothing may be sent. The command has no
+    /// idempotency key, so that a repeated download is recorded again.
+    func recordExport(_ command: Command, _ call: APICall, then send: @escaping () -> Void) {
+        node.submit(command.given(by: call.caller.token), key: nil) { answer in
+            switch answer {
+            case .applied(_, .done): send()
+            case .applied: call.respond(Problem.forbidden)
+            case .refused(.noRoom): call.respond(Problem.disksFull)
+            case .refused(.overloaded): call.respond(Problem.overloaded)
+            case .refused, .unknown, .readable: call.respond(Problem.noQuorum)
+            }
+        }
+    }
+
     private func begin(
         _ export: CustomerExport, as form: CSV.Form, of project: ProjectID, segment: Text,
         _ call: APICall
@@ -100,15 +112,8 @@ extension APIServer {
             let command = Command.segments(
                 .recordExport(
                     of: project, by: call.caller.agent, customers: count, segment: segment))
-            node.submit(command.given(by: call.caller.token), key: nil) { [self] answer in
-                switch answer {
-                case .applied(_, .done):
-                    send(export, .id(), after: form.prefix + export.table.header, call)
-                case .applied: call.respond(Problem.forbidden)
-                case .refused(.noRoom): call.respond(Problem.disksFull)
-                case .refused(.overloaded): call.respond(Problem.overloaded)
-                case .refused, .unknown, .readable: call.respond(Problem.noQuorum)
-                }
+            recordExport(command, call) { [self] in
+                send(export, .id(), after: form.prefix + export.table.header, call)
             }
         }
     }

@@ -65,6 +65,9 @@ def test_a_link_is_created_disabled_and_printed(office, link):
         page.get_by_role("link", name="Download SVG").click()
     assert download.value.suggested_filename == "flyer.svg"
     assert b"<svg" in download.value.path().read_bytes()
+    page.get_by_role("link", name="Telegram ads").click()
+    expect(page.locator(".link-start code")).to_have_text(
+        re.compile(r"^https://t\.me/\w+\?start=flyer$"))
 
 
 def test_settings_and_rules_are_saved(office, link):

@@ -4,6 +4,7 @@ import csv
 import re
 
 import accessibility
+from driver import outcomes
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import open_session
@@ -185,3 +186,25 @@ def test_a_manager_filters_customers_and_keeps_segments(office):
     expect(page.locator(".result", has_text="user 51")).to_contain_text("No conversation")
     page.goto(f"{office.url}/#/admin/audit")
     expect(page.locator("tbody tr").first).to_contain_text("tagged “VIP” · seats is at least 50")
+
+
+def test_a_manager_filters_customers_by_outcome(office):
+    outcomes.enable(office.admin, office.project)
+    for user, key in enumerate(["lead", "sale", "refund"], 1):
+        outcomes.record(office.admin, office.project, user, key)
+    page = office.desk_of_admin(at="#/admin/customers")
+    count = page.locator(".customers-count")
+    page.get_by_role("button", name="Add filter").click()
+    page.get_by_role("button", name="Has any of these outcomes").click()
+    page.get_by_role("checkbox", name="Sale").check()
+    expect(count).to_have_text("1 customer")
+    page.get_by_role("checkbox", name="Lead").check()
+    expect(count).to_have_text("2 customers")
+    assert accessibility.violations(page) == []
+
+    office.admin.put(f"/api/v1/projects/{office.project}/outcome-types",
+                     {"types": [each for each in outcomes.TYPES if each["key"] != "lead"]})
+    page.reload()
+    expect(page.locator(".alarm")).to_contain_text("“lead” no longer exists")
+    page.get_by_role("checkbox", name="lead").uncheck()
+    expect(count).to_have_text("1 customer")

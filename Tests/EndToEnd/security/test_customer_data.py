@@ -155,6 +155,13 @@ def many_clicks(customer, marker):
     customer.sends(text=customer.clicks(**{"User-Agent": marker}))
 
 
+def click_id(customer, marker):
+    """The stored query ends before the marker."""
+    customer.desk.admin.put(customer.project, {"clickIdParameter": "subid"})
+    customer.desk.wait_known()
+    customer.sends(text=customer.clicks(f"gclid={'g' * 1500}{marker}"))
+
+
 PLACE = {"latitude": 52.5, "longitude": 13.4}
 # Each row puts a marker into one kind of data. The rows run in order, in one open session that Ana
 # has; the last ones take it away from her.
@@ -180,6 +187,8 @@ STORED = {
     "click's browser": lambda c, m: c.sends(text=c.clicks(**{"User-Agent": m})),
     "click's referrer": lambda c, m: c.sends(text=c.clicks(Referer=f"https://{m}.example/{m}")),
     "click's query": lambda c, m: c.sends(text=c.clicks(f"who={m}")),
+    "click ID": click_id,
+    "click ID in a start value": lambda c, m: c.sends(text=f"/start {c.desk.links['ad']}__{m}"),
     "one click of many": many_clicks,
     "the latest click": lambda c, m: c.sends(text=c.clicks(f"who={m}")),
     "reply": lambda c, m: c.agent("reply", text=m),

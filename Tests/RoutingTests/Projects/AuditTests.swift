@@ -248,6 +248,7 @@ import Wire
         let acts = AuditLine.Act.allCases.filter { !$0.isAboutSignIn }
         let tested = AuditLine.Act.ofLifecycle.union([
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
+            .exportedConversions,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
         ]).union(

@@ -135,6 +135,8 @@ enum Samples {
             user: TelegramID(7), name: "", language: "", messageID: 1, kind: "", text: "",
             start: .code(start))
         return [
+            .conversions(
+                .recordExport(ConversionDestinationID(9), by: AgentID(2), from: "a", to: "b")),
             .clicks([click]), .erasure(.forgetClicks([click])),
             .update(InboundUpdate(project: ProjectID(8), updateID: 1, content: .message(message))),
         ]
