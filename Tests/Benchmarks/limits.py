@@ -23,6 +23,7 @@ from driver.waiting import free_ports
 from limit_cases import (  # noqa: F401
     administration,
     click_ids,
+    conversions,
     customer_list,
     intake,
     menus,

@@ -158,6 +158,11 @@ import Testing
         #expect(runs.contains { $0.interrupted > 0 })
     }
 
+    @Test func `A conversion is queued once, keeps its ID and is counted once`() throws {
+        let runs = try (0..<3).map { try Run.run(seed: $0, faults: .conversion(seed: $0)) }
+        #expect(Set(runs.flatMap(\.conversions)) == Set(Conversion.Kind.allCases))
+    }
+
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
         let causes = Set(runs.flatMap(\.causes))

@@ -149,6 +149,13 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while the project reports conversions.
+    public static func conversion(seed: UInt64) -> Faults {
+        var faults = swarm(seed: seed)
+        faults.conversions = 150
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -62,6 +62,8 @@ struct Oracle {
     var menu: MenuWatch?
     /// Nil unless the project may send broadcasts.
     var broadcasts: BroadcastWatch?
+    /// Nil unless the project may report conversions.
+    var conversions: ConversionWatch?
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -239,6 +241,7 @@ struct Oracle {
             try program?.commits(entry)
             try menu?.commits(entry)
             try broadcasts?.commits(entry)
+            try conversions?.commits(entry)
         }
     }
 

@@ -36,6 +36,8 @@ public struct Run {
         public var menu = MenuCounts()
         /// What the broadcasts did.
         public var broadcasts = BroadcastCounts()
+        /// The kinds of conversions that were queued.
+        public var conversions: Set<Conversion.Kind> = []
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
@@ -115,6 +117,7 @@ public struct Run {
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
+        report.conversions = cluster.oracle.conversions?.kinds ?? []
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed
         report.entries = cluster.oracle.highestApplied.rawValue

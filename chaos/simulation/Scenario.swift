@@ -20,8 +20,8 @@ public struct Scenario: Sendable, Codable, Hashable {
 
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
-        /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus` and
-        /// `broadcasts`.
+        /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
+        /// `broadcasts` and `conversions`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -41,10 +41,13 @@ public struct Scenario: Sendable, Codable, Hashable {
         case menus
         /// Any mix of faults in a project that sends broadcasts.
         case broadcasts
+        /// Any mix of faults in a project that reports conversions.
+        case conversions
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
-            return [7: .slow, 4: .program, 9: .menus, 2: .broadcasts][seed % 10] ?? self
+            return [7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions][seed % 10]
+                ?? self
         }
     }
 
@@ -67,6 +70,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .program: Faults.botProgram(seed: seed &+ round)
                 case .menus: Faults.menu(seed: seed &+ round)
                 case .broadcasts: Faults.broadcast(seed: seed &+ round)
+                case .conversions: Faults.conversion(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

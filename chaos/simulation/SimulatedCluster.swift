@@ -154,6 +154,9 @@ public final class SimulatedCluster {
         if scenario.rounds.contains(where: { $0.broadcasts > 0 }) {
             oracle.broadcasts = BroadcastWatch()
         }
+        if scenario.rounds.contains(where: { $0.conversions > 0 }) {
+            oracle.conversions = ConversionWatch()
+        }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

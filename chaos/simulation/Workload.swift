@@ -78,6 +78,10 @@ final class Workload {
         if broadcasts > 0, cluster.chance.happens(permille: broadcasts) {
             return try actForBroadcasts(project)
         }
+        let conversions = cluster.faults.conversions
+        if conversions > 0, cluster.chance.happens(permille: conversions) {
+            return try actForConversions(project)
+        }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {

@@ -80,6 +80,10 @@ class Office:
             if isinstance(body, dict) and isinstance(body.get("version"), int):
                 if body["version"] % 2 == 0 and "/sessions/" in case.operation.path:
                     body["version"] = self.version(case.path_parameters["id"])
+        # No generated URL may get a postback.
+        if "conversion-destinations" in case.operation.path and isinstance(case.body, dict):
+            if "://" in str(case.body.get("url")):
+                case.body["url"] = self.desk.standin.url
         # A version that is ahead of the node is waited for elsewhere; there is a test of that.
         tag = (case.headers or {}).get("If-Match")
         if tag not in (None, "*") and "/sessions/" not in case.operation.path:
@@ -101,7 +105,9 @@ class Office:
 @pytest.fixture(scope="module")
 def office(module_cluster, standin):
     """The node under test."""
-    return Office(module_cluster(nodes=1, telegram=standin.url), standin)
+    return Office(
+        module_cluster(nodes=1, telegram=standin.url, changes={"hooks": {"metaURL": standin.url}}),
+        standin)
 
 
 # Named one by one: the plugin's own tests all have the same name, and two workers run that once.

@@ -13,6 +13,7 @@ import threading
 import urllib.parse
 
 import pytest
+from ad_platform import AdPlatform
 from clicks import BROWSER
 from desk import Desk, new_user
 from driver.api import Api, request
@@ -160,7 +161,11 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         make_desk, standin, tmp_path):
     desk = make_desk(1)
     node = desk.cluster[1]
-    with contextlib.closing(Receiver()) as receiver:
+    with contextlib.closing(Receiver()) as receiver, contextlib.closing(AdPlatform()) as tracker:
+        destinations = f"/api/v1/projects/{desk.id}/conversion-destinations"
+        destination = desk.admin.post(destinations, {
+            "name": "Tracker", "type": "postback", "url": f"{tracker.url}/key", "enabled": False,
+            "events": [{"on": "started", "name": "lead"}]})
         hook = desk.admin.post(
             f"/api/v1/projects/{desk.id}/hooks",
             {"url": receiver.url, "events": ["session.completed"]})
@@ -176,6 +181,8 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         assert_reply_is_delivered(desk, standin)
         desk.admin.post(f"/api/v1/hooks/{hook['id']}/ping")
         assert wait_until("pinged", receiver.taken)[0].is_signed(hook["secret"])
+        desk.admin.post(f"{destinations}/{destination['id']}/test")
+        tracker.wait("/key", 1)
         credentials = {"login": desk.seeded.agents[0]["login"], "password": "password of Ana"}
         Api(node.url).post("/api/v1/sign-in", {**credentials, "code": phone.code()})
 

@@ -250,6 +250,7 @@ import Wire
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .exportedConversions,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
+            .createdDestination, .changedDestination, .removedDestination,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
         ]).union(
             Self.kinds.map(\.act))

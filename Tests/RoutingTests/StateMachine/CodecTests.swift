@@ -144,7 +144,7 @@ extension Session {
         var session = self
         (session.lastKey, session.answer, session.laterWaitStart) = (nil, nil, nil)
         (session.targetTimer, session.editedAt, session.toldClosedAt) = (nil, nil, nil)
-        (session.snooze, session.wokeAt) = (nil, nil)
+        (session.snooze, session.wokeAt, session.reportedClickAt) = (nil, nil, nil)
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)

@@ -38,6 +38,7 @@ import Wire
         session.exclusions = [Session.Exclusion(agent: AgentID(14), until: time(8_000))]
         session.last?.isForwarded = true
         session.topic = 17
+        session.reportedClickAt = time(16_000)
         (session.lastKey, session.toldClosedAt, session.targetTimer) = (
             18, 19, .paused(elapsed: 20)
         )

@@ -129,6 +129,7 @@ struct RandomWorld {
         case 36: paperwork()
         case 38 where archives: randomLifecycle()
         case 37 where isNewest && dice.once(in: 2): hooking()
+        case 39 where isNewest: converting()
         default: desk()
         }
     }

@@ -1,0 +1,46 @@
+import Routing
+import Wire
+
+/// A conversion destination, its customers and its sender. Each step starts from any node's
+/// possibly stale view, so results are reported twice and late.
+extension Workload {
+    /// One step.
+    func actForConversions(_ project: ProjectID) throws {
+        guard let state = view?.state, state.level >= .fourth else { return }
+        let triggers: [ConversionRule.Trigger] = [.started, .reachedPerson, .outcome("sale")]
+        var settings = ConversionSettings(
+            name: "tracker", kind: .postback,
+            events: triggers.map { ConversionRule($0, name: "lead") })
+        guard let id = state.conversionDestinations(of: project).first?.id else {
+            return try submit(.conversions(.create(project, by: nil, settings, sealedSecret: [7])))
+        }
+        switch cluster.chance.number(0...199) {
+        case 0..<120:
+            let reports = state.conversionLanes.prefix(10).compactMap { id, lane in
+                state.nextConversion(for: id, in: lane, after: 0).map { conversion in
+                    let attempt = AttemptReport(
+                        sequence: conversion.sequence,
+                        failures: state.retryState(for: id, in: lane).failures,
+                        result: cluster.chance.pick([
+                            .delivered, .delivered, .failed(reason: "500"), .gone(reason: "gpc"),
+                        ]))
+                    return ConversionReport(id, attempt)
+                }
+            }
+            try submit(.conversions(.finish(reports)))
+        case 120..<185:
+            guard state.outcomeTypes(of: project).type("sale") != nil else {
+                let types = OutcomeTypes([OutcomeType(key: "sale", name: "Sale", kind: .sale)])
+                return try submit(.outcomes(.setTypes(project, by: nil, types)))
+            }
+            let entry = OutcomeEntry("sale")
+            let chat = Chat(project: project, user: user)
+            try submit(.outcomes(.recordForCustomer(chat, by: agents[0], entry)))
+        case 185..<190: try submit(.conversions(.test(id, by: nil)))
+        case 190..<199:
+            settings.isEnabled = cluster.chance.happens(permille: 900)
+            try submit(.conversions(.update(id, by: nil, settings, sealedSecret: [])))
+        default: try submit(.conversions(.remove(id, by: nil)))
+        }
+    }
+}
