@@ -4639,7 +4639,8 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        menu draft, segment, outgoing webhook, conversion destination
+        menu draft, segment, outcome type list,
+        outgoing webhook, conversion destination
         or link, and fails as that request would. A segment's tags, fields and link
         are not looked up. The request may refer to planned objects that do not exist yet. The IDs of each kind of planned
         object count up from 9000000000000001. An API token needs the `read` or the `manage` scope.

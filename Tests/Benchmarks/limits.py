@@ -28,6 +28,7 @@ from limit_cases import (  # noqa: F401
     intake,
     menus,
     operations,
+    outcomes,
     profiles,
     program_calls,
     reports,

@@ -36,6 +36,9 @@ struct FinalCheck {
             throw Violation("the nodes' state differs from the one that the log gives")
         }
         try checkSessions(first.disk, first.process!.replica.state.routing)
+        try checkOutcomes(
+            first.disk, first.process!.replica.state.routing,
+            acknowledged: workload.acknowledgedOutcomes)
         let history = try history(first.disk)
         try checkMessages(history)
         try checkRequests(history, first.process!.replica.state.routing)

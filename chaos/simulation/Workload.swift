@@ -51,6 +51,8 @@ final class Workload {
     private var unlimited = 0
     private var hasMembers = false
     var twoFactor = TwoFactorRecord()
+    /// The outcomes that a caller of the API was told of.
+    var acknowledgedOutcomes: Set<OutcomeID> = []
     /// The comment prompts that may have followed a rating, oldest first.
     var commentPrompts: [(chat: Chat, messageID: Int64)] = []
     /// Requests with keys.
@@ -85,7 +87,8 @@ final class Workload {
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
-        case 0..<31: try message(project)
+        case 0..<29: try message(project)
+        case 29..<31: try actForOutcomes(project)
         case 31..<33: try editProfile(project)
         case 33..<36: try actForRatings(project)
         case 36..<38: try evict(project)

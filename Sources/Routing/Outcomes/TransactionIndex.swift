@@ -39,6 +39,15 @@ extension RoutingState {
         }
     }
 
+    /// Traps if a session's transaction is not indexed or has outlasted an erasure. For tests.
+    func checkOutcomes(of session: Session) {
+        for id in session.outcomes.map(\.transactionID) where !id.isEmpty {
+            precondition(sessions(withTransaction: id, in: session.project).contains(session.id))
+            precondition(
+                !session.isErased && outcomes(withTransaction: id, in: session.project).count <= 2)
+        }
+    }
+
     private mutating func changeIndex(
         of session: Session, _ ids: [Text],
         _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void

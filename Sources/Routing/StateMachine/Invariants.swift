@@ -22,6 +22,7 @@ extension RoutingState {
             let slot = roomSlots[session.project]!
             check(session, in: slot)
             checkSnooze(of: session)
+            checkOutcomes(of: session)
             checkBot(of: session)
             precondition(rooms[slot].sessions.contains(id) == !session.isOfBot)
             precondition(

@@ -10,7 +10,7 @@ import time
 
 import pytest
 from desk import Desk, new_update_id
-from driver import telegram
+from driver import outcomes, telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.waiting import wait_until
@@ -115,6 +115,11 @@ def profile_field(customer, marker):
     admin.patch(f"{customer.path}/profile", {"fields": {"crm": marker}})
 
 
+def transaction_id(customer, marker):
+    outcomes.enable(customer.desk.admin, customer.desk.id)
+    customer.agent("outcomes", type="sale", transactionId=marker)
+
+
 def transfer_remark(customer, marker):
     customer.agent("transfer", to=customer.desk.ids["Wei"], remark=marker, confirm=True,
                    version=customer.session()["version"])
@@ -196,6 +201,9 @@ STORED = {
     "edited reply": edited_reply,
     "bot program's message": bot_message,
     "profile field": profile_field,
+    "transaction ID": transaction_id,
+    "charge ID": lambda c, m: c.sends(successful_payment={
+        "currency": "XTR", "total_amount": 5, "telegram_payment_charge_id": m}),
     "private note": lambda c, m: c.agent("notes", text=m),
     "team note": lambda c, m: c.agent("remarks", text=m),
     "comment on a rating": rating_comment,

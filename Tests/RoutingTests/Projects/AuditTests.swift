@@ -131,6 +131,13 @@ import Wire
         ) {
             .profile(.setSchema($0.project, by: $0.chief, .sample(pool: $0.pool)))
         },
+        Kind(
+            act: .changedOutcomeTypes, tag: nil,
+            fields: [
+                "outcomeTypes", "outcomeType lead", "outcomeType sale", "outcomeType refund",
+                "paymentOutcome", "refundOutcome",
+            ]
+        ) { .outcomes(.setTypes($0.project, by: $0.chief, .sample)) },
         Kind(act: .erasedCustomer, tag: nil, fields: ["customer"]) {
             .erasure(.eraseCustomer(TelegramID(5), of: $0.project, by: $0.chief))
         },
@@ -251,6 +258,7 @@ import Wire
             .exportedConversions,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
+            .correctedOutcome,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
         ]).union(
             Self.kinds.map(\.act))

@@ -147,6 +147,7 @@ extension Session {
         (session.snooze, session.wokeAt, session.reportedClickAt) = (nil, nil, nil)
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
+        session.packedOutcomes = []
         (session.menuProgress, session.ratingBox) = (nil, .none)
         return session
     }

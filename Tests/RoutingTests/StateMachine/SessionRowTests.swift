@@ -50,6 +50,7 @@ import Wire
         (session.profile.tags, session.routingTag, session.previousAgent) = ([25], 25, AgentID(26))
         session.menuProgress = .at(MenuPlace(version: 27, path: [0, 3], prompt: 28))
         session.rating = SessionRating(repliedBy: AgentID(29), dueAt: time(15_000), questions: 2)
+        session.outcomes = [.sample]
         session.prefer = MemberRule(tags: ["billing"])
         session.moving = MovingPlace(messageID: 15, ordinal: 16)
         return session

@@ -93,6 +93,7 @@ struct RandomWorld {
         if hasRatings, dice.once(in: 4) { return rating() }
         if hasBots, dice.once(in: 8) { return profiling() }
         if hasBroadcasts, dice.once(in: 4) { return broadcasting() }
+        if hasBots || hasRatings, world.index % 8 == 3 { return selling() }
         return switch dice.roll(1...56) {
         case 1...14: inbound()
         case 56: configure()
@@ -330,9 +331,10 @@ struct RandomWorld {
         case 3: content = .callback(user: TelegramID(user), data: "yes")
         default: break
         }
-        let update = InboundUpdate(
+        var update = InboundUpdate(
             project: project, updateID: Int64(dice.roll(1...1500)),
             content: isNewest ? withMore(content) : content)
+        update.payment = payment(in: content)
         return hasBots ? forBot(update) : .update(update)
     }
 

@@ -113,7 +113,7 @@ enum Samples {
         let parts: [[Command]] = [
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
-            retention, security, botCalls, handovers, menus, profiles, programUpdates,
+            retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,
             snoozesAndMentions,
             segments, conversions, broadcasts,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],

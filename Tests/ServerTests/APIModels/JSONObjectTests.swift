@@ -77,6 +77,11 @@ import Wire
                 MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f")),
             rating: API.RatingDetails(RatingItem(step: .scored, agent: AgentID(1), score: 2)),
             broadcast: API.BroadcastDetails(id: "7", name: "Sale", event: "sent"),
+            outcome: API.OutcomeDetails(
+                OutcomeItem(
+                    outcome: CustomerOutcome(
+                        id: OutcomeID(7), at: LogTime(milliseconds: 8), source: .api, type: 2,
+                        kind: .sale), key: "sale", name: "Sale", correctedBy: nil)),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
             buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],
             removed: ["y"],

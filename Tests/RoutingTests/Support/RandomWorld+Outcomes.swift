@@ -1,0 +1,79 @@
+import Wire
+
+@testable import Routing
+
+extension OutcomeTypes {
+    /// One type of each kind, named after it. Telegram's payments and refunds are recorded.
+    static var sample: OutcomeTypes {
+        var sample = OutcomeTypes(
+            OutcomeType.Kind.allCases.map {
+                OutcomeType(key: Text($0.word), name: Text($0.word.uppercased()), kind: $0)
+            })
+        (sample.payment, sample.refund) = ("sale", "refund")
+        return sample
+    }
+}
+
+extension Money {
+    static func usd(_ cents: Int64) -> Money { Money(units: cents, Currency("USD")!)! }
+}
+
+extension CustomerOutcome {
+    static let sample = CustomerOutcome(
+        id: OutcomeID(7), at: LogTime(milliseconds: 8), source: .api, type: 2, kind: .sale,
+        amount: .usd(1990), transactionID: "t")
+}
+
+extension RandomWorld {
+    /// A project's outcome types change, or an outcome is recorded or corrected.
+    mutating func selling() -> Command {
+        let project = dice.pick(projects)
+        if world.state.outcomeTypes(of: project).types.isEmpty || dice.once(in: 12) {
+            var types = OutcomeTypes.sample
+            if dice.once(in: 3) { types.types.removeFirst() }
+            return .outcomes(.setTypes(project, by: nil, types))
+        }
+        let user = Int64(dice.roll(1...25))
+        let key = dice.pick(["lead", "sale", "refund"] as [Text])
+        let entry = OutcomeEntry(
+            key, amount: .usd(Int64(dice.roll(1...2))),
+            transactionID: dice.pick(["", Text("order-\(user)"), "shared"]))
+        let chat = Chat(project: project, user: TelegramID(user))
+        guard let id = world.state.latestSession(project: project, user: chat.user),
+            !dice.once(in: 3)
+        else { return .outcomes(.recordForCustomer(chat, by: agents[0], entry)) }
+        guard let outcome = world.state.session(id)?.outcomes.last, dice.once(in: 2) else {
+            return .outcomes(.record(id, by: dice.pick(agents), entry))
+        }
+        let change = OutcomeChange(type: key, amount: entry.amount, isVoided: dice.once(in: 3))
+        return .outcomes(.correct(outcome.id, in: id, by: agents[0], change))
+    }
+
+    /// Some messages report a payment or a refund.
+    func payment(in content: InboundUpdate.Content) -> TelegramPayment? {
+        guard isNewest, world.index % 9 == 0, case .message(let message) = content else {
+            return nil
+        }
+        let id = Text("order-\(message.user)")
+        return world.index % 2 == 0 ? .paid(.usd(1), chargeID: id) : .refunded(nil, chargeID: id)
+    }
+}
+
+extension Samples {
+    static var outcomes: [Command] {
+        let (project, agent, session) = (ProjectID(1), AgentID(2), SessionID(40))
+        var types = OutcomeTypes([OutcomeType(key: "s", name: "S", kind: .sale)])
+        (types.attributionDays, types.payment) = (7, "s")
+        var update = InboundUpdate(project: project, updateID: 7, content: .unsupported(kind: ""))
+        update.payment = .refunded(.usd(5), chargeID: "c")
+        let entry = OutcomeEntry("s", amount: .usd(5), transactionID: "t")
+        let chat = Chat(project: project, user: TelegramID(9))
+        let change = OutcomeChange(amount: .some(nil), isVoided: true)
+        return [
+            .outcomes(.setTypes(project, by: nil, types)),
+            .outcomes(.record(session, by: agent, entry)),
+            .outcomes(.recordForCustomer(chat, by: agent, OutcomeEntry("s"))),
+            .outcomes(.correct(OutcomeID(41), in: session, by: agent, change)), .update(update),
+        ]
+    }
+}

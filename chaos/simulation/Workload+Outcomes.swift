@@ -1,0 +1,82 @@
+import Routing
+import Wire
+
+/// Sales and refunds from agents, the API and Telegram, which share a few transaction IDs. Below
+/// feature level 4 the cluster refuses them.
+extension Workload {
+    /// One step, from any node's possibly stale view.
+    func actForOutcomes(_ project: ProjectID) throws {
+        guard let state = view?.state, state.level >= .fourth else { return }
+        guard !state.outcomeTypes(of: project).types.isEmpty else {
+            var types = OutcomeTypes(
+                OutcomeType.Kind.allCases.map {
+                    OutcomeType(key: Text($0.word), name: Text($0.word), kind: $0)
+                })
+            (types.payment, types.refund) = ("sale", "refund")
+            return try submit(.outcomes(.setTypes(project, by: agents[0], types)))
+        }
+        let customer =
+            cluster.chance.happens(permille: 200)
+            ? Self.forgettable : TelegramID(cluster.chance.number(1...6))
+        let isRefund = cluster.chance.happens(permille: 250)
+        let entry = OutcomeEntry(
+            isRefund ? "refund" : "sale", amount: Currency("EUR").flatMap { Money(units: 990, $0) },
+            transactionID: Text("\(customer)-\(cluster.chance.number(1...3))"))
+        let session = state.latestSession(project: project, user: customer)
+        switch (cluster.chance.number(0...3), session) {
+        case (0, let id?): try submit(.outcomes(.record(id, by: agents[0], entry)))
+        case (1, let id?):
+            guard let outcome = state.session(id)?.outcomes.last else { return }
+            let change = OutcomeChange(isVoided: !outcome.isVoided)
+            try submit(.outcomes(.correct(outcome.id, in: id, by: agents[0], change)))
+        case (2, _):
+            let message = InboundMessage(
+                user: customer, name: "customer", messageID: nextUpdate, text: "payment")
+            var update = newUpdate(project, .message(message))
+            update.payment =
+                isRefund
+                ? .refunded(entry.amount, chargeID: entry.transactionID)
+                : .paid(entry.amount, chargeID: entry.transactionID)
+            try receive(update)
+        default:
+            let chat = Chat(project: project, user: customer)
+            try submit(.outcomes(.recordForCustomer(chat, by: agents[0], entry))) { [self] answer in
+                guard case .applied(_, .done(let id)) = answer else { return }
+                acknowledgedOutcomes.insert(OutcomeID(id))
+            }
+        }
+    }
+}
+
+extension FinalCheck {
+    /// No transaction is recorded twice, in memory or evicted, and the index leads to each. Every
+    /// acknowledged outcome is in a session, unless retention has deleted some.
+    func checkOutcomes(_ disk: SimulatedDisk, _ state: RoutingState, acknowledged: Set<OutcomeID>)
+        throws
+    {
+        let tables = [RowTable.session.rawValue, RowTable.evictedSession.rawValue]
+        var missing = acknowledged
+        var seen: Set<String> = []
+        for key in disk.rows.keys.filter({ tables.contains($0.table) }).sorted() {
+            let session = try Session(SessionID(key.major), row: disk.rows[key] ?? [])
+            missing.subtract(session.outcomes.map(\.id))
+            for outcome in session.outcomes where !outcome.transactionID.isEmpty {
+                let name = "\(outcome.kind) \(outcome.transactionID) of project \(session.project)"
+                guard seen.insert(name).inserted else { throw Violation("\(name) is there twice") }
+                let indexed = state.sessions(
+                    withTransaction: outcome.transactionID, in: session.project)
+                guard indexed.contains(session.id), !session.isErased else {
+                    throw Violation("\(name) is not indexed, or has outlasted an erasure")
+                }
+            }
+        }
+        let hasDeleted = state.projects.contains {
+            state.totalsRevision(of: $0.id) != 0
+                || state.retentionLedger(of: $0, at: LogTime(milliseconds: 0)).sessionsLostBefore
+                    != nil
+        }
+        if let lost = missing.min(), !hasDeleted {
+            throw Violation("outcome \(lost) was acknowledged and is in no session")
+        }
+    }
+}
