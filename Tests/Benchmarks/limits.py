@@ -22,6 +22,7 @@ from driver.standin import StandIn
 from driver.waiting import free_ports
 from limit_cases import (  # noqa: F401
     administration,
+    broadcasts,
     click_ids,
     conversions,
     customer_list,

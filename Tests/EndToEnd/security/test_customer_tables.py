@@ -21,9 +21,10 @@ PERSISTENCE = pathlib.Path(__file__).resolve().parents[3] / "Sources/Routing/Per
 # The kinds of data that the export leaves out, as docs/openapi.yaml states.
 NOT_EXPORTED = {"private note", "file ID"}
 # How the export shows the tables whose rows have no text to put a marker in.
-WITHOUT_TEXT = {"customer": lambda export: export["isBarred"]}
-# A block lasts until it is lifted, as docs/operating/privacy.md states.
-KEPT_BY_RETENTION = {"customer"}
+WITHOUT_TEXT = {"unsubscribed": lambda export: export["isUnsubscribed"],
+                "customer": lambda export: export["isBarred"]}
+# A block or an unsubscribe lasts until it is lifted, as docs/operating/privacy.md states.
+KEPT_BY_RETENTION = {"unsubscribed", "customer"}
 # These have rows only after an eviction; test_eviction.py covers them.
 EVICTED = {"evictedSession", "evictedTags", "evictedByCustomer"}
 
@@ -73,6 +74,7 @@ class Scenario:
                                    "retry_after": 1, "count": 1000})
         customer.agent("reply", text=self.markers["unsent reply"])
         desk.admin.post(f"{customer.path}/block", {"blocked": True})
+        customer.presses("roundhouse:u:0:1:0")
         # An update stays in the backlog for as long as no program fetches it.
         desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
         customer.sends(text=self.markers["program's update"], chat={"id": -5, "type": "group"})
