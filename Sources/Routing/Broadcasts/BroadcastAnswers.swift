@@ -35,7 +35,8 @@ extension RoutingState {
             message: message, verdict: nil, update: known?.lastUpdate ?? 0, isPayment: false,
             reading: nil)
         arrival.choice = BroadcastChoice(broadcast: broadcast.id, step: button.step)
-        var session = sessions[receive(&arrival, in: slot)]!
+        let id = receive(&arrival, in: slot)
+        var session = sessions[id]!
         _ = session.noteBroadcastPress(press.data, at: now.time)
         if session.state == .bot, hasProgram(chat.project) {
             route(&session, Handover(.button), in: slot)
