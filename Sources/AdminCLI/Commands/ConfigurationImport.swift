@@ -294,18 +294,21 @@ final class ConfigurationImport {
         }
     }
 
-    /// In a dry run the node cannot check a filter's tags and fields, which may only be planned.
+    /// In a dry run the node cannot check the names in a filter, which may only be planned.
     private func checkNames(in filter: Item, of project: Item, _ known: JSONValue?) throws {
         func check(_ items: [Item], among list: String, _ field: String) throws {
-            let all = project["customerSchema"]?[list]?.value ?? known?["customerSchema"]?[list]
+            let (part, noun) =
+                list == "types" ? ("outcomeTypes", "outcome") : ("customerSchema", "customer")
+            let all = project[part]?[list]?.value ?? known?[part]?[list]
             let names = (all?.elements ?? []).compactMap { $0[field] }
             guard let item = items.first(where: { !names.contains($0.value) }) else { return }
             throw unknown(
-                "the project's customer \(list) do not include \(TextTable.cell(item.value))", item,
+                "the project's \(noun) \(list) do not include \(TextTable.cell(item.value))", item,
                 among: names.compactMap(\.string))
         }
         try check(filter.list("tags") + filter.list("withoutTags"), among: "tags", "name")
         try check(filter.list("fields").compactMap { $0["key"] }, among: "fields", "key")
+        try check(filter.list("outcomes"), among: "types", "key")
     }
 
     private func applyLink(_ item: Item) throws {
