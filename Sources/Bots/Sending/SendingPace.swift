@@ -33,8 +33,8 @@ struct SendingPace {
         /// Each response raises the fastest round trip by this many nanoseconds, so that it follows
         /// a route that has become slower.
         static let roundTripDrift: Int64 = 50_000
-        /// The average time between two chosen messages of a busy bot, in nanoseconds.
-        static let interval: Int64 = 36_000_000
+        /// The least average time between two chosen messages of a busy bot, in nanoseconds.
+        static let shortestInterval: Int64 = 36_000_000
         /// Messages of one bot that are chosen at once after a pause.
         static let burst: Int64 = 5
         /// The same for messages that yield. One would lose the time by which a timer is late.
@@ -75,11 +75,15 @@ struct SendingPace {
         var calls: [Call] = []
         /// The fastest recent round trip, in nanoseconds.
         var fastest = Limits.span
+        /// A moving average of how long calls hold their places.
+        var span = Limits.span
+        /// The time between two chosen messages that spreads the places evenly.
+        var interval: Int64 { max(Limits.shortestInterval, span / Int64(Limits.calls)) }
         /// How many were chosen and are not made yet.
         var chosen = 0
         /// The chat of each upload that was chosen and has not ended.
         var uploads: [Chat] = []
-        /// When the next message would be chosen if all kept `Limits.interval`.
+        /// When the next message would be chosen if all kept `interval`.
         var evenAt: Int64 = 0
         /// Nothing goes before this moment.
         var heldUntil = Int64.min
@@ -107,7 +111,7 @@ struct SendingPace {
     func admits(_ project: ProjectID, yields: Bool = false, now: Int64) -> Answer {
         let bot = bots[project] ?? Bot()
         let burst = yields ? Limits.yieldingBurst : Limits.burst
-        let spread = bot.evenAt - (burst - 1) * Limits.interval
+        let spread = bot.evenAt - (burst - 1) * bot.interval
         let free = max(opensAt, bot.heldUntil, bot.doubtedUntil, spread)
         if free > now { return .wait(free - now) }
         let places = Limits.calls - bot.chosen - bot.uploads.count - (yields ? 1 : 0)
@@ -146,7 +150,7 @@ struct SendingPace {
         }
         guard answer == .go else { return answer }
         let bot = bots[chat.project] ?? Bot()
-        bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + Limits.interval
+        bots[chat.project, default: Bot()].evenAt = max(bot.evenAt, now) + bot.interval
         if isUpload { beganUpload(chat) } else { bots[chat.project]!.chosen += 1 }
         if bot.doubts > 0 {
             bots[chat.project]!.isTrying = true
@@ -184,6 +188,7 @@ struct SendingPace {
         let roundTrip = now - call.madeAt
         bot.fastest = min(roundTrip, bot.fastest + Limits.roundTripDrift)
         call.expiry = min(call.expiry, now - bot.fastest + Limits.shortestSpan)
+        bot.span += (call.expiry - call.madeAt - bot.span) / 8
         let place = bot.calls.lastIndex { $0.expiry <= call.expiry }.map { $0 + 1 } ?? 0
         bot.calls.insert(call, at: place)
     }

@@ -72,7 +72,7 @@ import Testing
         run.run(chats, milliseconds: 10_000) { _ in commit }
         for project in [ProjectID(1), ProjectID(2)] {
             let count = run.calls.count { $0.chat.project == project }
-            #expect((240...260).contains(count))
+            #expect((240...255).contains(count))
         }
     }
 
@@ -140,7 +140,7 @@ import Testing
     @Test func `What was chosen has its place until it is called for or given up`() {
         var pace = SendingPace()
         for user in 1...Int64(Limits.chosen) {
-            #expect(pace.choose(Self.chat(user), now: user * Limits.interval) == .go)
+            #expect(pace.choose(Self.chat(user), now: user * Limits.span / 30) == .go)
         }
         let later = 10 * Limits.span
         #expect(pace.choose(Self.chat(99), now: later) == .waitForOthers)
