@@ -10,6 +10,7 @@ import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
 import { alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
+import { startRecording } from './outcomes/record.js';
 import {
     absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
     listed, LISTS, may, maySee, project, session as latest, state,
@@ -63,6 +64,7 @@ export function actionsFor(session) {
 
 /** Takes an action, if this agent may. */
 export async function act(session, verb) {
+    if (verb === 'record-outcome') return startRecording(session);
     const action = actionsFor(session).find((each) => each.verb === verb);
     if (!action || action.isOff || !isWritable()) return;
     try {

@@ -6,9 +6,9 @@ import { reloadPage } from '../state/move.js';
 import { changed, project, state } from '../state/store.js';
 
 /**
- * Returns a function of a project's ID that gives { data, module, retry }, all absent while the
- * project lacks the property `revisionName`. `retry` is set after a failure, and a reconnection
- * repeats a failed request.
+ * Returns a function of a project's ID that gives { data, module, loading, retry }, all absent
+ * while the project lacks the property `revisionName`. `retry` is set after a failure, and a
+ * reconnection repeats a failed request.
  */
 function projectFeature(revisionName, resource, loadModule) {
     const entries = new Map();
@@ -29,8 +29,9 @@ function projectFeature(revisionName, resource, loadModule) {
         if (!revision) return {};
         const known = entries.get(id);
         if (known?.revision !== revision || (known.retry && known.link !== state.link)) {
-            entries.set(id, { ...known, revision, link: state.link, retry: null });
-            load(id, entries.get(id));
+            const entry = { ...known, revision, link: state.link, retry: null };
+            entry.loading = load(id, entry);
+            entries.set(id, entry);
         }
         return entries.get(id);
     };
@@ -39,3 +40,7 @@ function projectFeature(revisionName, resource, loadModule) {
 /** A project's customer fields and tags, and the module of the profile card. */
 export const profileFeature = projectFeature('customerSchemaRevision', 'customer-schema',
     () => queued(() => import('./details/profile.js')));
+
+/** A project's outcome types, and the module of the outcomes card. */
+export const outcomesFeature = projectFeature('outcomeTypesRevision', 'outcome-types',
+    () => queued(() => import('./outcomes/card.js')));

@@ -9,6 +9,7 @@ import { choice } from '../lib/theme.js';
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 const ACTIONS = {
     c: 'claim', t: 'transfer', b: 'give-back', e: 'complete', o: 'reopen', z: 'snooze', w: 'wake',
+    m: 'record-outcome',
 };
 const PUNCTUATION = { Slash: '/', ArrowDown: 'j', ArrowUp: 'k' };
 const FIELDS = 'input, textarea, rich-text, select';

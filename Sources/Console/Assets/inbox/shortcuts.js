@@ -4,7 +4,7 @@ import { dialog } from '../lib/dialog.js';
 import { h, loadStyles } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { choice, choose } from '../lib/theme.js';
-import { hasBot } from '../state/store.js';
+import { hasBot, state } from '../state/store.js';
 import { doesEnterSend } from './conversation/sendkey.js';
 import { keyLabel, SHORTCUTS } from './conversation/toolbar.js';
 
@@ -17,6 +17,7 @@ export function showShortcuts(alt) {
         type: 'checkbox', checked: choice('shortcuts') === 'yes',
         onchange: () => choose('shortcuts', single.checked ? 'yes' : 'no'),
     });
+    const hasOutcomes = state.me.projects.some((each) => each.outcomeTypesRevision);
     const sendKey = doesEnterSend() ? 'Enter' : keyLabel('Enter');
     dialog(t('keys.title'), h('div.shortcut-groups',
         group(t('keys.navigation'), [
@@ -37,6 +38,7 @@ export function showShortcuts(alt) {
             [alt('b'), t('keys.unassign')], [alt('e'), t('keys.complete')],
             [alt('o'), t('keys.reopen')], [alt('z'), t('action.name.snooze')],
             [alt('w'), t('action.name.wake')],
+            ...hasOutcomes ? [[alt('m'), t('talk.recordOutcome')]] : [],
         ]),
         group(t('keys.list'), [
             ['Esc', t('keys.toList')], [['↓', 'J'], t('keys.down')], [['↑', 'K'], t('keys.up')],

@@ -66,9 +66,9 @@ export function whenSignedOut(callback) {
 /**
  * One call; gives { data, index }: the answer, and the log index that the node had applied. With an
  * `etag` the change is made only if nobody else has made one since; under one `key` it is made
- * once, however often it is asked for.
+ * once, however often it is asked for. With `isText`, `data` is the unparsed body.
  */
-export async function call(method, path, body, { timeout = 20_000, etag, key } = {}) {
+export async function call(method, path, body, { timeout = 20_000, etag, key, isText } = {}) {
     const [host, control] = [guestAt(), new AbortController()];
     const options = {
         method,
@@ -98,7 +98,7 @@ export async function call(method, path, body, { timeout = 20_000, etag, key } =
         clearTimeout(timer);
         forget();
     }
-    const data = parse(text);
+    const data = isText && response.ok ? text : parse(text);
     seen = Math.max(seen, Number(response.headers.get('Roundhouse-Index') ?? 0));
     if (!response.ok) {
         // A node that can't get there in time may still be read, and the next call has no demand.

@@ -163,6 +163,7 @@ const PATHS = {
     question: 'M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12ZM6.2 6.5A1.8 1.8 0 1 1 8 8.3V9M8 11.2v.1',
     picture: 'M2 3h12v10H2zM2 11l3.5-3.5L9 11l2-2 3 3M10.5 6v.1',
     globe: 'M8 14A6 6 0 1 0 8 2a6 6 0 0 0 0 12ZM2 8h12M8 2c-3 3.3-3 8.7 0 12 3-3.3 3-8.7 0-12',
+    banknote: 'M1.5 4h13v8h-13zM8 9.8a1.8 1.8 0 1 0 0-3.6 1.8 1.8 0 0 0 0 3.6ZM4 8h.1M12 8h.1',
     right: 'm6 3 5 5-5 5',
     clear: 'M3 3h9M7.8 3 5.5 13M10 9.5l4 4M14 9.5l-4 4',
 };
@@ -196,4 +197,14 @@ export function loadStyles(href) {
         document.head.append(
             h('link', { rel: 'stylesheet', href, onload: resolve, onerror: resolve }));
     });
+}
+
+/** How long the browser gets to start a download, in milliseconds. */
+const DOWNLOAD = 60_000;
+
+/** Lets the browser save a text as a file. */
+export function saveFile(name, type, text) {
+    const href = URL.createObjectURL(new Blob([text], { type }));
+    h('a', { href, download: name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD);
 }

@@ -2,7 +2,7 @@
 
 import { call, get, newKey, post } from './api.js';
 import { formDialog } from './dialog.js';
-import { h, icon, loadStyles } from './dom.js';
+import { h, icon, loadStyles, saveFile } from './dom.js';
 import { t } from './i18n.js';
 import { alertOf, tell, trouble } from './notice.js';
 
@@ -10,8 +10,6 @@ await loadStyles('/assets/lib/privacy.css');
 
 /** How often unfinished erasures are read again, in milliseconds. */
 const POLL = 3_000;
-/** How long the browser gets to start a download, in milliseconds. */
-const DOWNLOAD = 60_000;
 
 /**
  * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
@@ -74,9 +72,7 @@ async function download(target, button) {
     button.disabled = true;
     try {
         const text = JSON.stringify(await readExport(target), null, 2);
-        const href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
-        h('a', { href, download: `customer-${target.customer.id}.json` }).click();
-        setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD);
+        saveFile(`customer-${target.customer.id}.json`, 'application/json', text);
     } catch (problem) {
         alertOf(problem, t('privacy.notExported'));
     }

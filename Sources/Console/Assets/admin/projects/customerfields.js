@@ -4,6 +4,7 @@ import { field } from '../../lib/dialog.js';
 import { h, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { choice, line, rowList } from './controls.js';
+import { KEY, keyLine } from './keys.js';
 import { placeholderOf } from './placeholders.js';
 import { checked, textError } from './validation.js';
 
@@ -13,7 +14,6 @@ const TYPES = ['text', 'number', 'date', 'choice', 'boolean', 'link'];
 const MAX_FIELDS = 50;
 const MAX_CHOICES = 100;
 const NAME_BYTES = 64;
-const KEY = /^[A-Za-z]\w{0,31}$/;
 
 const linesIn = (text) => [...new Set(text.split('\n').map((each) => each.trim()).filter(Boolean))];
 
@@ -24,21 +24,10 @@ function choicesError(choices) {
     return long && t('schema.error.longChoice', { choice: long, max: NAME_BYTES });
 }
 
-/** A free key that resembles a label. A label without Latin letters gets a numbered one. */
-function keyFor(label, taken) {
-    const stem = label.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
-        .replace(/[^a-z\d]+/g, '_').replace(/^[\d_]+/, '').slice(0, 28).replace(/_$/, '');
-    let key = stem || 'field_1';
-    for (let n = 2; taken.includes(key); n += 1) key = `${stem || 'field'}_${n}`;
-    return key;
-}
-
 /** `keys` returns the keys of all rows. */
 function fieldRow(stored, keys) {
     const label = line(stored.label, (text) => textError(text, NAME_BYTES), { dir: 'auto' });
-    const key = line(stored.key, (text) => (KEY.test(text)
-        ? keys().filter((each) => each === text).length > 1 && t('schema.error.takenKey')
-        : t('schema.error.key')), { autocapitalize: 'none' });
+    const key = keyLine(stored.key, label, keys, 'field');
     const type = choice(TYPES.map((each) => [each, t(`schema.type.${each}`)]), stored.type);
     const choices = checked(
         h('textarea', { rows: 2, dir: 'auto', value: (stored.choices ?? []).join('\n') }),
@@ -46,14 +35,8 @@ function fieldRow(stored, keys) {
     const choicesField = field(t('schema.choices'), choices, t('schema.choicesHint'));
     const keyField = field(t('schema.key'), key.node, ' ');
     const warning = h('p.schema-warning', t('schema.dropsValues'));
-    let followsLabel = !stored.key;
 
-    function update({ target } = {}) {
-        if (target === key.input) followsLabel = false;
-        if (target === label.input && followsLabel) {
-            key.input.value = '';
-            if (label.value()) key.input.value = keyFor(label.value(), keys());
-        }
+    function update() {
         setText(keyField.lastChild, KEY.test(key.value()) ? placeholderOf(key.value()) : '');
         choicesField.hidden = type.value() !== 'choice';
         warning.hidden = !stored.key

@@ -5,6 +5,7 @@ import { formDialog, secretDialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
+import { project as ownProject } from '../../state/store.js';
 import { line, toggle, urlError } from './controls.js';
 import { settingsDialog } from './form.js';
 import { checked, reject } from './validation.js';
@@ -14,7 +15,7 @@ const EVENTS = [
     'session.reopened', 'session.overdue', 'session.tagged', 'message.received', 'message.sent',
     'message.failed', 'link.clicked', 'customer.updated',
     'bot.handover', 'bot.resumed', 'bot.completed',
-    'rating.received', 'rating.poor',
+    'rating.received', 'rating.poor', 'outcome.recorded', 'outcome.corrected',
 ];
 /** A new webhook starts with the events that every feature level has. */
 const DEFAULT_EVENTS = ['session.assigned', 'session.completed', 'link.clicked'];
@@ -28,11 +29,13 @@ function showSecret({ secret }) {
 export function editHook(project, hook, refresh) {
     const url = line(hook?.url ?? '', urlError, { inputmode: 'url' });
     const chosen = hook?.events ?? DEFAULT_EVENTS;
+    const hasOutcomes = ownProject(project.id).outcomeTypesRevision;
     const boxes = EVENTS
         .filter((each) => !each.startsWith('bot.') || project.botProgram?.enabled
             || chosen.includes(each))
         .filter((each) => !each.startsWith('rating.') || project.ratings?.enabled
             || chosen.includes(each))
+        .filter((each) => !each.startsWith('outcome.') || hasOutcomes || chosen.includes(each))
         .map((value) => h('input', { type: 'checkbox', value, checked: chosen.includes(value) }));
     const content = toggle(hook?.includeContent);
     const events = () => boxes.filter((box) => box.checked).map((box) => box.value);

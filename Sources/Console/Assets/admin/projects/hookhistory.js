@@ -1,4 +1,4 @@
-// The dialog with an outgoing webhook's latest delivery attempts.
+// The dialog with the latest delivery attempts of an outgoing webhook or a conversion destination.
 
 import { empty, pill } from '../page.js';
 import { get } from '../../lib/api.js';
@@ -10,10 +10,9 @@ import { loadTexts, t } from '../../lib/i18n.js';
 await loadTexts('deliveries');
 
 const REFRESH = 3000;
-/** What replaces the list, by error code. */
-const REFUSALS = { needs_level: t('deliveries.needsLevel'), not_found: t('deliveries.notFound') };
 
-function outcomePill({ outcome, nextTry }) {
+function outcomePill({ outcome, nextTry, skipped }) {
+    if (skipped) return pill(t('deliveries.skipped'));
     if (outcome === 'delivered') return pill(t('deliveries.delivered'), 'good');
     if (outcome === 'gone') return pill(t('deliveries.gone'), 'bad');
     return nextTry ? pill(t('deliveries.failed'), 'warn') : pill(t('deliveries.abandoned'), 'bad');
@@ -23,7 +22,7 @@ function outcomePill({ outcome, nextTry }) {
 function attemptRow(attempt, isNewest, eventName) {
     const { at, status, error, nextTry, durationMilliseconds: time } = attempt;
     const details = [
-        t('deliveries.attempt', attempt),
+        !attempt.skipped && t('deliveries.attempt', attempt),
         status !== null && `HTTP ${status}`,
         time !== null && t('deliveries.duration', { time: number(time) }),
         t('deliveries.id', attempt),
@@ -37,19 +36,23 @@ function attemptRow(attempt, isNewest, eventName) {
         isNewest && nextTry && h('p', t('deliveries.retry', { at: full(nextTry) })));
 }
 
-/** Opens the dialog, which refreshes itself. `eventName` translates an event type. */
-export async function showHistory(hook, eventName, onClose) {
+/**
+ * Opens the dialog, which refreshes itself from `path`. `eventName` translates an event type, and
+ * `gone` replaces the list if the path no longer exists.
+ */
+export async function showHistory({ path, text, gone, eventName }, onClose) {
+    const refusals = { needs_level: t('deliveries.needsLevel'), not_found: gone };
     const body = h('div');
     let shown = null;
 
     async function load() {
         let items;
         try {
-            ({ items } = (await get(`/hooks/${hook.id}/attempts`)).data);
+            ({ items } = (await get(path)).data);
         } catch (problem) {
-            if (!Object.hasOwn(REFUSALS, problem.code)) throw problem;
+            if (!Object.hasOwn(refusals, problem.code)) throw problem;
             shown = null;
-            return body.replaceChildren(h('p', REFUSALS[problem.code]));
+            return body.replaceChildren(h('p', refusals[problem.code]));
         }
         if (JSON.stringify(items) === shown) return;
         shown = JSON.stringify(items);
@@ -67,7 +70,7 @@ export async function showHistory(hook, eventName, onClose) {
 
     await load();
     if (document.querySelector('.ps-attempts')) return;
-    const node = dialog(t('deliveries.title'), h('p', t('deliveries.text', hook)), body);
+    const node = dialog(t('deliveries.title'), h('p', text), body);
     node.classList.add('ps-attempts');
     node.addEventListener('close', onClose);
     setTimeout(poll, REFRESH);

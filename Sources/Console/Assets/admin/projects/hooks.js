@@ -1,6 +1,6 @@
 // The Webhooks tab: a project's outgoing webhooks and their pending deliveries.
 
-import { again, empty, pill, table } from '../page.js';
+import { empty, pill, table } from '../page.js';
 import { get, post, put, remove } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { h, icon } from '../../lib/dom.js';
@@ -10,21 +10,15 @@ import { alertOf, tell } from '../../lib/notice.js';
 import { facts, section } from './form.js';
 import { deleteHook, editHook, renewSecret } from './hookdialogs.js';
 import { showHistory } from './hookhistory.js';
+import { cardButtons, liveList, statusPill } from './livelist.js';
 
 const MAX_HOOKS = 8;
-const REFRESH = 3000;
 /** The pending deliveries shown at first, and the most that one request lists. */
 const PAGE = 10;
 const MAX_SHOWN = 1000;
 
 const eventName = (event) => (has(`projects.event.${event}`)
     ? t(`projects.event.${event}`) : event);
-
-function status({ enabled, failures }) {
-    if (!enabled) return pill(t('projects.hooks.off'));
-    return failures ? pill(t('projects.hooks.failing'), 'bad')
-        : pill(t('projects.hooks.on'), 'good');
-}
 
 const hookFacts = (hook) => facts([
     [t('projects.hooks.events'), hook.events.map((each) => [pill(eventName(each)), ' '])],
@@ -59,16 +53,14 @@ function deliveryTable(hook, button) {
 
 function hookCard(project, hook, refresh, showMore) {
     const path = `/hooks/${hook.id}`;
-    const button = (key, name, run) => h('button', {
-        type: 'button', 'data-key': `${hook.id}-${key}`,
-        onclick: () => Promise.resolve(run()).catch(alertOf).then(refresh),
-    }, name);
-    const opener = (key, name, open) => h('button',
-        { type: 'button', 'data-key': `${hook.id}-${key}`, onclick: open }, name);
-    // A new attempt redraws the card, which replaces the button that opened the history.
-    const refocus = () => document.querySelector(`[data-key="${hook.id}-history"]`)?.focus();
+    const { button, opener, refocus } = cardButtons(hook.id, refresh);
+    const history = {
+        path: `${path}/attempts`, text: t('projects.hooks.historyText', hook), eventName,
+        gone: t('projects.hooks.gone'),
+    };
     const shown = hook.pending.length;
-    return h('section.card.ps-stack.ps-hook', h('header', h('h3', hook.url), status(hook)),
+    return h('section.card.ps-stack.ps-hook',
+        h('header', h('h3', hook.url), statusPill(hook.enabled, hook.failures)),
         hookFacts(hook), shown > 0 && deliveryTable(hook, button),
         h('div.ps-inline',
             hook.waiting > shown && shown < MAX_SHOWN
@@ -78,7 +70,7 @@ function hookCard(project, hook, refresh, showMore) {
                 tell(t('projects.hooks.pinged'));
             }),
             opener('history', t('deliveries.title'),
-                () => showHistory(hook, eventName, refocus).catch(alertOf)),
+                () => showHistory(history, refocus).catch(alertOf)),
             opener('edit', t('common.edit'), () => editHook(project, hook, refresh)),
             button('switch',
                 hook.enabled ? t('projects.hooks.disable') : t('projects.hooks.enable'),
@@ -88,44 +80,26 @@ function hookCard(project, hook, refresh, showMore) {
 }
 
 export async function hooksTab({ project }) {
-    const list = h('div.ps-stack');
-    const refresh = () => again(load);
     const add = h('button', { type: 'button', onclick: () => editHook(project, null, refresh) },
         icon('plus'), t('projects.hooks.new'));
     let limit = PAGE;
-    let shown = null;
-    let turn = 0;
+    const showMore = () => { limit = Math.min(MAX_SHOWN, limit * 2); };
 
     async function withPending(hook) {
         const path = `/hooks/${hook.id}/deliveries?limit=${limit}`;
         return { ...hook, pending: hook.waiting ? (await get(path)).data.items : [] };
     }
 
-    async function load() {
-        const mine = ++turn;
+    async function read() {
         const { data } = await get(`/projects/${project.id}/hooks`);
-        const hooks = await Promise.all(data.items.map(withPending));
-        if (mine !== turn || JSON.stringify(hooks) === shown) return;
-        shown = JSON.stringify(hooks);
-        const { key } = document.activeElement.dataset;
-        const showMore = () => { limit = Math.min(MAX_SHOWN, limit * 2); };
-        list.replaceChildren(...hooks.map((hook) => hookCard(project, hook, refresh, showMore)));
-        if (!hooks.length) {
-            list.append(empty(t('projects.hooks.none'), t('projects.hooks.noneText')));
-        }
+        return Promise.all(data.items.map(withPending));
+    }
+
+    const { list, refresh } = await liveList(read, (hooks, again) => {
         add.disabled = hooks.length >= MAX_HOOKS;
-        if (key) list.querySelector(`[data-key="${key}"]`)?.focus({ preventScroll: true });
-    }
-
-    async function poll() {
-        if (!list.isConnected) return;
-        // The connection banner already reports an unreachable node.
-        if (!document.hidden) await load().catch(() => {});
-        setTimeout(poll, REFRESH);
-    }
-
-    await load();
-    setTimeout(poll, REFRESH);
+        return hooks.length ? hooks.map((hook) => hookCard(project, hook, again, showMore))
+            : [empty(t('projects.hooks.none'), t('projects.hooks.noneText'))];
+    });
     return h('div.ps-stack',
         section(t('projects.hooks.title'), t('projects.hooks.text'), h('div.ps-list', add)), list);
 }

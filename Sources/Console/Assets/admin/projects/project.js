@@ -26,6 +26,9 @@ const TABS = {
     customers: async (view) => (await queued(() => import('./customers.js'))).customersTab(view),
     ratings: async (view) => (await queued(() => import('./ratings.js'))).ratingsTab(view),
     moderation: async (view) => (await queued(() => import('./moderation.js'))).moderationTab(view),
+    outcomes: async (view) => (await queued(() => import('../ads/outcomes.js'))).outcomesTab(view),
+    conversions: async (view) =>
+        (await queued(() => import('../ads/conversions.js'))).conversionsTab(view),
     telegram: async (view) => (await queued(() => import('./telegram.js'))).telegramTab(view),
     bot: async (view) => (await queued(() => import('./program.js'))).programTab(view),
     webhooks: async (view) => (await queued(() => import('./hooks.js'))).hooksTab(view),

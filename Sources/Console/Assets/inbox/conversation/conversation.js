@@ -10,6 +10,8 @@ import { nameOf } from './events.js';
 import { releaseFiles } from './files.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';
+import { mayRecord } from '../outcomes/permissions.js';
+import { startRecording } from '../outcomes/record.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
@@ -178,8 +180,9 @@ export function openConversation({ togglePanel }) {
             { key: 'title', stamp, each },
             { key: 'actions', actions, each, stamp: JSON.stringify([
                 actions, isWritable(), each?.id, each?.version]) },
+            each && mayRecord(each) && { key: 'outcome', stamp: isWritable() },
             { key: 'panel', stamp: '' },
-        ], headPart);
+        ].filter(Boolean), headPart);
     }
 
     function headPart({ key, each, actions }) {
@@ -192,6 +195,13 @@ export function openConversation({ togglePanel }) {
         if (key === 'actions') {
             return h('div.actions', { role: 'toolbar', 'aria-label': t('talk.actions') },
                 actions.map((action) => actionButton(each, action)));
+        }
+        if (key === 'outcome') {
+            return h('button.bare.record-outcome', {
+                type: 'button', disabled: !isWritable(), 'aria-label': t('talk.recordOutcome'),
+                title: t('talk.recordOutcome'),
+                onclick: () => startRecording(session(state.route.id)),
+            }, icon('banknote'));
         }
         return h('button.bare', {
             type: 'button', onclick: togglePanel, 'aria-label': t('talk.details'),

@@ -4,6 +4,7 @@ import { h } from '../../lib/dom.js';
 import { dayAndTime } from '../../lib/format.js';
 import { has, parts, t } from '../../lib/i18n.js';
 import { kindName, reachOf, ruleName } from '../../lib/words.js';
+import { outcomeSentence } from '../outcomes/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { broadcastLabel, eventLine, nameOf } from './events.js';
@@ -39,6 +40,8 @@ const RENDERERS = {
     moderated: (row) => eventLine(row, 'warn', moderated(row.item)),
     noted: line('info', (item) => item.text && 'notedByYou', note('p.remark.private')),
     opened: line('inbox', (item) => item.source && 'openedByLink'),
+    outcome: (row) => eventLine(
+        row, 'banknote', outcomeSentence(row.item.outcome, actor(row.item))),
     rating,
     reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
     remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),

@@ -6,8 +6,8 @@ import { causeText, modeName } from '../../lib/words.js';
 import { isErased, state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
 import { customerCards } from './customer.js';
+import { outcomesRow, profileRow } from './featurerow.js';
 import { aboutRow } from './notes.js';
-import { profileRow } from './profilerow.js';
 import { waitingCard } from './waiting.js';
 
 /** Returns a function that draws a session, or null, into `body`. `redraw` asks for a call. */
@@ -21,14 +21,14 @@ export function openDetails(body, redraw) {
             body.scrollTop = 0;
             shown = each && {
                 id: each.id, customer: customerCards(redraw), waiting: waitingCard(body, redraw),
-                fields: profileRow(),
+                fields: profileRow(), outcomes: outcomesRow(),
             };
         }
         if (!each) return;
         const one = talk(each.id);
         const { profile, earlier, privacy } = shown.customer(each);
         reconcile(body, [
-            shown.waiting.row(each), profile, shown.fields.row(each),
+            shown.waiting.row(each), profile, shown.outcomes.row(each), shown.fields.row(each),
             !one.isGone && !isErased(each) && aboutRow(each), earlier,
             one.decision && {
                 key: 'decision', part: () => decisionPart(each, one.decision, shown),

@@ -1,0 +1,129 @@
+// The card of the customer panel with the customer's outcomes from all sessions.
+
+import { get } from '../../lib/api.js';
+import { h, icon, reconcile, set, setText } from '../../lib/dom.js';
+import { full, labelled } from '../../lib/format.js';
+import { loadTexts, locale, t } from '../../lib/i18n.js';
+import { moneyText } from '../../lib/money.js';
+import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
+import { changes, correctOutcome, recordOutcome, toggleVoided } from './dialogs.js';
+import { mayCorrect, mayRecord } from './permissions.js';
+import { outcomeText } from './words.js';
+
+export { recordOutcome };
+
+await loadTexts('sales');
+
+/** Older outcomes are collapsed. */
+const ALWAYS_SHOWN = 3;
+const MORE = 20;
+const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
+
+/** A row's buttons stay in place when it changes, so that a closing dialog returns the focus. */
+function outcomeRow(types) {
+    let outcome = null;
+    const button = (run) => h('button.quiet', { type: 'button', onclick: run });
+    const correct = button(() => correctOutcome(outcome, types()));
+    const toggle = button(() => toggleVoided(outcome));
+    const buttons = h('div.outcome-buttons', correct, toggle);
+    const text = h('div');
+    const node = h('li', text, buttons);
+
+    function draw(next, isEditable) {
+        if (next !== outcome) text.replaceChildren(...description(next));
+        outcome = next;
+        buttons.hidden = !isEditable;
+        correct.hidden = outcome.voided;
+        const verb = t(outcome.voided ? 'sales.restore.verb' : 'sales.void.verb');
+        for (const [control, name] of [[correct, t('sales.correct')], [toggle, verb]]) {
+            setText(control, name);
+            set(control,
+                { disabled: !isWritable(), 'aria-label': `${name}: ${outcomeText(outcome)}` });
+        }
+    }
+
+    return { node, draw };
+}
+
+function description({ name, kind, amount, currency, at, source, agent, transactionId, voided }) {
+    const sign = kind === 'refund' && /[1-9]/.test(amount) ? '-' : '';
+    const by = source === 'agent' ? agent && labelled(agent) : t(`sales.source.${source}`);
+    return [
+        h('p.outcome-head', { 'data-voided': voided }, h('bdi', name), ' ',
+            amount && h('span', moneyText(sign + amount, currency))),
+        h('p.hint', voided && [h('span.pill', t('sales.voided')), ' '],
+            h('time', { datetime: at, title: full(at) }, DATE.format(new Date(at))),
+            [by, transactionId].filter(Boolean).map((each) => [' · ', h('bdi', each)])),
+    ];
+}
+
+/** The card of a session's customer. Returns { node, draw(session, configuration) }. */
+export function outcomesCard({ id, project: projectID, customer }) {
+    let [outcomes, current, requested] = [null, null, null];
+    let hasFailed = false;
+    let limit = ALWAYS_SHOWN;
+    let turn = 0;
+    const rows = new WeakMap();
+    const add = h('button.quiet', {
+        type: 'button', onclick: () => recordOutcome(current.session, current.types),
+    }, icon('plus'), t('talk.recordOutcome'));
+    const failure = h('p.said', t('panel.outcomesNotLoaded'), ' ',
+        h('button.quiet', { type: 'button', onclick: load }, t('common.retry')));
+    const none = h('p.hint', t('sales.none'));
+    const list = h('ul');
+    const more = h('button.quiet', {
+        type: 'button',
+        onclick: () => {
+            limit = outcomes.length > limit ? limit + MORE : ALWAYS_SHOWN;
+            changed();
+        },
+    });
+    const node = h('section.card.outcomes', h('header', h('h2', t('sales.title')), add),
+        failure, none, list, more);
+
+    /** Reads more than `limit` outcomes, if there are that many. */
+    async function read() {
+        const path = `/projects/${projectID}/customers/${customer.id}/outcomes`;
+        const all = [];
+        for (let query = ''; query !== null && all.length <= limit;) {
+            const { data } = await get(path + query);
+            all.push(...data.outcomes);
+            query = data.next && `?before=${data.next}`;
+        }
+        return all;
+    }
+
+    async function load() {
+        const mine = ++turn;
+        const answer = await read().catch(() => null);
+        if (mine !== turn) return;
+        outcomes = answer ?? outcomes;
+        hasFailed = !answer;
+        changed();
+    }
+
+    function draw(session, { types, etag }) {
+        current = { session, types };
+        const latest = itemsOf(talk(id)).findLast((item) => item.outcome)?.ordinal;
+        const wanted = [latest, changes.count, limit, etag, state.link].join();
+        if (requested !== wanted && (!requested || state.link === 'live')) load();
+        requested = wanted;
+        const shown = (outcomes ?? []).slice(0, limit);
+        reconcile(list, shown.map((each) => ({ key: each.id })), () => {
+            const row = outcomeRow(() => current.types);
+            rows.set(row.node, row);
+            return row.node;
+        });
+        for (const [at, each] of shown.entries()) {
+            rows.get(list.children[at]).draw(each, mayCorrect(each, projectID));
+        }
+        set(node, { 'aria-busy': String(!outcomes && !hasFailed) });
+        set(add, { hidden: !mayRecord(session), disabled: !isWritable() });
+        failure.hidden = !hasFailed;
+        none.hidden = outcomes?.length !== 0;
+        more.hidden = !(outcomes?.length > ALWAYS_SHOWN);
+        setText(more, t(outcomes?.length > limit ? 'sales.more' : 'sales.fewer'));
+    }
+
+    return { node, draw };
+}

@@ -1,0 +1,18 @@
+// Starts to record an outcome, for the conversation's button and the keyboard shortcut.
+
+import { t } from '../../lib/i18n.js';
+import { inform } from '../../lib/notice.js';
+import { isWritable } from '../../state/store.js';
+import { outcomesFeature } from '../features.js';
+import { mayRecord } from './permissions.js';
+
+/** Opens the dialog, if the agent may. */
+export async function startRecording(session) {
+    if (!mayRecord(session) || !isWritable()) return;
+    await outcomesFeature(session.project).loading;
+    const { data, module, retry } = outcomesFeature(session.project);
+    if (data?.types.length) module.recordOutcome(session, data.types);
+    else if (retry) {
+        inform(t('panel.outcomesNotLoaded'), { action: { name: t('common.retry'), run: retry } });
+    }
+}
