@@ -1,6 +1,7 @@
 """Checks a page with axe-core."""
 
 import importlib.resources
+import os
 
 AXE = (importlib.resources.files("axe_playwright_python") / "axe.min.js").read_text()
 # The only default rules whose result depends on the colour scheme.
@@ -16,3 +17,12 @@ def violations(page, rules: list[str] | None = None) -> list[str]:
     # By default, axe-core also describes every element that passes.
     options = {"resultTypes": ["violations"], **({"runOnly": rules} if rules else {})}
     return page.evaluate(RUN, options)
+
+
+def check_both_themes(page, name: str) -> None:
+    """Fails on a violation. With SCREENSHOTS=<folder>, it also saves a picture of each theme."""
+    for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
+        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        assert violations(page, rules) == []
+        if folder := os.environ.get("SCREENSHOTS"):
+            page.screenshot(path=f"{folder}/{name}-{scheme}.png")

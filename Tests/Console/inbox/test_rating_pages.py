@@ -1,8 +1,6 @@
 """Switching ratings on, a manager's notification of a poor one, and the report."""
 
-import os
-
-from accessibility import COLOUR_RULES, violations
+from accessibility import check_both_themes
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 
@@ -27,14 +25,6 @@ def rate(office, name, score, comment):
         name, comment, user, reply_to_message={"message_id": prompt, "date": 1, "chat": chat})
 
 
-def check(page, name):
-    for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
-        assert violations(page, rules) == []
-        if folder := os.environ.get("SCREENSHOTS"):
-            page.screenshot(path=f"{folder}/ratings-{name}-{scheme}.png")
-
-
 def test_a_manager_switches_ratings_on_and_follows_a_poor_one(office):
     office.add_agent("Ana")
     office.standin.configure(office.bots[office.project], rate_limited=False)
@@ -46,7 +36,7 @@ def test_a_manager_switches_ratings_on_and_follows_a_poor_one(office):
     page.get_by_label("Question", exact=True).fill("How was it, {customer}?")
     page.get_by_role("button", name="Save", exact=True).click()
     expect(report).to_be_visible()
-    check(page, "settings")
+    check_both_themes(page, "ratings-settings")
 
     rate(office, "Wei Chen", 5, "Very helpful")
     rate(office, "Marta Kowalska", 1, MARKUP)
@@ -55,7 +45,7 @@ def test_a_manager_switches_ratings_on_and_follows_a_poor_one(office):
     expect(page.locator(".tiles")).to_contain_text("2 of 2 answered")
     comments = page.get_by_role("region", name="Comments").locator("tbody tr")
     expect(comments).to_have_count(2)
-    check(page, "report")
+    check_both_themes(page, "ratings-report")
     page.get_by_label("Score", exact=True).select_option("2")
     expect(comments).to_have_count(1)
     expect(comments).to_contain_text(MARKUP)
@@ -67,4 +57,4 @@ def test_a_manager_switches_ratings_on_and_follows_a_poor_one(office):
     for text in ("How was it, Marta Kowalska?", "Customer rated 1 out of 5", MARKUP):
         expect(log).to_contain_text(text)
     expect(page.get_by_role("button", name="Mentions")).to_have_count(0)
-    check(page, "conversation")
+    check_both_themes(page, "ratings-conversation")

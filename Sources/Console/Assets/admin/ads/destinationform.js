@@ -37,7 +37,8 @@ function eventList(stored, platform, types) {
         box.addEventListener('input', show);
         show();
         return {
-            box, input: name.input, node: h('li', h('label.check', box, h('bdi', label)), name.node),
+            box, input: name.input,
+            node: h('li', h('label.check', box, h('bdi', label)), name.node),
             value: () => ({ on: trigger.on, outcome: trigger.outcome, name: name.value() }),
         };
     });
@@ -84,7 +85,8 @@ function controlsFor(platform, stored) {
     const sendContactDetails = toggle(stored?.sendContactDetails);
     if (platform.type === 'google') return {};
     if (platform.type === 'postback') {
-        const input = h('textarea', typed, { rows: 4, inputmode: 'url', value: platform.url ?? '' });
+        const input = h('textarea', typed,
+            { rows: 4, inputmode: 'url', value: platform.url ?? '' });
         return {
             url: secretControl(input, stored?.hasSecret,
                 (url) => templateError(url, sendContactDetails.value())),

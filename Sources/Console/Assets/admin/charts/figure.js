@@ -1,6 +1,6 @@
 // The frame of a chart: its title, a switch to the same data as a table, and a CSV download.
 
-import { h, icon, loadStyles, set } from '../../lib/dom.js';
+import { h, icon, loadStyles, set, saveFile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { table } from '../page.js';
 import { shown } from './units.js';
@@ -59,7 +59,5 @@ function csv(columns, rows) {
 
 function save(filename, text) {
     // The byte order mark makes Excel read the file as UTF-8.
-    const href = URL.createObjectURL(new Blob(['\ufeff', text], { type: 'text/csv' }));
-    h('a', { href, download: filename }).click();
-    URL.revokeObjectURL(href);
+    saveFile(filename, 'text/csv', `\ufeff${text}`);
 }

@@ -5,7 +5,7 @@ import { get } from '../../lib/api.js';
 import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
-import { loadTexts, t } from '../../lib/i18n.js';
+import { has, loadTexts, t } from '../../lib/i18n.js';
 
 await loadTexts('deliveries');
 
@@ -20,7 +20,9 @@ function outcomePill({ outcome, nextTry, skipped }) {
 
 /** Deliveries go out in order, so only the newest attempt's retry can still be due. */
 function attemptRow(attempt, isNewest, eventName) {
-    const { at, status, error, nextTry, durationMilliseconds: time } = attempt;
+    const { at, status, reason, nextTry, durationMilliseconds: time } = attempt;
+    const error = has(`deliveries.reason.${reason}`)
+        ? t(`deliveries.reason.${reason}`) : attempt.error;
     const details = [
         !attempt.skipped && t('deliveries.attempt', attempt),
         status !== null && `HTTP ${status}`,

@@ -4,7 +4,7 @@
 import { get, post } from '../../lib/api.js';
 import { codeInput } from '../../lib/code.js';
 import { copy, field } from '../../lib/dialog.js';
-import { h, icon, loadStyles, set } from '../../lib/dom.js';
+import { h, icon, loadStyles, set, saveFile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, explain } from '../../lib/notice.js';
 
@@ -51,11 +51,7 @@ export function recoveryCodeView(codes) {
     const text = h('textarea.security-codes', {
         value, readonly: true, rows: codes.length, 'aria-label': t('twoFactor.recoveryCodes'),
     });
-    const download = () => {
-        const href = URL.createObjectURL(new Blob([`${value}\n`], { type: 'text/plain' }));
-        h('a', { href, download: 'roundhouse-recovery-codes.txt' }).click();
-        URL.revokeObjectURL(href);
-    };
+    const download = () => saveFile('roundhouse-recovery-codes.txt', 'text/plain', `${value}\n`);
     return h('div.security-recovery', h('p', t('twoFactor.saveCodes')), text,
         h('div.security-buttons',
             h('button', { type: 'button', onclick: () => copy(text) }, icon('copy'),
