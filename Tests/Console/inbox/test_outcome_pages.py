@@ -141,4 +141,5 @@ def test_an_outcome_is_recorded_once_through_lost_responses_and_a_failover(new_o
     expect(rows).to_have_count(2, timeout=20_000)
     assert stored(office, user) == [
         ("sale", "2.000000", "USDT", False), ("sale", "1.000000", "USDT", False)]
+    expect(rows.first).to_contain_text("2.00 USDT")
     check_both_themes(page, "outcome-panel-phone")

@@ -15,7 +15,9 @@ export const CURRENCIES = ['USD', 'EUR', 'CNY', 'GBP', 'RUB', 'UAH', 'INR', 'BRL
 /** "1,234.50 USD" for "1234.50", which may have a minus sign. */
 export function moneyText(amount, currency) {
     const [, sign, whole, fraction] = /^(-?)(\d+)(.*)$/.exec(amount);
-    return `${sign && '−'}${WHOLE.format(BigInt(whole))}${fraction}\u00a0${currency}`;
+    // Cryptocurrencies have up to nine places, which are mostly zeros.
+    const places = fraction.length > 4 ? fraction.replace(/(?<=\d\d)0+$/, '') : fraction;
+    return `${sign && '−'}${WHOLE.format(BigInt(whole))}${places}\u00a0${currency}`;
 }
 
 /**
