@@ -65,6 +65,7 @@ const FORMATS = new Map([
     [limit, ['seats', 'openLimit', 'newPerMinute', 'messagesPerMinute', 'clickRetentionDays']],
     [agents, ['agent', 'members', 'only', 'prefer', 'customerTagPrefer']],
     [hours, ['hours']],
+    [(value) => zoned(value), ['from', 'to']],
     [filter, ['segment']],
     [(value) => value.replace(/(?<=^|, )(started|reachedPerson|outcome(?= \w+:))\b/g, word),
         ['conversionEvents']],

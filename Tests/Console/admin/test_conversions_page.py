@@ -1,0 +1,107 @@
+"""The tab with a project's conversion destinations. They all lead to a server of the test."""
+
+import contextlib
+
+import pytest
+from accessibility import check_both_themes
+from driver import outcomes
+from driver.api import request
+from EndToEnd.support.ad_platform import AdPlatform
+from playwright.sync_api import expect
+
+KEY, TOKEN = "k3ySECRET", "EAABt0kenSECRET"
+
+
+@pytest.fixture
+def platform():
+    with contextlib.closing(AdPlatform()) as made:
+        yield made
+
+
+def click(scope, name):
+    scope.get_by_role("button", name=name, exact=True).click()
+
+
+def buy(office, link, **headers):
+    """A new customer clicks the link, starts the bot and pays."""
+    answer = request(office.url, "GET", f"/{link['code']}?subid=c1&gclid=g1",
+                     {"User-Agent": "Mozilla/5.0 Firefox/133.0", **headers})
+    token = answer.headers["Location"].partition("start=")[2]
+    user = office.customer_writes("Marta Kowalska", f"/start {token}")
+    outcomes.record(office.admin, office.project, user, amount="19.90", currency="USD")
+
+
+def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
+    office = new_office(**platform.settings)
+    outcomes.enable(office.admin, office.project)
+    link = office.admin.post("/api/v1/links", {"project": office.project, "name": "Ad"})
+    address = f"#/admin/projects/{office.project}/conversions"
+    page = office.desk_of_admin(at=address)
+    dialog, cards = page.get_by_role("dialog"), page.locator(".ads-destination")
+
+    click(page, "Keitaro")
+    url = dialog.get_by_label("Postback URL")
+    template = url.input_value().replace("https://TRACKER/KEY", f"{platform.url}/{KEY}")
+    for text, error in ((f"{platform.url}/KEY/postback", "Replace the parts in capitals"),
+                        (template + "&a={phone}", "Turn on “Send contact details”"),
+                        (template + "&a={time", "brace that belongs to no placeholder")):
+        url.fill(text)
+        click(dialog, "Create destination")
+        expect(dialog.locator(".ps-error")).to_contain_text(error)
+        expect(url).to_be_focused()
+    url.fill(template)
+    dialog.get_by_text("Placeholders", exact=True).click()
+    check_both_themes(page, "conversions-postback")
+    click(dialog, "Create destination")
+    expect(page.get_by_text("No click ID parameter is set")).to_be_visible()
+    page.get_by_label("Click ID parameter").fill("subid")
+    click(page, "Save")
+    expect(page.get_by_text("No click ID parameter is set")).to_be_hidden()
+
+    # An edit keeps the secret, which the page never gets back.
+    click(cards, "Edit")
+    expect(url).to_have_value("")
+    dialog.get_by_label("Name sent for Sale").fill("paid")
+    click(dialog, "Save")
+    expect(cards).to_contain_text("Sale → paid")
+
+    click(page, "Meta")
+    dialog.get_by_label("Pixel ID").fill("1234")
+    dialog.get_by_label("Access token").fill(TOKEN)
+    dialog.get_by_label("Test event code").fill("TEST1")
+    check_both_themes(page, "conversions-meta")
+    click(dialog, "Create destination")
+    click(cards.filter(has_text="Pixel ID"), "Send test event")
+    expect(dialog.get_by_role("listitem")).to_contain_text("Delivered", timeout=10_000)
+    assert platform.received("/v27.0/1234/events")[0].body["test_event_code"] == "TEST1"
+    page.keyboard.press("Escape")
+    click(page, "Google Ads")
+    click(dialog, "Create destination")
+    expect(cards).to_have_count(3)
+
+    buy(office, link)
+    buy(office, link, **{"Sec-GPC": "1"})
+    [sale] = platform.wait(f"/{KEY}/postback", 1)
+    assert [sale.query[name] for name in ("subid", "status", "payout")] == ["c1", "paid", "19.90"]
+    click(page, "Download CSV")
+    with page.expect_download() as download:
+        click(dialog, "Download CSV")
+    [row] = [line for line in download.value.path().read_text().splitlines() if "g1" in line]
+    assert "Sale" in row and "19.90" in row
+    check_both_themes(page, "conversions")
+    assert "SECRET" not in page.content()
+
+    phone = office.desk_of_admin(at=address, width=390, height=780, locale="zh-CN")
+    click(phone.locator(".ads-destination").first, "投递记录")
+    expect(phone.get_by_role("dialog")).to_contain_text("全球隐私控制", timeout=10_000)
+    check_both_themes(phone, "conversions-history-phone")
+
+    click(cards.first, "Disable")
+    expect(cards.first).to_contain_text("Disabled")
+    click(cards.first, "Delete")
+    click(dialog, "Delete")
+    expect(cards).to_have_count(2)
+    page.goto(f"{office.url}/#/admin/audit")
+    expect(page.locator("tbody tr").first).to_contain_text(
+        "Deleted the conversion destination Keitaro")
+    assert "SECRET" not in page.content()
