@@ -93,7 +93,8 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
 
     phone = office.desk_of_admin(at=address, width=390, height=780, locale="zh-CN")
     click(phone.locator(".ads-destination").first, "投递记录")
-    expect(phone.get_by_role("dialog")).to_contain_text("全球隐私控制", timeout=10_000)
+    skipped = phone.get_by_role("listitem").filter(has_text="全球隐私控制")
+    expect(skipped.locator(".pill")).to_have_text("已跳过", timeout=10_000)
     check_both_themes(phone, "conversions-history-phone")
 
     click(cards.first, "Disable")

@@ -45,6 +45,9 @@ GROUPS = {
     "checkup.fix.": FINDINGS - WITHOUT_FIX,
     "checkup.cause.": codes("Text/CheckupCodes.swift", WORD) | UNREACHABLE
     | codes("Text/DeliveryWords.swift", WORD, "var code: String"),
+    "deliveries.reason.":
+        codes("Conversions/ConversionFacts.swift", WORD, "var word: String")
+        | codes("../Routing/Links/ReportableClick.swift", WORD, "var word: String"),
     "words.reach.":
         {f"{code}.{part}" for code in UNREACHABLE for part in ("fact", "event", "advice")},
 }

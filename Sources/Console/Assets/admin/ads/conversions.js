@@ -60,7 +60,7 @@ function destinationCard(destination, context) {
     const isFile = type === 'google';
     const history = () => showHistory({
         path: `${path}/deliveries`, text: t('ads.historyText', { name }), eventName,
-        gone: t('ads.gone'),
+        gone: t('ads.gone'), explainsStatus: type === 'meta',
     }, refocus);
     return h('section.card.ps-stack.ps-hook.ads-destination',
         h('header', h('h3', { dir: 'auto' }, name), statusPill(enabled, destination.lastError)),

@@ -11,20 +11,20 @@ await loadTexts('deliveries');
 
 const REFRESH = 3000;
 
-function outcomePill({ outcome, nextTry, skipped }) {
-    if (skipped) return pill(t('deliveries.skipped'));
+function outcomePill({ outcome, nextTry }) {
+    if (outcome === 'skipped') return pill(t('deliveries.skipped'));
     if (outcome === 'delivered') return pill(t('deliveries.delivered'), 'good');
     if (outcome === 'gone') return pill(t('deliveries.gone'), 'bad');
     return nextTry ? pill(t('deliveries.failed'), 'warn') : pill(t('deliveries.abandoned'), 'bad');
 }
 
 /** Deliveries go out in order, so only the newest attempt's retry can still be due. */
-function attemptRow(attempt, isNewest, eventName) {
+function attemptRow(attempt, isNewest, { eventName, explainsStatus }) {
     const { at, status, reason, nextTry, durationMilliseconds: time } = attempt;
     const error = has(`deliveries.reason.${reason}`)
         ? t(`deliveries.reason.${reason}`) : attempt.error;
     const details = [
-        !attempt.skipped && t('deliveries.attempt', attempt),
+        !reason && t('deliveries.attempt', attempt),
         status !== null && `HTTP ${status}`,
         time !== null && t('deliveries.duration', { time: number(time) }),
         t('deliveries.id', attempt),
@@ -33,16 +33,16 @@ function attemptRow(attempt, isNewest, eventName) {
         h('div', outcomePill(attempt), h('strong', eventName(attempt.event)),
             h('time', { datetime: at }, full(at))),
         h('p', details.filter(Boolean).join(' · ')),
-        // With a status, the error only repeats it.
-        status === null && error && h('p.ps-reason', error),
+        (status === null || explainsStatus) && error && h('p.ps-reason', error),
         isNewest && nextTry && h('p', t('deliveries.retry', { at: full(nextTry) })));
 }
 
 /**
  * Opens the dialog, which refreshes itself from `path`. `eventName` translates an event type, and
- * `gone` replaces the list if the path no longer exists.
+ * `gone` replaces the list if the path no longer exists. With `explainsStatus`, an error says more
+ * than its HTTP status.
  */
-export async function showHistory({ path, text, gone, eventName }, onClose) {
+export async function showHistory({ path, text, gone, ...wording }, onClose) {
     const refusals = { needs_level: t('deliveries.needsLevel'), not_found: gone };
     const body = h('div');
     let shown = null;
@@ -59,7 +59,7 @@ export async function showHistory({ path, text, gone, eventName }, onClose) {
         if (JSON.stringify(items) === shown) return;
         shown = JSON.stringify(items);
         body.replaceChildren(items.length
-            ? h('ol', items.map((each, at) => attemptRow(each, at === 0, eventName)))
+            ? h('ol', items.map((each, at) => attemptRow(each, at === 0, wording)))
             : empty(t('deliveries.none'), t('deliveries.noneText')));
     }
 
