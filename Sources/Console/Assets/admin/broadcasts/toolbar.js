@@ -69,7 +69,8 @@ export function toolbar(editor, stored) {
     async function run(change) {
         if (isBusy) return;
         isBusy = true;
-        set(node, { 'aria-busy': 'true' });
+        // After a failover, the page must not move to another node between two steps of a change.
+        set(node, { 'aria-busy': 'true', 'data-unsaved': true });
         said.replaceChildren();
         try {
             await change();
@@ -78,7 +79,7 @@ export function toolbar(editor, stored) {
             failed(problem);
         } finally {
             isBusy = false;
-            set(node, { 'aria-busy': null });
+            set(node, { 'aria-busy': null, 'data-unsaved': null });
             draw();
         }
     }
