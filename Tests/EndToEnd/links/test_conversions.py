@@ -67,7 +67,8 @@ class Shop:
 
     def visit(self, headers=None, **query):
         """A new customer clicks the link and starts the bot. Returns their ID and the token."""
-        target = f"/{self.desk.links['ad']}?{urllib.parse.urlencode(query)}"
+        encoded = urllib.parse.urlencode(query, quote_via=urllib.parse.quote)
+        target = f"/{self.desk.links['ad']}?{encoded}"
         answer = request(
             self.desk.cluster[1].url, "GET", target, {"User-Agent": USER_AGENT, **(headers or {})})
         user, token = new_user(), answer.headers["Location"].split("start=")[1]
@@ -253,11 +254,11 @@ def test_bad_destinations_name_the_field(shop, platform):
             (shop.meta(accessToken=None), "accessToken"),
             ({**google, "sendContactDetails": True}, "sendContactDetails")]:
         answer = shop.admin.attempt("POST", shop.path, body)
-        assert (answer.status, answer.json["field"]) == (422, field), body
+        assert (answer.status, answer.json()["field"]) == (422, field), body
     path = shop.add(google)
     assert shop.admin.attempt("POST", shop.path, google).status == 409
     assert shop.admin.attempt("POST", f"{path}/test", {}).status == 422
-    assert shop.admin.attempt("PUT", path, {"type": "meta"}).json["field"] == "type"
+    assert shop.admin.attempt("PUT", path, {"type": "meta"}).json()["field"] == "type"
     stale = {"If-Match": shop.admin.get(path)["etag"]}
     assert [shop.admin.attempt("PUT", path, {"name": name}, stale).status for name in "ab"] == [
         200, 412]
@@ -283,4 +284,4 @@ def test_an_import_waits_for_the_secrets(shop, platform, node, new_cluster, tmp_
     desk = Desk(copy, None, ["Bo"])
     answer = desk.admin.attempt("POST", f"/api/v1/projects/{desk.id}/conversion-destinations",
                                 shop.postback(events=[STARTED]))
-    assert (answer.json["code"], answer.json["field"]) == ("private_address", "url")
+    assert (answer.json()["code"], answer.json()["field"]) == ("private_address", "url")
