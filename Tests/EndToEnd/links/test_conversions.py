@@ -259,7 +259,7 @@ def test_bad_destinations_name_the_field(shop, platform):
     assert shop.admin.attempt("POST", shop.path, google).status == 409
     assert shop.admin.attempt("POST", f"{path}/test", {}).status == 422
     assert shop.admin.attempt("PUT", path, {"type": "meta"}).json()["field"] == "type"
-    stale = {"If-Match": shop.admin.get(path)["etag"]}
+    stale = {"If-Match": shop.admin.attempt("GET", path).headers["ETag"]}
     assert [shop.admin.attempt("PUT", path, {"name": name}, stale).status for name in "ab"] == [
         200, 412]
     for target in (shop.path, path, f"{path}/deliveries"):
