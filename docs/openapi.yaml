@@ -2270,8 +2270,8 @@ paths:
       description: >-
         Records the outcome in the customer's latest session. A new completed session without messages holds it instead
         if the customer has none, if the latest is completed and full, or if the project has session retention and the
-        latest was completed longer ago than both a day and the reopen window. Requires the `manage` permission and
-        feature level 4. An API token needs the `sessions` or `manage` scope.
+        latest was completed longer ago than both half of that period and the reopen window. Requires the `manage`
+        permission and feature level 4. An API token needs the `sessions` or `manage` scope.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}

@@ -40,6 +40,8 @@ public enum OutcomeCommand: Hashable, Sendable {
     case recordForCustomer(Chat, by: AgentID, OutcomeEntry)
     /// The recording agent or a manager corrects an outcome.
     case correct(OutcomeID, in: SessionID, by: AgentID, OutcomeChange)
+    /// `recordForCustomer` in the journal, which has no outcomes but needs the holder.
+    case replayHolder(Chat, by: AgentID)
 }
 
 extension Command {
@@ -52,7 +54,7 @@ extension OutcomeCommand {
     func evictedSessions(in state: RoutingState) -> [SessionID] {
         var ids: [SessionID]
         switch self {
-        case .setTypes: return []
+        case .setTypes, .replayHolder: return []
         case .correct(_, let id, _, _): ids = [id]
         case .record(let id, _, let entry):
             guard let project = state.sessions.project(of: id) else { return [] }
@@ -73,7 +75,8 @@ extension OutcomeCommand: CommandFamily {
             CommandTraits(
                 .fourth, by: by, audit: (.changedOutcomeTypes, .project(id)),
                 on: .setting(Setting(.outcomeTypes, of: id)))
-        case .record(_, let by, _), .recordForCustomer(_, let by, _): CommandTraits(.fourth, by: by)
+        case .record(_, let by, _), .recordForCustomer(_, let by, _), .replayHolder(_, let by):
+            CommandTraits(.fourth, by: by)
         case .correct(let id, let session, let by, _):
             CommandTraits(.fourth, by: by, audit: (.correctedOutcome, .outcome(id, in: session)))
         }
@@ -81,14 +84,16 @@ extension OutcomeCommand: CommandFamily {
 
     var forJournal: Command {
         switch self {
-        case .setTypes, .record, .recordForCustomer, .correct: .advance
+        case .setTypes, .record, .correct: .advance
+        case .recordForCustomer(let chat, let by, _), .replayHolder(let chat, let by):
+            .outcomes(.replayHolder(chat, by: by))
         }
     }
 
     var customerTraces: [CustomerTrace] {
         switch self {
         case .record(let id, _, _): [.session(id)]
-        case .recordForCustomer(let chat, _, _): [.customer(chat)]
+        case .recordForCustomer(let chat, _, _), .replayHolder(let chat, _): [.customer(chat)]
         case .setTypes, .correct: []
         }
     }
@@ -101,6 +106,7 @@ extension OutcomeCommand: CommandFamily {
             state.recordOutcome(entry, of: chat, by: by)
         case .correct(let id, let session, let by, let change):
             state.correctOutcome(id, in: session, by: by, change)
+        case .replayHolder(let chat, let by): state.replayHolder(of: chat, by: by)
         }
     }
 
@@ -109,6 +115,7 @@ extension OutcomeCommand: CommandFamily {
         case record = 37
         case recordForCustomer = 38
         case correct = 39
+        case replayHolder = 40
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -119,6 +126,8 @@ extension OutcomeCommand: CommandFamily {
             put(.recordForCustomer, chat.project, chat.user, by, entry, into: &writer)
         case .correct(let id, let session, let by, let change):
             put(.correct, id, session, by, change, into: &writer)
+        case .replayHolder(let chat, let by):
+            put(.replayHolder, chat.project, chat.user, by, into: &writer)
         }
     }
 
@@ -131,6 +140,9 @@ extension OutcomeCommand: CommandFamily {
             self = .recordForCustomer(chat, by: try r.take(), try r.take())
         case .correct:
             self = .correct(try r.take(), in: try r.take(), by: try r.take(), try r.take())
+        case .replayHolder:
+            let chat = Chat(project: try r.take(), user: try r.take())
+            self = .replayHolder(chat, by: try r.take())
         }
     }
 }

@@ -2,9 +2,6 @@ import Wire
 
 // Outcomes are recorded once per transaction ID, credited, and corrected.
 extension RoutingState {
-    /// The longest that an outcome from outside a session postpones the deletion of a conversation.
-    private static let maxOutcomeDelayMilliseconds: Int64 = 86_400_000
-
     /// Applies `OutcomeCommand.record`.
     mutating func recordOutcome(_ entry: OutcomeEntry, in id: SessionID, by agent: AgentID)
         -> Outcome
@@ -29,6 +26,19 @@ extension RoutingState {
         let session = latest[chat].flatMap { sessions[$0] }
         return add(
             entry, of: chat, to: session, source: .api, by: agent, crediting: session?.servingAgent)
+    }
+
+    /// Applies `OutcomeCommand.replayHolder`. A journal's base state has no evicted sessions.
+    mutating func replayHolder(of chat: Chat, by agent: AgentID) -> Outcome {
+        guard sessions.evicted.isEmpty, let slot = roomSlots[chat.project],
+            rooms[slot].project.lifecycle == .active, chat.user.rawValue > 0,
+            isManager(agent, of: chat.project)
+        else { return .refused(.wrongState) }
+        let known = latest[chat].flatMap { sessions[$0] }
+        if known.map({ needsHolder(after: $0, in: slot) }) ?? true {
+            store(newOutcomeHolder(chat, after: known, in: slot))
+        }
+        return .done(id: 0)
     }
 
     /// Takes a payment or refund message and records its outcome, even if the flood limit or a
@@ -71,8 +81,7 @@ extension RoutingState {
             guard known.hasRoomForOutcome else { return .refused(.invalid("outcomes")) }
             session = known
         } else {
-            session = newHolder(chat, after: known, in: slot)
-            session.unreachable = known?.unreachable
+            session = newOutcomeHolder(chat, after: known, in: slot)
         }
         var outcome = CustomerOutcome(
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
@@ -87,16 +96,24 @@ extension RoutingState {
         return .done(id: outcome.id.rawValue)
     }
 
-    /// Whether a customer's latest session cannot take an outcome: it is full, or the outcome would
-    /// keep an old conversation beyond its retention period.
+    /// Whether a customer's latest session cannot take an outcome: it is full, or half of its
+    /// retention period is over, so that recurring sales cannot keep a conversation forever. Not
+    /// sooner, because a session that has a successor cannot be reopened.
     private func needsHolder(after session: Session, in slot: Int) -> Bool {
         guard let completedAt = session.completedAt else { return false }
         guard session.hasRoomForOutcome else { return true }
         let settings = rooms[slot].project.settings
-        // A holder within the reopen window would change how the next message is routed.
-        let delay = max(Self.maxOutcomeDelayMilliseconds, settings.reopenMilliseconds)
-        return settings.sessionRetentionMilliseconds != nil
-            && now.time > completedAt.adding(milliseconds: delay)
+        guard let retention = settings.sessionRetentionMilliseconds else { return false }
+        let delay = max(retention / 2, settings.reopenMilliseconds)
+        return now.time > completedAt.adding(milliseconds: delay)
+    }
+
+    private mutating func newOutcomeHolder(_ chat: Chat, after previous: Session?, in slot: Int)
+        -> Session
+    {
+        var holder = newHolder(chat, after: previous, in: slot)
+        holder.unreachable = previous?.unreachable
+        return holder
     }
 
     /// The credit of an outcome that is recorded now.

@@ -67,6 +67,10 @@ extension Command {
             chat.user = replace(chat, index)
             return .profile(.change(chat, by: by, change))
         }
+        if case .replayHolder(var chat, let by)? = family.base as? OutcomeCommand {
+            chat.user = replace(chat, index)
+            return .outcomes(.replayHolder(chat, by: by))
+        }
         if case .eraseCustomer(let user, let project, let by)? = family.base as? ErasureCommand {
             return .erasure(.eraseCustomer(replaced(user, project), of: project, by: by))
         }

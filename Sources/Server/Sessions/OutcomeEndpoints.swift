@@ -61,6 +61,10 @@ extension APIServer {
         let chat = Chat(project: try managedProject(call).id, user: try call.customer)
         guard chat.user.isOfTelegram else { throw .notFound }
         let entry = try call.body(API.OutcomeBody.self).entry()
+        // The journal has no types, so a replay would create a holder for a refused outcome.
+        guard state.outcomeTypes(of: chat.project).typeEver(entry.type) != nil else {
+            throw .unknownOutcomeType
+        }
         submit(.recordForCustomer(chat, by: call.caller.agent, entry), call, status: 201) {
             [self] outcome in
             guard entry.transactionID.isEmpty else {

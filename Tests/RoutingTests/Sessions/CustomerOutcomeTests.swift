@@ -209,18 +209,27 @@ import Wire
         try shop.check()
     }
 
+    @Test func `A replay has the holder of a customer who never wrote`() throws {
+        var shop = Shop()
+        var replay = shop.world
+        let chat = Chat(project: shop.project, user: TelegramID(1))
+        let sale = Command.outcomes(.recordForCustomer(chat, by: shop.chief, OutcomeEntry("sale")))
+        let id = SessionID(shop.world.done(sale))
+        replay.done(sale.forJournal.replacingCustomers(at: id.rawValue) { _, _ in TelegramID(9) })
+        #expect(try #require(replay.state.session(id)).isHolder)
+        #expect(replay.state.latestSession(project: shop.project, user: TelegramID(9)) == id)
+    }
+
     @Test func `Erasure and the journal keep no transaction ID`() throws {
         var shop = Shop()
         let session = shop.world.write(shop.project, user: 1)
         shop.pay(.paid(.usd(5), chargeID: "invoice-4711"))
         let word = Array("invoice-4711".utf8)
         #expect(try Tape.rows(of: shop.world).allSatisfy { !$0.1.contains(word) })
-        for command in Samples.outcomes.map(\.forJournal) {
-            if case .update(let update) = command {
-                #expect(update.payment == nil)
-            } else {
-                #expect(command == .advance)
-            }
+        for command in Samples.outcomes {
+            var writer = ByteWriter()
+            command.forJournal.encode(into: &writer)
+            #expect(!writer.bytes.contains(Array("USD".utf8)))
         }
         shop.world.done(.erasure(.eraseCustomer(TelegramID(1), of: shop.project, by: shop.chief)))
         #expect(!shop.world.rows.values.contains { $0.contains(word) })

@@ -49,7 +49,7 @@ import Wire
     }
 
     @Test func `An unknown tag is an error that names it`() {
-        for tag: UInt8 in [0, 36, 59, 64, 69, 255] {
+        for tag in UInt8.min ... .max where !Self.declaredTags.contains(tag) {
             #expect(throws: WireError(.unknownTag(UInt64(tag)), offset: 0)) {
                 var reader = ByteReader([tag])
                 _ = try Command.decode(&reader)
@@ -115,6 +115,8 @@ import Wire
         case .project: state.project(ProjectID(key.major))!.withoutIntake.encoded().count == count
         case .link: state.link(LinkID(key.major))!.encoded(at: .first).count == count
         case .session: state.session(SessionID(key.major))!.withoutExtras.encoded().count == count
+        // Pages are loaded without being decoded. Their rows' checksums reveal a cut.
+        case .transactionIndex: true
         case .click: try! Click(value: value).encodedAlone().count == count
         case .outbox:
             state.outbox(OutboxID(key.major))!.olderLengths.contains(count)

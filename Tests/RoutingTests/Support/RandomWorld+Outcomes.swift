@@ -73,7 +73,8 @@ extension Samples {
             .outcomes(.setTypes(project, by: nil, types)),
             .outcomes(.record(session, by: agent, entry)),
             .outcomes(.recordForCustomer(chat, by: agent, OutcomeEntry("s"))),
-            .outcomes(.correct(OutcomeID(41), in: session, by: agent, change)), .update(update),
+            .outcomes(.correct(OutcomeID(41), in: session, by: agent, change)),
+            .outcomes(.replayHolder(chat, by: agent)), .update(update),
         ]
     }
 }
