@@ -3540,6 +3540,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/AccountLimit'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/projects/{id}/broadcasts/{broadcast}/trial:

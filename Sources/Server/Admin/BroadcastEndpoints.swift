@@ -39,6 +39,7 @@ extension APIServer {
             server, call throws(Problem) in
             let broadcast = try server.broadcast(call)
             let filter = try server.audience(of: broadcast)
+            try call.hold(server.quotas.scans)
             server.estimateBroadcast(call, project: broadcast.project, filter: filter) {
                 call.respond(
                     API.Estimate(

@@ -1,7 +1,7 @@
 """The API of broadcasts, and what agents and reports see of customers' reactions."""
 
 import pytest
-from desk import new_user
+from desk import Desk, new_user
 from driver import outcomes
 from driver.menus import store_picture
 from driver.waiting import wait_until
@@ -29,8 +29,8 @@ class Shop:
         return response.status, response.json()["code"], response.json().get("field")
 
     def grant(self, name, *permissions):
-        self.admin.put(f"{self.project}/members", {"members": [
-            {"agent": self.desk.ids[name], "permissions": list(permissions)}]})
+        self.admin.put(f"{self.project}/members", [
+            {"agent": self.desk.ids[name], "permissions": list(permissions)}])
 
     def customer(self, language="en"):
         """A new customer with a completed session."""
@@ -54,9 +54,14 @@ class Shop:
         wait_until("the broadcast is done", lambda: self.admin.get(path)["state"] == "done")
 
 
+@pytest.fixture(scope="module")
+def node(module_cluster, standin):
+    return module_cluster(nodes=1, telegram=standin.url)
+
+
 @pytest.fixture
-def shop(new_desk):
-    return Shop(new_desk("Ana", project={"reopenSeconds": 0}))
+def shop(node, standin):
+    return Shop(Desk(node, standin, ["Ana"], project={"intake": "polling", "reopenSeconds": 0}))
 
 
 def test_the_permission_alone_suffices_and_manage_does_not(shop):
@@ -114,11 +119,11 @@ def test_moderation_blocks_a_broadcast_also_if_the_rule_is_newer(shop):
 
 def test_a_scheduled_broadcast_is_what_its_author_confirmed_and_is_audited(shop):
     path = shop.draft(startAt="2099-01-01T00:00:00Z")
-    seen = shop.admin.get(path)["etag"]
+    seen = shop.admin.attempt("GET", path).headers["ETag"]
     changed = shop.admin.put(path, {"text": "Other"})
     assert (changed["name"], changed["text"]) == ("Sale", "Other")
     assert shop.admin.attempt("POST", f"{path}/start", headers={"If-Match": seen}).status == 412
-    once = {"If-Match": changed["etag"], "Idempotency-Key": f"start-{changed['id']}"}
+    once = {"If-Match": f'"{changed["etag"]}"', "Idempotency-Key": f"start-{changed['id']}"}
     for _ in range(2):
         assert shop.admin.attempt("POST", f"{path}/start", headers=once).status == 200
     for method, action in [("POST", "/start"), ("POST", "/resume"), ("PUT", ""), ("DELETE", "")]:
@@ -157,7 +162,7 @@ def test_answers_sales_and_unsubscribes_reach_the_agent_and_the_report(shop):
             shop.admin.history(shop.session(user)["id"]), key=lambda item: int(item["ordinal"]))[:2]
         assert (above["kind"], above["text"], below["text"]) == ("broadcast", "Kumquats", answer)
         assert (above["broadcast"]["name"], above["broadcast"]["event"]) == ("Sale", "answered")
-    assert shop.admin.get("/api/v1/search", q="Kumquats")["items"] == []
+    assert shop.admin.get("/api/v1/search", text="Kumquats", project=shop.desk.id)["items"] == []
     assert shop.admin.get(f"{shop.project}/customers/{leaver}")["isUnsubscribed"]
 
     second = shop.draft()

@@ -99,7 +99,6 @@ import Wire
     @Test func `Pause holds queued messages but no reply, and cancel withdraws them`() throws {
         var m = Mailing()
         let open = m.world.write(m.project, user: 1)
-        m.world.done(.takeOver(open, by: m.boss, version: m.world.version(open)))
         m.begin()
         m.queue(1, 2, 3)
         let (queued, inFlight) = (m.world.due()[0], m.call(2))
@@ -108,8 +107,7 @@ import Wire
             .finishSending(inFlight, epoch: 1, .retry(notBefore: m.world.time, reason: "")))
         #expect(m.due.isEmpty && m.world.done(.startSending([queued], epoch: 1)) == 0)
         #expect(m.queue(4) == .refused(.wrongState))
-        m.world.done(.setMembers(m.project, by: nil, [Member(agent: m.boss, permissions: .all)]))
-        let reply = OutboxID(m.world.done(.reply(open, by: m.boss, text: "Hello")))
+        let reply = OutboxID(m.world.done(.reply(open, by: m.ana, text: "Hello")))
         #expect(m.world.due() == [reply])
         try m.checkRestart()
 

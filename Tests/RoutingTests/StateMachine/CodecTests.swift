@@ -118,6 +118,8 @@ import Wire
         // Pages are loaded without being decoded. Their rows' checksums reveal a cut.
         case .transactionIndex: true
         case .click: try! Click(value: value).encodedAlone().count == count
+        // Any bytes are a chunk, and a page of pairs is loaded without being decoded.
+        case .fileChunk, .unsubscribed: true
         case .outbox:
             state.outbox(OutboxID(key.major))!.olderLengths.contains(count)
         default: false
@@ -169,6 +171,7 @@ extension OutboxMessage {
         var single = self
         (single.album, single.companions, single.topic) = (nil, [], 0)
         (single.keyboard, single.picture, single.feature) = (nil, nil, nil)
+        (single.origin, single.isDocument, single.isPaused) = (nil, false, false)
         let plain = single.plain.encoded().count
         guard single != self || replyTo != nil else {
             return [plain, single.encoded().count]
