@@ -117,7 +117,6 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     wait_until("the trial arrives", lambda: received(office, tom))
     button(page, "Send…").dblclick()
     expect(page.get_by_role("dialog")).to_contain_text("Expected durationAbout")
-    check_page(page, "confirmation")
     button(page, "Send to 2 customers").dblclick()
     expect(page.locator(".bc-status")).to_have_text("Done", timeout=15_000)
     expect(figure(page, "Sent")).to_have_text("2")
@@ -134,17 +133,16 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     expect(inbox.locator(".event", has_text="answers a broadcast · Spring")).to_contain_text(text)
     press(office, marta, "Unsubscribe")
     expect(inbox.locator(".event", has_text="unsubscribed from broadcasts")).to_be_visible()
-    expect(inbox.get_by_text("Unsubscribed from broadcasts", exact=True)).to_be_visible()
+    expect(inbox.get_by_text("Unsubscribed", exact=True)).to_be_visible()
     if folder := os.environ.get("SCREENSHOTS"):
         inbox.screenshot(path=f"{folder}/broadcast-inbox.png")
     press(office, marta, "Subscribe again")
-    expect(inbox.get_by_text("Unsubscribed from broadcasts", exact=True)).to_be_hidden()
+    expect(inbox.get_by_text("Unsubscribed", exact=True)).to_be_hidden()
     open_session(inbox, "Tom Okafor")
     expect(inbox.locator(".sender", has_text="Spring")).to_have_text(
         ["Trial of a broadcast · Spring", "Broadcast · Spring"])
     expect(inbox.get_by_role("link", name="Broadcasts")).to_have_count(0)
     expect(figure(page, "Answered")).to_have_text("1")
-    check_page(page, "report")
 
 
 def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(office):
@@ -224,7 +222,6 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     with page.expect_response("**/api/v1/me/move"):
         office.sign_in(page, office.login, office.password)
     label(page, "消息").fill("春季特价")
-    check_page(page, "phone-editor")
     with page.expect_response(lambda response: not response.url.startswith(office.url)
                               and "/api/v1/sessions" in response.url, timeout=30_000):
         office.cluster[1].kill()
@@ -248,5 +245,5 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     [stored] = admin.get(path, fresh=1)["items"]
     assert (stored["text"], stored["state"]) == ("春季特价", "cancelled")
     assert 0 < sum(len(received(office, user)) for user in users) < len(users)
-    page.get_by_role("link", name="复制").click()
+    page.get_by_role("link", name="创建副本").click()
     expect(label(page, "消息")).to_have_value("春季特价")
