@@ -5,12 +5,16 @@ import functools
 import json
 import socket
 
+from driver import telegram
+from driver.api import request
 from driver.waiting import wait_until
 
 from .operation import Operation, case
 from .world import API, BOT, ESCAPED, Json, World, canned, in_parallel
 
 CLICKS = 2000
+SALES = 1100
+CURRENCIES = "USD EUR GBP CNY JPY KRW INR BRL TRY KWD XTR USDT USDC TRX BTC TON ETH".split()
 
 
 @case("listAudit")
@@ -66,6 +70,29 @@ def list_clicks(world: World, op: Operation) -> None:
     op.over("501 clicks", clicked_link(world), query={"limit": 501})
 
 
+@functools.cache
+def earning_link(world: World) -> Json:
+    """A link with sales of 50 types in many currencies, each from another long source."""
+    project = world.call("POST", "/projects", world.project_body())["id"]
+    link = world.call("POST", "/links", {"name": ESCAPED * 100, "project": project})
+    keys = [f"sale{number}".ljust(32, "s") for number in range(50)]
+    world.call("PUT", f"/projects/{project}/outcome-types", {
+        "types": [{"key": key, "name": "n" * 64, "kind": "sale"} for key in keys]})
+
+    def sell(number: int) -> None:
+        user, source = next(world.numbers), f"{number}".ljust(500, "v")
+        redirect = request(world.node.url, "GET", f"/{link['code']}?utm_source={source}")
+        token = redirect.headers["Location"].partition("start=")[2]
+        start = telegram.message_update(next(world.numbers), user, f"/start {token}")
+        wait_until("the start", lambda: world.webhook(start, project)[0] == 200, 60)
+        world.call("POST", f"/projects/{project}/customers/{user}/outcomes", {
+            "type": keys[number % len(keys)], "amount": "999999",
+            "currency": CURRENCIES[number % len(CURRENCIES)]})
+
+    in_parallel(sell, range(SALES))
+    return link
+
+
 @case("reportLink", "compareLinks")
 def link_reports(world: World, op: Operation) -> None:
     link = clicked_link(world)
@@ -73,6 +100,10 @@ def link_reports(world: World, op: Operation) -> None:
     for form in ("json", "csv"):
         op.worst(f"{CLICKS:,} clicks, 1,000 links, as {form}", subject,
                  query={"by": "source", "uniqueHours": 8784, "format": form})
+    earning = earning_link(world)["id" if op.name == "reportLink" else "project"]
+    for form in ("json", "csv"):
+        op.worst(f"{SALES:,} sales from different sources, as {form}", earning,
+                 query={"by": "source", "format": form, "what": "revenueGroups"})
     op.over("a window of 8,785 hours", subject, query={"uniqueHours": 8785})
 
 
