@@ -12,8 +12,9 @@ import { compared } from '../reports/view.js';
 
 await loadTexts('link');
 
-/** The most currencies that get key figures and bars. The tables have all. */
+/** The most that key figures and bars show. The tables have all. */
 const MAX_CURRENCIES = 3;
+const MAX_TYPES = 6;
 const MAX_BARS = 5;
 const AMOUNTS = ['net', 'gross', 'refunds'];
 const NOTHING = { counts: {}, revenue: [] };
@@ -52,7 +53,8 @@ export function revenueSection(outcomes, { before, gap, isProject, touch, proper
 function keyFigures({ currencies, types, total }, before, gap) {
     const net = (currency) => {
         const [now, earlier] = [total, before].map((each) => amountsIn(each, currency));
-        const money = (amount) => moneyText(amount, currency);
+        // A narrow tile breaks the line before the currency instead of inside it.
+        const money = (amount) => moneyText(amount, currency).replace('\u00a0', ' ');
         // Numbers only give the direction and size of the change. The texts stay exact.
         const unit = { text: (value) => money(value === Number(now.net) ? now.net : was) };
         const was = earlier?.net ?? '0';
@@ -65,7 +67,9 @@ function keyFigures({ currencies, types, total }, before, gap) {
     };
     const count = (type) => compared(type.name, COUNT, countOf(total, type), countOf(before, type),
         { better: type.kind === 'refund' ? -1 : 1, gap });
-    return tiles([...currencies.slice(0, MAX_CURRENCIES).map(net), ...types.map(count)]);
+    const counted = [...types].sort((a, b) => !countOf(total, a) - !countOf(total, b));
+    return tiles([...currencies.slice(0, MAX_CURRENCIES).map(net),
+        ...counted.slice(0, MAX_TYPES).map(count)]);
 }
 
 /** A figure of `rows`, which are [label, figures]. */
