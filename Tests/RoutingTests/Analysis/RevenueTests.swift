@@ -58,10 +58,7 @@ import Wire
             var members = world.state.project(project)!.members
             members[0].permissions.insert(.manage)
             world.done(.setMembers(project, by: nil, members))
-            for agent in agents {
-                world.limit(agent)
-                world.show(agent)
-            }
+            for agent in agents { world.limit(agent) }
             for code: Text in ["ad", "mail", "poster"] { links.append(world.link(project, code)) }
             var types = OutcomeTypes(kinds.map { OutcomeType(key: $0, name: $0, kind: $1) })
             types.attributionDays = 2
@@ -70,7 +67,8 @@ import Wire
 
         /// A customer comes, with or without a link, and the agent records outcomes.
         mutating func converse() {
-            world.time = world.time.adding(milliseconds: Int64(dice.roll(1...20_000_000)))
+            world.pass(milliseconds: Int64(dice.roll(1...20_000_000)))
+            world.show(agents)
             let (user, now) = (Int64(dice.roll(1...6)), world.time.milliseconds)
             let start = dice.roll(1...2) == 1 ? click(by: user) : nil
             let session = world.write(project, user: user, start: start)
