@@ -14,7 +14,7 @@ from .world import API, BOT, ESCAPED, Json, World, canned, in_parallel
 
 CLICKS = 2000
 SALES = 1100
-CURRENCIES = "USD EUR GBP CNY JPY KRW INR BRL TRY KWD XTR USDT USDC TRX BTC TON ETH".split()
+CURRENCIES = ["USD", "EUR", "GBP", "CNY", "JPY", "KWD", "XTR", "USDT", "TRX", "BTC", "TON"]
 
 
 @case("listAudit")

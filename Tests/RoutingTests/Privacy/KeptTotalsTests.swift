@@ -14,6 +14,8 @@ import Testing
         var clicks: [Int]
         var funnelStarts: [LinkID: Int]
         var sessionsFirst: [LinkID: Int]
+        /// The number of outcomes and the sum of their amounts, by all that reports tell apart.
+        var revenue: [String: [Int128]] = [:]
 
         init(_ files: IndexedWorld, _ world: World, _ project: ProjectID, _ span: Range<Int64>)
             throws
@@ -34,6 +36,14 @@ import Testing
             clicks = [total.total, total.human]
             funnelStarts = outcomes.mapValues(\.funnel.starts)
             sessionsFirst = outcomes.mapValues(\.attribution.sessionsFirst)
+            for touch in RevenueQuery.Touch.allCases {
+                try RevenueQuery(.project(project), in: span, touch: touch, links: [], others: [])
+                    .forEach(by: nil, in: files.store) { row in
+                        let key = "\((touch, row.type, row.currency, row.agent, row.link))"
+                        let old = revenue[key] ?? [0, 0]
+                        revenue[key] = [old[0] + Int128(row.count), old[1] + row.units]
+                    }
+            }
         }
     }
 
@@ -87,6 +97,27 @@ import Testing
         let id = world.write(project, user: user)
         world.pass(milliseconds: 100 + user)
         world.done(.complete(id, by: ana, version: world.version(id)))
+    }
+
+    @Test func `A click that led to another project stays in the report of its link`() throws {
+        var (world, ana, project) = team()
+        let home = world.project([ana])
+        let (link, key) = (world.link(home, "ad"), ClickKey(epoch: 3, sequence: 1))
+        world.done(.clicks([Click(key: key, link: link, at: world.time, node: 1, flag: .human)]))
+        let start = Start.click(link: link, key: key, clickedAt: world.time, project: project)
+        let id = world.write(project, user: 1, start: start)
+        world.done(.complete(id, by: ana, version: world.version(id)))
+        // The second range is too short for a bucket, so it is read from the totals themselves.
+        let spans = [0..<Int64.max, world.time.milliseconds - 999..<world.time.milliseconds + 999]
+        world.pass(milliseconds: 2_000)
+        let files = try IndexedWorld()
+        #expect(try files.fold(&world, in: project) == 1)
+        try files.catchUp()
+        for span in spans {
+            let reading = try Reading(files, world, home, span)
+            #expect(reading.clicks == [1, 1] && reading.funnelStarts == [link: 1])
+            #expect(try Reading(files, world, project, span).clicks == [0, 0])
+        }
     }
 
     @Test func `A stale or repeated command changes nothing`() throws {

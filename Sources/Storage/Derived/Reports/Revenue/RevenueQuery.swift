@@ -8,7 +8,7 @@ package struct RevenueQuery: Sendable {
         case first, last
     }
 
-    /// What splits the rows further.
+    /// What a row's `value` is.
     package enum Grouping: Sendable {
         case property(ClickProperty)
         case quarter
@@ -26,7 +26,7 @@ package struct RevenueQuery: Sendable {
         case time(Int64)
     }
 
-    /// Outcomes that agree in everything but their amounts.
+    /// An outcome, or the kept total of several.
     package struct Row: Sendable {
         /// The project that recorded them.
         package let project: ProjectID
@@ -56,7 +56,8 @@ package struct RevenueQuery: Sendable {
         (self.links, self.others) = (links, others)
     }
 
-    /// Visits the rows in any order.
+    /// Visits the rows in any order. The caller adds them up, because `GROUP BY` would sort them
+    /// all in memory.
     package func forEach(
         by grouping: Grouping?, in store: ReportStore, _ visit: (Row) -> Void
     ) throws(StorageError) {
@@ -100,8 +101,7 @@ package struct RevenueQuery: Sendable {
                     + " WHERE epoch = \(touch)_epoch AND sequence = \(touch)_sequence)"
             }
         return "SELECT project, type, kind, currency, exponent, agent, \(touch)_link,"
-            + " \(value) AS value, sum(count), sum(high), sum(low) FROM revenue \(condition)"
-            + " AND at >= ? AND at < ? GROUP BY 1, 2, 3, 4, 5, 6, 7, 8"
+            + " \(value), count, high, low FROM revenue \(condition) AND at >= ? AND at < ?"
     }
 
     private static func row(_ row: Statement, _ grouping: Grouping?) -> Row? {

@@ -6,7 +6,7 @@ import Wire
 ///
 /// The `source` of a row is its session. For kept totals it is the negated project, and `part` is
 /// the minor key of their row. An absent agent, link or click is 0. An amount is split into `high`
-/// and `low` bits, because SQLite's sums fail beyond 64 bits.
+/// and `low` bits, because a kept total can exceed 64 bits.
 struct RevenueTable: ReportAggregate {
     static let version = 1
     static let schema =
