@@ -128,7 +128,7 @@ def test_unsaved_edits_and_concurrent_changes_are_protected(office):
     office.admin.put(f"/api/v1/projects/{office.project}", {"seats": 4})
     button(page, "Save").click()
     alert = page.locator(".ps-savebar").get_by_role("alert")
-    expect(alert).to_contain_text("seats")
+    expect(alert).to_contain_text("Seats: No limit → 4")
     expect(seats).to_have_value("2")
     alert.get_by_role("button").click()
     expect(seats).to_have_value("4")
