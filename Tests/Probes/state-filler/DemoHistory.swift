@@ -94,13 +94,14 @@ final class DemoHistory {
             if renewalDue <= now {
                 renewalDue = now + Self.renewal
                 setOnline(agents.indices.filter { isOnShift($0, at: now) || isBusy($0) })
+                // Sending takes some seconds, which the leases that were just renewed outlast.
+                if interested == nil, now >= end - 3 * Self.day, local(now).hour >= 10 {
+                    interested = sales.sendOffer().map(\.rawValue).filter { _ in chance(0.2) }
+                }
             }
             while let arrival = arrivals.first, arrival <= now {
                 arrivals.removeFirst()
                 arrive()
-            }
-            if interested == nil, now >= end - 3 * Self.day, local(now).hour >= 10 {
-                interested = sales.sendOffer().map(\.rawValue).filter { _ in chance(0.2) }
             }
             visits = visits.compactMap { $0.due <= now ? advance($0) : $0 }
             let next = (visits.map(\.due) + [renewalDue, arrivals.first ?? end, end]).min()!
