@@ -21,7 +21,7 @@ sys.path.insert(0, str(ROOT / "cluster"))
 import desk_load
 import machine
 import page
-from desk_cluster import CLUSTER, NODES, Desk, Json, running_desk
+from desk_cluster import CLUSTER, NODES, WELCOME, Desk, Json, running_desk
 from driver.api import Api
 from driver.processes import Node, binary, bound_to_parent
 from driver.seeding import administrator
@@ -55,7 +55,10 @@ def filled_desk(directory: Path, few: int, many: int) -> Iterator[Desk]:
     with running_desk(directory, 1, founders=1, agents=AGENTS, managers=MANAGERS) as desk:
         cluster, first = desk.cluster, desk.cluster[1]
         # Without a reopen window, the filler's sessions are old enough for eviction at once.
-        sign_in(desk).put(project_path(desk), {"reopenSeconds": 0})
+        admin = sign_in(desk)
+        admin.put(project_path(desk), {"reopenSeconds": 0})
+        # The filler's customers would each leave a welcome text in the outbox.
+        admin.put(f"{project_path(desk)}/desk", {"welcome": ""})
         first.stop()
         fill(first, "audience", str(few), str(many))
         first.start()
@@ -112,6 +115,7 @@ def run(desk: Desk, generator: Path, language: str, recipients: int, live: float
     nodes = desk.cluster.nodes
     desk.cluster.start()
     admin = sign_in(desk)
+    admin.put(f"{project_path(desk)}/desk", {"welcome": WELCOME})
     path = draft(admin, project_path(desk), language)
     with desk_load.generating(load, desk, generator) as (_, results):
         begun = time.monotonic()
@@ -150,7 +154,7 @@ def figures(small: Phase, large: Phase, few: int, many: int) -> list[tuple[str, 
     before, during = (each["replyWait"]["p50"] for each in small.results["windows"][:2])
     both = [small.results, large.results]
     throttled = sum(each["throttled"] for each in both)
-    faults = few - tally["recipients"] + sum(
+    faults = abs(few - tally["recipients"]) + sum(
         each["duplicates"] + each["broadcast"]["duplicates"] for each in both)
     reached = large.results["broadcast"]["recipients"]
     most, reference = max(large.peak_mib), max(small.peak_mib)

@@ -21,6 +21,7 @@ CLUSTER = "desk"
 NODES = 3
 AGENTS = 200
 MANAGERS = 10
+WELCOME = "Welcome! How can we help?"
 PASSWORD = "password of the benchmark"
 # The only node setting that is not the default. It affects nothing after the sign-ins.
 QUICK_SIGN_IN = {"limits": {"passwordCost": 10}}
@@ -110,7 +111,7 @@ def _add_bot(admin: Api, number: int, members: list[Json]) -> Json:
         {"agent": member["agent"], "inScope": not member["isManager"],
          "permissions": ["view", "manage"] if member["isManager"] else ["reply", "transfer"]}
         for member in members])
-    admin.put(f"/api/v1/projects/{project}/desk", {"welcome": "Welcome! How can we help?"})
+    admin.put(f"/api/v1/projects/{project}/desk", {"welcome": WELCOME})
     admin.post("/api/v1/links", {
         "code": link, "name": f"Ads {number}", "project": project, "enabled": True, "open": "web"})
     return {"project": project, "token": token, "link": link, "node": number % NODES}

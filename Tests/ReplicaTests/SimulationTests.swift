@@ -155,7 +155,9 @@ import Testing
             try Run.run(seed: $0, faults: .broadcast(seed: $0)).broadcasts
         }
         #expect(runs.contains { $0.calls > 50 && $0.done > 0 })
-        #expect(runs.contains { $0.interrupted > 0 })
+        var faults = Faults.brokenOffices(seed: 1)
+        faults.broadcasts = 500
+        #expect(try Run.run(seed: 1, faults: faults).broadcasts.interrupted > 0)
     }
 
     @Test func `A conversion is queued once, keeps its ID and is counted once`() throws {

@@ -15,7 +15,8 @@ extension Workload {
         let (id, by) = (broadcast.id, agents[0])
         switch cluster.chance.number(0...199) {
         case 0..<80: try submit(.broadcast(progress(of: broadcast)))
-        case 80..<170: try send()
+        // Only a leader's view can send.
+        case 80..<170: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
         case 170..<184: try pressButton(of: cluster.chance.pick(all))
         case 184..<188: try submit(.broadcast(.trial(id, by: by, to: user)))
         case 188..<193: try submit(.broadcast(.pause(id, by: by)))
@@ -29,7 +30,17 @@ extension Workload {
     private func draftBroadcast(in project: ProjectID) throws {
         var content = BroadcastContent(name: "sale", segment: SegmentID(1), text: "Hi {customer}")
         content.buttons = [Menu.Button("Tell me more")]
-        try submit(.broadcast(.save(nil, in: project, by: agents[0], content)))
+        // Storms are short, so most drafts go on to their first batch at once.
+        try submit(.broadcast(.save(nil, in: project, by: agents[0], content))) { [self] answer in
+            guard case .applied(_, .done(let id)) = answer, cluster.chance.happens(permille: 800)
+            else { return }
+            hurry(BroadcastID(id), steps: 3)
+        }
+    }
+
+    private func hurry(_ id: BroadcastID, steps: Int) {
+        guard steps > 0, let broadcast = view?.state.broadcast(id) else { return }
+        try? submit(.broadcast(progress(of: broadcast))) { [self] _ in hurry(id, steps: steps - 1) }
     }
 
     /// What brings a broadcast nearer to its end. Its segment has every customer.

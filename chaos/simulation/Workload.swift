@@ -482,9 +482,9 @@ final class Workload {
             .startSending(ready.map(\.id), epoch: epoch), at: view.node
         ) { [self] answer in
             guard case .applied = answer else { return }
-            // One lost result would keep a broadcast from ending until the next election.
+            // One lost result keeps a broadcast from ending until the next election.
             for message in ready
-            where message.broadcast != nil || cluster.chance.happens(permille: 800) {
+            where cluster.chance.happens(permille: message.broadcast == nil ? 800 : 970) {
                 let result =
                     mishap(ofBroadcast: message) ?? mishap(of: message) ?? result(of: message)
                 try? submit(.finishSending(message.id, epoch: epoch, result))

@@ -101,7 +101,7 @@ final class BroadcastJob: Job {
             if pending == 0 { submit(.finish(id), run) }
             return
         }
-        guard pending < Limits.pending, let filter = filter(of: broadcast, run) else { return }
+        guard let filter = filter(of: broadcast, run), pending < Limits.pending else { return }
         if !run.page.isEmpty, node.loop.now - run.readAt < Limits.pageAge {
             return submit(.queue(id, from: next, Array(run.page.prefix(Limits.batch))), run)
         }

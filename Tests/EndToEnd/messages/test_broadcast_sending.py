@@ -145,15 +145,18 @@ def test_what_only_a_person_can_repair_pauses_it(desk):
 
 
 def test_it_begins_at_its_time_and_stops_for_an_outdated_segment(desk):
-    mailing = Mailing(desk, 100)
+    mailing = Mailing(desk, 50)
+    # Keeps the last customers out of the outbox.
+    mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=60)
     soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=1.5)
     mailing.draft(startAt=soon.isoformat(timespec="milliseconds"))
     mailing.do("start")
     assert datetime.datetime.fromisoformat(mailing.wait_state("sending")["startedAt"]) >= (
         soon - datetime.timedelta(milliseconds=1))
+    mailing.wait_calls(1)
     desk.admin.put(f"{mailing.project}/customer-schema", {"tags": []})
     assert mailing.wait_state("paused")["problem"] == "segmentOutdated"
-    assert len(mailing.calls()) < 100
+    assert len(mailing.calls()) == 1
 
 
 def test_a_new_leader_continues_and_repeats_nobody(desk):
