@@ -7,7 +7,8 @@ from driver.waiting import wait_until
 from .operation import Operation, case
 from .world import World, in_parallel
 
-CUSTOMERS = 1000
+# Their clicks fit the detail budget of one address.
+CUSTOMERS = 500
 OUTCOMES = 200
 
 
@@ -25,7 +26,7 @@ def download_conversions(world: World, op: Operation) -> None:
 
     def start(user: int) -> None:
         response = request(world.node.url, "GET", f"/{code}?gclid={f'{user}'.ljust(2048, 'g')}",
-                           {"User-Agent": "Firefox"})
+                           {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0"})
         update = world.update(user, "/start " + response.headers["Location"].partition("=")[2])
         wait_until("it is acknowledged", lambda: world.webhook(update, project)[0] == 200, 60)
 
@@ -34,6 +35,6 @@ def download_conversions(world: World, op: Operation) -> None:
     in_parallel(lambda _: world.call("POST", f"{path}/customers/1/outcomes", sale), range(OUTCOMES))
     wait_until("the clicks are replicated",
                lambda: world.get(f"/links/{link}")["humanClicks"] == CUSTOMERS)
-    op.worst("1,000 starts and 200 sales with the longest click IDs", project, google)
+    op.worst("500 starts and 200 sales with the longest click IDs", project, google)
     op.over("367 days", project, google,
             query={"from": "2025-01-01T00:00:00Z", "to": "2026-01-03T00:00:00Z"})
