@@ -151,13 +151,11 @@ import Testing
     }
 
     @Test func `Nobody gets a broadcast twice, and its report counts every call`() throws {
-        let runs = try (0..<3).map {
-            try Run.run(seed: $0, faults: .broadcast(seed: $0)).broadcasts
-        }
-        #expect(runs.contains { $0.calls > 50 && $0.done > 0 })
-        var faults = Faults.brokenOffices(seed: 1)
-        faults.broadcasts = 500
-        #expect(try Run.run(seed: 1, faults: faults).broadcasts.interrupted > 0)
+        var faults = Faults()
+        (faults.nodes, faults.broadcasts, faults.stormMilliseconds) = (3, 700, 10_000)
+        (faults.commandEvery, faults.crashEvery, faults.crashLeader) = (8, 1_500, 1_000)
+        let counts = try Run.run(seed: 3, faults: faults).broadcasts
+        #expect(counts.calls > 50 && counts.interrupted > 0 && counts.done > 0)
     }
 
     @Test func `A conversion is queued once, keeps its ID and is counted once`() throws {
