@@ -382,10 +382,14 @@ tests:
     input_series:
       - series: roundhouse_project_hooks_failing{instance="n1", project="7", bot="shop_bot"}
         values: 1x20
+      - series: roundhouse_project_hooks_failing{instance="n1", project="8", bot="ads_bot"}
+        values: 0x20
+      - series: roundhouse_project_conversions_failing{instance="n1", project="8", bot="ads_bot"}
+        values: 1x20
     promql_expr_test:
       - expr: count(ALERTS{alertname="RoundhouseOutgoingWebhookFailing", alertstate="firing"})
         eval_time: 16m
-        exp_samples: [{value: 1}]
+        exp_samples: [{value: 2}]
 
   - name: RoundhouseOutgoingWebhookFailing does not fire
     interval: 1m

@@ -165,11 +165,15 @@ groups:
           runbook_url: docs/operating/runbook.md#roundhousesessionwaitingtoolong
 
       - alert: RoundhouseOutgoingWebhookFailing
-        expr: max by (cluster, project, bot) (roundhouse_project_hooks_failing) > 0
+        expr: |
+          max by (cluster, project, bot) (roundhouse_project_hooks_failing) > 0
+            or max by (cluster, project, bot) (roundhouse_project_conversions_failing) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: An outgoing webhook of project {{ $labels.project }} (@{{ $labels.bot }}) fails.
+          summary: >-
+            An outgoing webhook or a conversion destination of project {{ $labels.project }}
+            (@{{ $labels.bot }}) fails.
           runbook_url: docs/operating/runbook.md#roundhouseoutgoingwebhookfailing
 
       - alert: RoundhouseBotProgramUnreachable

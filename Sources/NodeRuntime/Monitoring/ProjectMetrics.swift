@@ -67,6 +67,9 @@ struct ProjectMetrics {
             "roundhouse_project_hooks_failing", series: sum(\.failingHooks),
             help: "Enabled outgoing webhooks with queued events whose last delivery failed.")
         out.gauge(
+            "roundhouse_project_conversions_failing", series: sum(\.failingDestinations),
+            help: "Enabled conversion destinations with queued events whose last delivery failed.")
+        out.gauge(
             "roundhouse_project_polling_failing", series: sum { $0.isPollingFailing ? 1 : 0 },
             help: "1 if the project uses long polling and getUpdates fails.")
     }

@@ -14,6 +14,15 @@ extension RoutingState {
         }
     }
 
+    /// Whether a destination is enabled, has waiting conversions, and its last request failed.
+    func isFailing(_ destination: ConversionDestination) -> Bool {
+        guard destination.settings.isEnabled, conversionCount(for: destination.id) > 0,
+            let last = history(ofDestination: destination.id).attempts.last(where: { !$0.isSkipped }
+            )
+        else { return false }
+        return last.result != .delivered
+    }
+
     /// The lanes that have conversions, by destination and then by age.
     public var conversionLanes: [(destination: ConversionDestinationID, lane: Int64)] {
         conversions.queues.keys.sorted().flatMap { id in lanes(of: id).map { (id, $0) } }

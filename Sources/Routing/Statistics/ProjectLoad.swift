@@ -26,6 +26,8 @@ public struct ProjectLoad: Sendable {
     public let outboxSince: LogTime?
     /// Enabled outgoing webhooks with queued events whose last delivery failed.
     public let failingHooks: Int
+    /// The same for conversion destinations.
+    public let failingDestinations: Int
     /// Whether `getUpdates` fails.
     public let isPollingFailing: Bool
     /// Open sessions that the bot has.
@@ -66,7 +68,9 @@ extension RoutingState {
                 snoozedSessions: snoozed[id] ?? 0,
                 agentsOnline: online, isOpen: room.openTimes?.isOpen(at: time) ?? true,
                 outboxMessages: outbox?.count ?? 0, outboxSince: outbox?.oldest.at,
-                failingHooks: failing, isPollingFailing: room.project.intake.pollFailure != nil,
+                failingHooks: failing,
+                failingDestinations: conversionDestinations(of: id).count(where: isFailing),
+                isPollingFailing: room.project.intake.pollFailure != nil,
                 botSessions: botSessionCount(in: id),
                 program: hasProgram(id) ? programStatus(of: id, at: time) : nil)
         }

@@ -120,6 +120,24 @@ import Wire
         #expect(shop.waiting[2].eventID == shop.waiting[3].eventID)
     }
 
+    @Test func `A destination is failing from a failure until a success, unless it is disabled`() {
+        var shop = Shop()
+        func failing() -> [Int] {
+            shop.world.state.projectLoads(at: shop.world.time).map(\.failingDestinations)
+        }
+        shop.start(1)
+        shop.start(2)
+        #expect(failing() == [0])
+        shop.finish(.failed(reason: "500"))
+        shop.finish(.gone(reason: "gpc"), failures: 1)
+        #expect(failing() == [1] && shop.waiting.count == 3)
+        shop.update { $0.isEnabled = false }
+        #expect(failing() == [0])
+        shop.update { $0.isEnabled = true }
+        shop.finish(.delivered)
+        #expect(failing() == [0] && shop.waiting.count == 2)
+    }
+
     @Test func `A failure delays only its click, counts once, and ends with a change or a day`()
         throws
     {
