@@ -8007,6 +8007,8 @@ components:
         The rule for TRON, Ethereum, Bitcoin and TON addresses in texts to customers. A request without it leaves it
         unchanged, and a response omits it while it is off and has no addresses. A match is recorded as the rule
         `wallet:TRON`, `wallet:Ethereum`, `wallet:Bitcoin` or `wallet:TON`. It needs feature level 4.
+        It also reads file names and the language of code blocks. With `block`, a member without the Manage
+        permission cannot put an unapproved address into a customer field (422).
       type: object
       required: [action]
       properties:

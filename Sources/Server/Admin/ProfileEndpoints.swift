@@ -80,8 +80,16 @@ extension APIServer {
         if let refusal = schema.refusal(of: change, to: state.profile(of: chat)) {
             throw call.problem(refusal)
         }
-        call.submit(.profile(.change(chat, by: call.caller.agent, change))) { [self] id in
-            call.borrow([SessionID(id)]) { [self] in respondProfile(chat, call) }
+        // A manager could approve any wallet address, so only other members' values are checked.
+        let values = (permissions.contains(.manage) ? [] : change.values).compactMap { value in
+            schema.fields.first { $0.number == value.field }.map {
+                ("fields.\($0.key)", value.text)
+            }
+        }
+        refuseWallets(in: values, of: chat.project, call) { [self] in
+            call.submit(.profile(.change(chat, by: call.caller.agent, change))) { [self] id in
+                call.borrow([SessionID(id)]) { [self] in respondProfile(chat, call) }
+            }
         }
     }
 

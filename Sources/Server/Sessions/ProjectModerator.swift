@@ -9,7 +9,7 @@ struct ProjectModerator: Sendable {
     static let walletPrefix = "wallet:"
 
     private let words: Moderator
-    private let walletAction: ModerationRule.Action?
+    let walletAction: ModerationRule.Action?
     private let approved: Set<WalletAddress>
 
     init(_ moderation: Moderation) {
@@ -24,15 +24,47 @@ struct ProjectModerator: Sendable {
     /// The longest text to a customer that the event loop can check without stalling.
     var maxBytesOnLoop: Int { walletAction != nil ? 4 << 10 : hasWordRules ? 16 << 10 : .max }
 
-    /// The verdict of the strictest rule that matches; nil if none does.
-    func verdict(on text: Text, _ way: ModerationRule.Way) -> Verdict? {
+    /// The verdict of the strictest rule that matches; nil if none does. Only the wallet rule
+    /// reads `details`.
+    func verdict(on text: Text, _ way: ModerationRule.Way, details: [Text] = []) -> Verdict? {
         let verdict = words.verdict(on: text, way)
         guard way == .outbound, let walletAction,
-            walletAction.rawValue >= verdict?.action.rawValue ?? 0,
-            let address = WalletSearch.addresses(in: text).first(where: { !approved.contains($0) })
+            walletAction.rawValue >= verdict?.action.rawValue ?? 0
         else { return verdict }
+        return ([text] + details).lazy.compactMap(walletVerdict).first ?? verdict
+    }
+
+    /// The verdict of the wallet rule alone.
+    func walletVerdict(on text: Text) -> Verdict? {
+        guard let walletAction,
+            let address = WalletSearch.addresses(in: text).first(where: { !approved.contains($0) })
+        else { return nil }
         let rule = Text(Self.walletPrefix + address.network.rawValue)
         return Verdict(walletAction, version: words.version, rule: rule)
+    }
+
+    /// What a message shows besides its text and link targets; empty without a wallet rule.
+    func details(of text: Text, _ entities: [TextEntity], fileNames: [Text]) -> [Text] {
+        guard walletAction != nil else { return [] }
+        guard !entities.isEmpty else { return fileNames }
+        // Telegram shows the language of a code block as its title.
+        let titles = entities.filter { $0.kind == .pre }.map(\.value)
+        return fileNames + titles + [text.spaced(atEdgesOf: entities)]
+    }
+}
+
+extension Text {
+    /// The text with a space wherever formatting begins or ends. Formatting can set an Ethereum
+    /// address apart from further digits that make it look like a transaction hash.
+    fileprivate func spaced(atEdgesOf entities: [TextEntity]) -> Text {
+        let edges = Set(entities.flatMap { [Int($0.offset), Int($0.offset) + Int($0.length)] })
+        var (spaced, offset) = ("", 0)
+        for scalar in string.unicodeScalars {
+            if edges.contains(offset) { spaced += " " }
+            spaced.unicodeScalars.append(scalar)
+            offset += scalar.utf16.count
+        }
+        return Text(spaced)
     }
 }
 

@@ -32,8 +32,8 @@ extension APIServer {
     /// Checks the size and content of an agent's text. Calls `accepted` with the verdict if the
     /// text may be submitted, and otherwise responds to the request.
     func moderate(
-        _ text: Text, _ entities: [TextEntity], in id: SessionID, isConfirmed: Bool,
-        _ call: APICall, accepted: @escaping (Verdict?) -> Void
+        _ text: Text, _ entities: [TextEntity], fileNames: [Text] = [], in id: SessionID,
+        isConfirmed: Bool, _ call: APICall, accepted: @escaping (Verdict?) -> Void
     ) throws(Problem) {
         try ReplySize.check(text, entities)
         guard let project = state.session(id)?.project else { return accepted(nil) }
@@ -48,10 +48,29 @@ extension APIServer {
             }
         }
         let (moderator, whole) = (moderator(of: project), text.withAddresses(of: entities))
-        guard whole.utf8.count > moderator.maxBytesOnLoop else {
-            return try judge(moderator.verdict(on: whole, .outbound))
+        let details = moderator.details(of: text, entities, fileNames: fileNames)
+        let bytes = details.reduce(whole.utf8.count) { $0 + $1.utf8.count }
+        let check = { @Sendable in moderator.verdict(on: whole, .outbound, details: details) }
+        guard bytes > moderator.maxBytesOnLoop else { return try judge(check()) }
+        call.offLoop(check, completion: judge)
+    }
+
+    /// Calls `accepted` unless the wallet rule blocks one of the values of a customer's fields.
+    /// Placeholders put them into automatic messages, which no rule reads.
+    func refuseWallets(
+        in values: [(field: String, text: Text)], of project: ProjectID, _ call: APICall,
+        accepted: @escaping () -> Void
+    ) {
+        let moderator = moderator(of: project)
+        guard moderator.walletAction == .block, !values.isEmpty else { return accepted() }
+        call.offLoop {
+            values.first { moderator.walletVerdict(on: $0.text) != nil }?.field
+        } completion: { field throws(Problem) in
+            guard let field else { return accepted() }
+            throw .invalidField(
+                field, .moderation, "has a wallet address that is not approved.",
+                hint: "Write the address in a note, or ask a manager to set the field.")
         }
-        call.offLoop({ moderator.verdict(on: whole, .outbound) }, completion: judge)
     }
 
     /// Checks the texts of a request that belongs to no session. Calls `accepted` unless a rule

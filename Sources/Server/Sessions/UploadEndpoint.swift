@@ -109,7 +109,8 @@ extension APIServer {
             id, by: call.caller.agent, text: wanted.caption, wanted.entities)
         try quote(wanted.replyTo, in: message, call) { [self] message throws(Problem) in
             try moderate(
-                message.text, message.entities, in: id, isConfirmed: wanted.isConfirmed, call
+                message.text, message.entities, fileNames: files.map(\.name), in: id,
+                isConfirmed: wanted.isConfirmed, call
             ) { [self] verdict in
                 var message = message
                 message.verdict = verdict

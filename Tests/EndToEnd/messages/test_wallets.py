@@ -29,17 +29,37 @@ def test_only_approved_addresses_reach_a_customer(new_desk):
 
     api, reply = desk.browser("Ana"), f"/api/v1/sessions/{session['id']}/reply"
     link = {"type": "text_link", "offset": 0, "length": 4, "url": f"https://a.example/{TON}"}
+    # Only the address is formatted, and the digits after it make the whole look like a hash.
+    padded = {"text": f"😀 {ETHEREUM}{'0' * 24}",
+              "entities": [{"type": "code", "offset": 3, "length": 42}]}
+    titled = {"type": "pre", "offset": 0, "length": 4, "language": TRON}
     refusals = [
         api.attempt("POST", reply, {"text": f"Pay {OURS[0]} or " + "\u200b ".join(TRON)}),
         api.attempt("POST", reply, {"text": "Here", "entities": [link]}),
         api.attempt("PUT", path(session, ordinal), {"text": ETHEREUM, "confirm": True}),
         attempt(desk, session, PNG, kind="photo", caption=BITCOIN),
         api.attempt("POST", reply, {"text": "A long reply. " * 1000 + TRON}),
+        attempt(desk, session, PNG, name=f"{BITCOIN}.png"),
+        api.attempt("POST", reply, padded),
+        api.attempt("POST", reply, {"text": "Here", "entities": [titled]}),
     ]
     assert {(r.status, r.json()["code"]) for r in refusals} == {(422, "text_blocked")}
     assert "TRON" in refusals[0].json()["detail"]
     assert [i["moderation"]["rule"] for i in history(desk, session) if "moderation" in i] == [
-        "wallet:TRON", "wallet:TON", "wallet:Ethereum", "wallet:Bitcoin", "wallet:TRON"]
+        "wallet:TRON", "wallet:TON", "wallet:Ethereum", "wallet:Bitcoin", "wallet:TRON",
+        "wallet:Bitcoin", "wallet:Ethereum", "wallet:TRON"]
+    api.post(reply, {**padded, "entities": [{"type": "code", "offset": 3, "length": 66}]})
+
+    # An automatic message could show the field to the customer.
+    project = f"/api/v1/projects/{desk.id}"
+    field = {"key": "payTo", "label": "Pay to", "type": "text"}
+    desk.admin.put(f"{project}/customer-schema", {"fields": [field]})
+    desk.wait_known()
+    profile = f"{project}/customers/{user}/profile"
+    refused = api.attempt("PATCH", profile, {"fields": {"payTo": TRON}})
+    assert (refused.status, refused.json()["field"]) == (422, "fields.payTo")
+    for client, address in ((api, OURS[0]), (desk.admin, TRON)):
+        assert client.patch(profile, {"fields": {"payTo": address}})["fields"] == {"payTo": address}
 
     sent(desk, session, f"Use {OURS[0]} or {OUR_TON_NOT_BOUNCEABLE}")
     desk.write(user, f"Refund me at {ETHEREUM}")
