@@ -63,7 +63,9 @@ extension RoutingState {
     ) -> Outcome {
         let (slot, types) = (roomSlots[chat.project]!, outcomeTypes(of: chat.project))
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
-        guard let type = types.typeEver(entry.type) else { return .refused(.invalid("type")) }
+        guard let type = types.typeEver(entry.type) else {
+            return .refused(.invalid("the outcome type"))
+        }
         guard entry.transactionID.utf8.count <= OutcomeLimits.transactionBytes else {
             return .refused(.invalid("transactionId"))
         }
@@ -75,10 +77,10 @@ extension RoutingState {
             return first.outcome.isRepeated(by: entry, types)
                 ? .done(id: first.outcome.id.rawValue) : .refused(.alreadyExists)
         }
-        guard types.type(entry.type) != nil else { return .refused(.invalid("type")) }
+        guard types.type(entry.type) != nil else { return .refused(.invalid("the outcome type")) }
         var session: Session
         if let known, source == .agent || !needsHolder(after: known, in: slot) {
-            guard known.hasRoomForOutcome else { return .refused(.invalid("outcomes")) }
+            guard known.hasRoomForOutcome else { return .refused(.invalid("too many outcomes")) }
             session = known
         } else {
             session = newOutcomeHolder(chat, after: known, in: slot)
@@ -159,7 +161,7 @@ extension RoutingState {
         // An outcome may keep a type that was removed.
         if let key = change.type, key != types.type(number: old.type)?.key || types.type(key) != nil
         {
-            guard let type = types.type(key) else { return .refused(.invalid("type")) }
+            guard let type = types.type(key) else { return .refused(.invalid("the outcome type")) }
             (new.type, new.kind) = (type.number, type.kind)
         }
         if let amount = change.amount { new.amount = amount }

@@ -59,6 +59,10 @@ enum InvalidRefusal {
         "the customer schema": .invalid(
             "The project's customer fields or tags have just changed.", .state,
             hint: "Reload them and try again."),
+        "the outcome type": .unknownOutcomeType,
+        "too many outcomes": .invalid(
+            "A session can have at most \(OutcomeLimits.perSession) outcomes.", .limit,
+            hint: "Complete the session, then record the outcome by Telegram ID."),
         "the size of the profile": .invalid(
             "The values of one customer can have at most \(ProfileLimits.profileBytes) bytes "
                 + "in total.", .limit, field: "fields", hint: "Shorten or clear some fields."),

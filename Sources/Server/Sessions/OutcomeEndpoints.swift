@@ -96,7 +96,7 @@ extension APIServer {
         _ command: OutcomeCommand, _ call: APICall, status: Int,
         holders: @escaping (OutcomeID) -> [SessionID]
     ) {
-        call.submit(.outcomes(command), refused: Self.outcomeProblem) { [self] number in
+        call.submit(.outcomes(command), refused: Self.transactionConflict) { [self] number in
             let id = OutcomeID(number)
             call.borrow {
                 holders(id)
@@ -111,21 +111,13 @@ extension APIServer {
         }
     }
 
-    private static func outcomeProblem(_ refusal: Refusal) -> Problem? {
-        switch refusal {
-        case .invalid("type"): .unknownOutcomeType
-        case .invalid("outcomes"):
-            .invalid(
-                "A session can have at most \(OutcomeLimits.perSession) outcomes.", .limit,
-                hint: "Complete the session, then record the outcome by Telegram ID.")
-        case .alreadyExists:
-            Problem(
-                409, "transaction_conflict", "Transaction ID in use",
-                detail: "This transaction ID is recorded with another customer, type or amount.",
-                hint: "Use another transaction ID, or correct the recorded outcome.",
-                rule: .unique, field: "transactionId")
-        default: nil  // The usual problem describes it.
-        }
+    private static func transactionConflict(_ refusal: Refusal) -> Problem? {
+        guard refusal == .alreadyExists else { return nil }
+        return Problem(
+            409, "transaction_conflict", "Transaction ID in use",
+            detail: "This transaction ID is recorded with another customer, type or amount.",
+            hint: "Use another transaction ID, or correct the recorded outcome.", rule: .unique,
+            field: "transactionId")
     }
 
     private func listOutcomes(of chat: Chat, _ call: APICall) throws(Problem) {

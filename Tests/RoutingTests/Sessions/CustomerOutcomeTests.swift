@@ -129,7 +129,9 @@ import Wire
             shop.apply(.outcomes(.correct(id, in: session, by: agent, change)))
         }
         #expect(correct(shop.bo, OutcomeChange(isVoided: true)) == .refused(.forbidden))
-        #expect(correct(shop.ana, OutcomeChange(type: "gift")) == .refused(.invalid("type")))
+        #expect(
+            correct(shop.ana, OutcomeChange(type: "gift")) == .refused(.invalid("the outcome type"))
+        )
         #expect(correct(shop.ana, OutcomeChange(type: "refund", amount: .usd(10))).isDone)
         let key = RowKey(table: RowTable.audit.rawValue, major: shop.world.index, minor: 0)
         let line = try AuditLine(value: try #require(shop.world.rows[key]))
@@ -151,7 +153,7 @@ import Wire
         let first = shop.record(id: "A")
         shop.world.done(.outcomes(.setTypes(shop.project, by: nil, OutcomeTypes())))
         #expect(shop.record(id: "A") == first)
-        #expect(shop.record(id: "B") == .refused(.invalid("type")))
+        #expect(shop.record(id: "B") == .refused(.invalid("the outcome type")))
         shop.pay(.paid(.usd(5), chargeID: "C"))
         let number = shop.outcomes[0].type
         #expect(
@@ -201,7 +203,7 @@ import Wire
         var shop = Shop()
         let session = shop.world.write(shop.project, user: 1)
         for number in 0..<OutcomeLimits.perSession { shop.record(id: Text("\(number)")) }
-        #expect(shop.record() == .refused(.invalid("outcomes")))
+        #expect(shop.record() == .refused(.invalid("too many outcomes")))
         shop.complete(session)
         var written = shop
         #expect(written.world.write(shop.project, user: 1) != session)
