@@ -68,7 +68,7 @@ final class BroadcastLane {
     private static func problem(_ failure: BotFailure, of message: OutboxMessage)
         -> Broadcast.Problem?
     {
-        if failure.kind == .unauthorized || failure.kind == .notFound { return .botUnavailable }
+        if failure.blocksBot { return .botUnavailable }
         guard message.picture != nil, !failure.isAboutRights else { return nil }
         return failure.code == 413 || FileSender.rejectsPhoto(failure) ? .fileRejected : nil
     }

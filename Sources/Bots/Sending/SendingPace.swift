@@ -184,13 +184,17 @@ struct SendingPace {
         guard var bot = bots.removeValue(forKey: chat.project) else { return }
         defer { bots[chat.project] = bot }
         guard let index = bot.calls.lastIndex(where: { $0.user == chat.user }) else { return }
-        var call = bot.calls.remove(at: index)
-        let roundTrip = now - call.madeAt
-        bot.fastest = min(roundTrip, bot.fastest + Limits.roundTripDrift)
-        call.expiry = min(call.expiry, now - bot.fastest + Limits.shortestSpan)
-        bot.span += (call.expiry - call.madeAt - bot.span) / 8
-        let place = bot.calls.lastIndex { $0.expiry <= call.expiry }.map { $0 + 1 } ?? 0
-        bot.calls.insert(call, at: place)
+        let madeAt = bot.calls[index].madeAt
+        // A faster round trip shows that the earlier calls may have been delayed by that much more.
+        let gain = max(0, bot.fastest - (now - madeAt))
+        for (place, call) in bot.calls.enumerated() where gain > 0 {
+            bot.calls[place].expiry = min(call.expiry + gain, call.madeAt + Limits.span)
+        }
+        bot.fastest = min(now - madeAt, bot.fastest + Limits.roundTripDrift)
+        let expiry = min(madeAt + Limits.span, now - bot.fastest + Limits.shortestSpan)
+        bot.calls[index].expiry = expiry
+        bot.span += (expiry - madeAt - bot.span) / 8
+        bot.calls.sort { $0.expiry < $1.expiry }
     }
 
     /// An upload is over. When it arrived is not known, so it counts as a call made now.
