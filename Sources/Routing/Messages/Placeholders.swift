@@ -64,7 +64,7 @@ extension Text {
     }
 
     /// The text without the lines in which a placeholder stands.
-    func withoutLines(of name: Text) -> Text {
+    public func withoutLines(of name: Text) -> Text {
         let lines = utf8.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
         let wanted = Placeholder(name, "")
         let kept = lines.filter { line in

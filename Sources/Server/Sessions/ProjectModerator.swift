@@ -43,6 +43,14 @@ struct ProjectModerator: Sendable {
         return Verdict(walletAction, version: words.version, rule: rule)
     }
 
+    /// Why a broadcast must not have a text: a rule that blocks it, or an unapproved address.
+    func refusal(ofBroadcast text: Text) -> Verdict? {
+        if let verdict = words.verdict(on: text, .outbound), verdict.action == .block {
+            return verdict
+        }
+        return walletVerdict(on: text).map { Verdict(.block, version: $0.version, rule: $0.rule) }
+    }
+
     /// What a message shows besides its text and link targets; empty without a wallet rule.
     func details(of text: Text, _ entities: [TextEntity], fileNames: [Text]) -> [Text] {
         guard walletAction != nil else { return [] }

@@ -73,17 +73,24 @@ extension APIServer {
         }
     }
 
-    /// Checks the texts of a request that belongs to no session. Calls `accepted` unless a rule
-    /// blocks one of them.
+    /// Checks the texts of a broadcast. Calls `accepted` unless a rule blocks one of them. The
+    /// wallet rule blocks whatever its action is, because no session would show its mark.
     func refuseBlocked(
         _ texts: [(field: String, text: Text)], in project: ProjectID, _ call: APICall,
         accepted: @escaping () -> Void
     ) {
         let moderator = moderator(of: project)
+        let blanks =
+            [Placeholder("customer", "")]
+            + state.customerSchema(of: project).placeholders(of: CustomerProfile())
         call.offLoop { () -> (field: String, verdict: Verdict)? in
             for (field, text) in texts {
-                guard let verdict = moderator.verdict(on: text, .outbound) else { continue }
-                if verdict.action == .block { return (field, verdict) }
+                // A placeholder without a value joins the parts of an address or a word.
+                let joined = text.withoutLines(of: "minutes").filled(blanks)
+                let forms = joined == text ? [text] : [text, joined]
+                if let verdict = forms.lazy.compactMap(moderator.refusal).first {
+                    return (field, verdict)
+                }
             }
             return nil
         } completion: { [self] found throws(Problem) in

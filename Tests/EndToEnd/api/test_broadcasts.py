@@ -117,6 +117,20 @@ def test_moderation_blocks_a_broadcast_also_if_the_rule_is_newer(shop):
     assert shop.refusal("POST", shop.list, link) == (422, "text_blocked", "buttons[0].url")
 
 
+@pytest.mark.parametrize("action", ["flag", "confirm", "block"])
+def test_no_action_and_no_empty_placeholder_lets_an_unapproved_address_pass(shop, action):
+    shop.admin.put(f"{shop.project}/customer-schema", {
+        "fields": [{"key": "city", "label": "City", "type": "text"}]})
+    shop.admin.put(f"{shop.project}/moderation", {
+        "rules": [], "wallets": {"action": action, "approved": []}})
+    for gap in ["", "{customer.city}", "\nWait {minutes}\n"]:
+        body = shop.body(text=ADDRESS[:10] + gap + ADDRESS[10:])
+        assert shop.refusal("POST", shop.list, body) == (422, "text_blocked", "text")
+    shop.admin.put(f"{shop.project}/moderation", {
+        "rules": [], "wallets": {"action": action, "approved": [ADDRESS]}})
+    shop.draft(text=f"{{customer}}, pay to {ADDRESS}")
+
+
 def test_a_scheduled_broadcast_is_what_its_author_confirmed_and_is_audited(shop):
     path = shop.draft(startAt="2099-01-01T00:00:00Z")
     seen = shop.admin.attempt("GET", path).headers["ETag"]
