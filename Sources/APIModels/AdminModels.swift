@@ -169,7 +169,8 @@ extension API {
             }
             guard let permissions = Permissions(words: permissions) else {
                 throw .invalidField(
-                    "permissions", .choice, "can contain only view, reply, transfer and manage.")
+                    "permissions", .choice,
+                    "can contain only view, reply, transfer, manage and broadcast.")
             }
             return Member(
                 agent: AgentID(id), permissions: permissions, isInScope: inScope ?? true,
