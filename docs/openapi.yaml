@@ -3405,7 +3405,8 @@ paths:
       description: >-
         Creates a draft, from feature level 4. A project can have 100 broadcasts. A text, label, URL or file name that
         an outbound moderation rule blocks gives `text_blocked`, here and when the broadcast is changed, tried, started
-        or resumed. Requires the `broadcast` permission.
+        or resumed. So does an unapproved wallet address, whatever the wallet rule's action is. Requires the `broadcast`
+        permission.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -7704,7 +7705,8 @@ components:
         problem:
           description: Why the cluster paused the broadcast, or made it a draft again before it began.
           type: [string, 'null']
-          enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived, null]
+          enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived,
+            backupRestored, null]
         createdBy: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
         createdAt: {$ref: '#/components/schemas/Time'}
         startedAt: {type: [string, 'null'], format: date-time, description: When it began to send.}

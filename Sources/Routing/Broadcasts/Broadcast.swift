@@ -75,6 +75,8 @@ public struct Broadcast: Hashable, Sendable {
         case projectArchived = 5
         /// Telegram refused several messages in a row, for example because of a button's URL.
         case messageRejected = 6
+        /// The cluster was restored from a backup, after which it may have been sent.
+        case backupRestored = 7
 
         /// The API's name of the case.
         public var word: String {
@@ -85,6 +87,7 @@ public struct Broadcast: Hashable, Sendable {
             case .fileRejected: "fileRejected"
             case .projectArchived: "projectArchived"
             case .messageRejected: "messageRejected"
+            case .backupRestored: "backupRestored"
             }
         }
     }

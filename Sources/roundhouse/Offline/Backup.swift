@@ -166,7 +166,7 @@ public enum Backup {
                         + "will ever run again, then repeat the command with --force-new-cluster.")
                 return 75
             }
-            try install(file, configuration, members.configuration, secrets)
+            try install(file, configuration, members.configuration, secrets, at: meta.time)
             return 0
         }
     }
@@ -190,9 +190,10 @@ public enum Backup {
 
     private static func install(
         _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
-        _ secrets: Keyring
+        _ secrets: Keyring, at time: LogTime
     ) throws {
         umask(0o077)
+        let broadcasts = try activeBroadcasts(in: file)
         let id = configuration.node
         let directory = try DataDirectory.open(configuration.dataDirectory)
         try KeyEvidence.record(secrets, in: directory)
@@ -205,12 +206,16 @@ public enum Backup {
         let sole = SoleMember(configuration, after: members)
         let alone = sole.configuration
         let (term, index) = (mark.term.next, mark.index.next)
+        var entries = [
+            Entry(index: index, term: term, kind: .configuration, payload: alone.encoded)
+        ]
+        // They may have been sent since the backup, and would reach their whole audience again.
+        for broadcast in broadcasts {
+            let halt = Command.broadcast(.halt(broadcast, .backupRestored))
+            entries.append(entry(of: halt, at: entries.last!.index.next, term: term, time: time))
+        }
         try log.write([
-            Persist(
-                id: 1, hardState: HardState(term: term, votedFor: nil),
-                entries: [
-                    Entry(index: index, term: term, kind: .configuration, payload: alone.encoded)
-                ])
+            Persist(id: 1, hardState: HardState(term: term, votedFor: nil), entries: entries)
         ])
         print(
             """
@@ -218,6 +223,17 @@ public enum Backup {
             Node \(id) is the only member, as of entry \(index) of term \(term).
             \(sole.nextSteps)
             """)
+    }
+
+    /// The broadcasts that are scheduled or sending in a backup.
+    private static func activeBroadcasts(in file: String) throws -> [BroadcastID] {
+        var state = ReplicatedState()
+        try DirectoryInspection.visitRows(of: [.broadcast], in: file) {
+            table, major, minor, value in
+            // The node reports a damaged row when it starts.
+            try? state.load(table: table, major: major, minor: minor, value: value)
+        }
+        return state.routing.activeBroadcasts.map(\.id)
     }
 
     private static func refuseData(_ path: String) throws {
@@ -249,7 +265,7 @@ public enum Backup {
               - Clicks that were redirected but not yet in the log are lost.
               - Messages that were queued at backup time are sent, even if they have been sent
                 since, so customers may receive them twice. Messages that were being sent become
-                `uncertain`.
+                `uncertain`. Broadcasts that were scheduled or sending are stopped.
               - No node of the old cluster may ever start again with its old files. That would
                 create two clusters with the same identity (split brain).
             """)

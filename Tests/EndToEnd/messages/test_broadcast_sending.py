@@ -2,11 +2,13 @@
 
 import collections
 import datetime
+import shutil
 
 import pytest
 from desk import Desk, new_user
 from driver.menus import store_picture
 from driver.waiting import wait_until
+from setup_folders import roundhouse
 
 
 class Mailing:
@@ -177,3 +179,24 @@ def test_a_new_leader_continues_and_repeats_nobody(desk):
     assert set(report) == {"sent", "uncertain"} and sum(report.values()) == 70
     assert report["uncertain"] <= 20
     assert set(copies) <= {0, 1} and copies[1] > report["sent"]
+
+
+def test_a_restore_stops_the_broadcasts_that_may_have_been_sent_since(
+        new_cluster, standin, tmp_path):
+    cluster = new_cluster(nodes=1, telegram=standin.url)
+    mailing, node = Mailing(Desk(cluster, standin, ["Ana"]), 3), cluster[1]
+    mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=60)
+    mailing.do("start")
+    mailing.wait_calls(1)
+    sending = mailing.path
+    mailing.draft()
+    assert mailing.do("start")["state"] == "scheduled"
+    cluster.stop()
+    roundhouse("backup", "--config", node.path, "--to", tmp_path / "backup")
+    shutil.rmtree(node.data)
+    roundhouse("restore", tmp_path / "backup", "--config", node.path, "--force-new-cluster")
+    cluster.start()
+    assert mailing.wait_state("draft")["problem"] == "backupRestored"
+    mailing.path = sending
+    assert mailing.wait_state("paused")["problem"] == "backupRestored"
+    assert mailing.copies() == {0: 3}
