@@ -112,16 +112,15 @@ struct ConfigurationExport {
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             // A node of an earlier release has no customer schemas.
         }
-        if let types = try exportedOutcomeTypes(of: id, client) {
-            members.append(.init("outcomeTypes", types))
-        }
+        let outcomeTypes = try exportedOutcomeTypes(of: id, client)
+        if let outcomeTypes { members.append(.init("outcomeTypes", outcomeTypes)) }
         menus[bot] = try MenuExport(of: id, client)
         if let menu = menus[bot]?.document(pools: poolNames, links: linkCodes) {
             members.append(.init("menu", menu))
         }
         let segments = try exportedSegments(of: id, bot, client)
         if !segments.isEmpty { members.append(.init("segments", .array(segments))) }
-        destinations[bot] = try DestinationExport(of: id, client)
+        destinations[bot] = try DestinationExport(of: id, outcomeTypes: outcomeTypes, client)
         if let list = destinations[bot]?.document {
             members.append(.init(Text(DestinationExport.part), list))
         }
@@ -142,13 +141,14 @@ struct ConfigurationExport {
         return .object([schema.member("fields"), .init("tags", .array(tags))])
     }
 
-    /// Nil if the project has no types.
+    /// Nil if the project has no types and the default window, which conversions use too.
     private func exportedOutcomeTypes(of project: String, _ client: AdminClient) throws
         -> JSONValue?
     {
         do {
             let found = try client.get("/api/v1/projects/\(project)/outcome-types")
-            guard found["types"] != [] else { return nil }
+            let hasDefaultWindow = found["attributionDays"]?.int == OutcomeTypes().attributionDays
+            if found["types"] == [], hasDefaultWindow { return nil }
             return .object(Self.outcomeFields.map { .init(Text($0), found[$0] ?? .null) })
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             return nil  // A node of an earlier release has no outcomes.

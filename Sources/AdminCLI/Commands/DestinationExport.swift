@@ -7,23 +7,37 @@ struct DestinationExport {
     /// The list's name in a project of the document.
     static let part = "conversionDestinations"
 
-    /// As the API shows them.
+    /// As the API shows them, but without the events of removed outcome types, which another
+    /// cluster would refuse.
     private var views: [JSONValue] = []
 
-    init(of project: String, _ client: AdminClient) throws {
+    init(of project: String, outcomeTypes: JSONValue?, _ client: AdminClient) throws {
         do {
-            views = try client.items("/api/v1/projects/\(project)/conversion-destinations")
+            let path = "/api/v1/projects/\(project)/conversion-destinations"
+            views = try client.items(path).map { view in
+                let events = (view["events"]?.elements ?? []).filter {
+                    !Self.lacksType(of: $0, outcomeTypes)
+                }
+                let others = (view.members ?? []).filter { $0.name != "events" }
+                return .object(others + [.init("events", .array(events))])
+            }
         } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
             // A node of an earlier release has no conversion destinations.
         }
     }
 
-    /// Nil if the project has none.
+    /// Whether an event names an outcome type that is not among `outcomeTypes`.
+    fileprivate static func lacksType(of event: JSONValue, _ outcomeTypes: JSONValue?) -> Bool {
+        guard let key = event["outcome"], !key.isNull else { return false }
+        return !(outcomeTypes?["types"]?.elements ?? []).contains { $0["key"] == key }
+    }
+
+    /// The destinations that still have an event; nil if there are none.
     var document: JSONValue? {
         let fields = [
             "name", "type", "enabled", "events", "sendContactDetails", "pixelId", "testEventCode",
         ]
-        let list = views.map { view in
+        let list = views.filter { $0["events"] != [] }.map { view in
             JSONValue.object(fields.map { view.member($0) }.filter { !$0.value.isNull })
         }
         return list.isEmpty ? nil : .array(list)
@@ -39,6 +53,14 @@ extension ConfigurationImport {
     func applyDestination(_ wanted: Item, of project: Item) throws {
         let (bot, name) = (project.text("botUsername"), wanted.text("name"))
         let found = current.destinations[bot]?.view(named: name)
+        // A dry run stores no outcome types, so the node cannot check the events against them.
+        let known = current.projects.first { $0["botUsername"]?.string == bot }
+        let outcomeTypes = project["outcomeTypes"].flatMap { $0["types"] == nil ? nil : $0.value }
+        for event in wanted.list("events")
+        where DestinationExport.lacksType(of: event.value, outcomeTypes ?? known?["outcomeTypes"]) {
+            throw document.failure(
+                at: "\(event.path).outcome", "the project has no outcome type with this key")
+        }
         let type = wanted["type"]?.value ?? found?["type"]
         let secret = type == "meta" ? "accessToken" : "url"
         let lacksSecret = type != "google" && found?["hasSecret"] != true && wanted[secret] == nil

@@ -161,6 +161,10 @@ def test_export_and_import_carry_the_types(desk, tmp_path):
     assert admin_json(desk.cluster, "import", file, "--dry-run")["dryRun"]
     admin_json(desk.cluster, "import", file)
     assert admin_json(desk.cluster, "export")["projects"][1] == project
+    project["outcomeTypes"].update(types=[], payment=None)
+    file.write_text(json.dumps(document))
+    admin_json(desk.cluster, "import", file)
+    assert admin_json(desk.cluster, "export")["projects"][1] == project
 
 
 def test_each_transaction_counts_once_through_eviction_and_a_dead_leader(desk):

@@ -269,8 +269,14 @@ def test_bad_destinations_name_the_field(shop, platform):
 def test_an_import_waits_for_the_secrets(shop, platform, node, new_cluster, tmp_path):
     for body in (shop.postback(), shop.meta(), {"name": "G", "type": "google", "events": [SALE]}):
         shop.add(body)
+    # The events of a removed outcome type stay in their destinations, but cannot be imported.
+    lead = {**SALE, "outcome": "lead"}
+    shop.add({"name": "Leads", "type": "google", "events": [lead]})
+    shop.add({"name": "Both", "type": "google", "events": [lead, SALE]})
+    shop.admin.put(f"{shop.project}/outcome-types", {"types": outcomes.TYPES[1:]})
     document, file = admin_json(node, "export"), tmp_path / "export.json"
     [project] = [each for each in document["projects"] if each["botUsername"] == shop.desk.bot]
+    assert [len(each["events"]) for each in project["conversionDestinations"]] == [1] * 4
     file.write_text(json.dumps(
         {**document, "agents": [], "links": [], "projects": [{**project, "members": []}]}))
     copy = new_cluster(nodes=1, changes={"hooks": {"metaURL": platform.url}})
