@@ -287,6 +287,14 @@ def test_wallet_addresses_are_approved_and_a_mistyped_one_is_marked(office):
     save(page)
     assert stored(office, "/moderation")["wallets"] == {"action": "block", "approved": [address]}
 
+    chinese = office.page(locale="zh-CN")
+    expect(chinese.locator("#login")).to_be_visible()
+    assert "未批准的 TRON 地址" in chinese.evaluate("""async () => {
+        const { Problem } = await import('/assets/lib/api.js');
+        const moderation = { rule: 'wallet:TRON' };
+        return new Problem(422, { code: 'text_blocked', detail: 'English', moderation }).detail;
+    }""")
+
 
 def test_an_automatic_message_gets_and_loses_a_language(office):
     office.admin.put(f"/api/v1/projects/{office.project}/desk", {

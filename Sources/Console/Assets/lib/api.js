@@ -3,13 +3,14 @@
 import { has, language, t } from './i18n.js';
 import { credentials, guestAt, nodeURL, whenNodeLeft } from './node.js';
 import { shortened } from './text.js';
+import { ruleName } from './words.js';
 
 /** The codes whose English `detail` has specifics that the catalogue cannot give. */
 const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
     'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
-function describe(status, { code, title, detail, hint }) {
+function describe(status, { code, title, detail, hint, moderation }) {
     const key = status ? `error.${code}` : `failure.${code}`;
     if (!has(`${key}.title`)) {
         const fallback = status ? t('failure.status', { status: String(status) }) : '';
@@ -17,9 +18,11 @@ function describe(status, { code, title, detail, hint }) {
     }
     const isEnglish = language === 'en';
     const ownHint = has(`${key}.hint`) ? t(`${key}.hint`) : '';
+    const rule = !isEnglish && moderation?.rule
+        && t('failure.rule', { rule: ruleName(moderation.rule) });
     return {
         title: t(`${key}.title`),
-        detail: isEnglish || SPECIFIC.includes(code) ? detail : '',
+        detail: rule || (isEnglish || SPECIFIC.includes(code) ? detail : ''),
         hint: (isEnglish && hint) || ownHint,
     };
 }
