@@ -39,11 +39,16 @@ def test_a_manager_sets_up_a_tracker_meta_and_google(new_office, platform):
     page = office.desk_of_admin(at=address)
     dialog, cards = page.get_by_role("dialog"), page.locator(".ads-destination")
 
-    click(page, "Keitaro")
     url = dialog.get_by_label("Postback URL")
+    click(page, "Binom")
+    assert url.input_value().endswith("&payout={amount}&cnv_currency={currency}")
+    click(dialog, "Cancel")
+
+    click(page, "Keitaro")
     template = url.input_value().replace("https://TRACKER/KEY", f"{platform.url}/{KEY}")
     for text, error in ((f"{platform.url}/KEY/postback", "Replace the parts in capitals"),
                         (template + "&a={phone}", "Turn on “Send contact details”"),
+                        (template + "&a=%7Btime%7D", "Write {time} with braces"),
                         (template + "&a={time", "brace that belongs to no placeholder")):
         url.fill(text)
         click(dialog, "Create destination")

@@ -57,6 +57,10 @@ function eventList(stored, platform, types) {
 function templateError(url, hasContactDetails) {
     if (!/^https?:\/\/\S+$/i.test(url)) return t('projects.error.url');
     if (isUnfinished(url)) return t('ads.error.unfinished');
+    // A browser or a chat app may have encoded the braces, and the tracker would get the name.
+    const encoded = [...PLACEHOLDERS, ...CONTACT_PLACEHOLDERS].find((name) =>
+        url.toLowerCase().includes(`%7b${name}%7d`));
+    if (encoded) return t('ads.error.encoded', { name: `{${encoded}}` });
     const used = [...url.matchAll(/\{([^{}]*)\}/g)].map(([, name]) => name);
     const unknown = used.find((name) => ![...PLACEHOLDERS, ...CONTACT_PLACEHOLDERS].includes(name));
     if (unknown !== undefined) return t('ads.error.placeholder', { name: `{${unknown}}` });

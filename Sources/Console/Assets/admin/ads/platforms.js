@@ -18,7 +18,8 @@ export const PLATFORMS = {
     },
     binom: {
         type: 'postback', name: 'Binom', events: TRACKER_EVENTS,
-        url: 'https://TRACKER/click.php?cnv_id={click_id}&cnv_status={event}&payout={amount}',
+        url: 'https://TRACKER/click.php?cnv_id={click_id}&cnv_status={event}&payout={amount}'
+            + '&cnv_currency={currency}',
     },
     postback: { type: 'postback', name: t('ads.type.postback'), events: TRACKER_EVENTS },
     meta: {
