@@ -7723,8 +7723,8 @@ components:
             skipped:
               type: integer
               description: >-
-                Customers who had unsubscribed, were blocked or were known to be unreachable, and queued messages that
-                were withdrawn.
+                Customers who had unsubscribed, were blocked or were known to be unreachable, queued messages that
+                were withdrawn, and the remaining recipients of a cancelled broadcast.
             unsubscribed: {type: integer, description: Customers who pressed its Unsubscribe and have not subscribed again.}
             answered:
               type: integer

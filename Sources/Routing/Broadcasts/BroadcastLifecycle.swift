@@ -174,10 +174,21 @@ extension RoutingState {
         if broadcast.state.hasEnded { broadcast.filter = nil }
         store(broadcast)
         alignMessages(with: broadcast)
+        if broadcast.state == .cancelled { skipRemainingRecipients(of: broadcast) }
         // The cursor is next to a customer's Telegram ID.
         if broadcast.state.hasEnded { changeProgress(of: id) { $0.next = TelegramID(1) } }
         draft.applied.events.append(.broadcastChanged(id))
         return .done(id: id.rawValue)
+    }
+
+    /// Counts the recipients whose turn never came, so that a cancelled report adds up.
+    private mutating func skipRemainingRecipients(of broadcast: Broadcast) {
+        let inProgress = Int64(pendingCount(of: broadcast.id))
+        changeProgress(of: broadcast.id) {
+            let called = $0.report.sent + $0.report.uncertain + $0.report.failed + $0.report.blocked
+            let remaining = (broadcast.recipients ?? 0) - called - inProgress
+            $0.report.skipped = max($0.report.skipped, remaining)
+        }
     }
 
     private mutating func store(_ broadcast: Broadcast) {

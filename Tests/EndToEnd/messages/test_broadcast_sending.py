@@ -106,7 +106,7 @@ def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(de
     mailing.do("cancel")
     wait_until("the report is final", lambda: mailing.report()["sent"] == len(mailing.calls()) - 2)
     report = mailing.report()
-    assert set(report) == {"sent", "skipped"}
+    assert set(report) == {"sent", "skipped"} and sum(report.values()) == 130
     assert mailing.copies() == {1: report["sent"], 0: 130 - report["sent"]}
     times = sorted(call["milliseconds"] for call in mailing.calls())
     assert all(later - earlier >= 1000 for earlier, later in zip(times, times[30:]))

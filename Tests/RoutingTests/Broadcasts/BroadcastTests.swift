@@ -117,7 +117,8 @@ import Wire
         m.apply(.cancel(m.id, by: nil))
         m.world.done(
             .finishSending(inFlight, epoch: 1, .retry(notBefore: m.world.time, reason: "")))
-        #expect(m.world.due() == [reply] && m.report == BroadcastReport(skipped: 3))
+        // The fourth recipient was never queued.
+        #expect(m.world.due() == [reply] && m.report == BroadcastReport(skipped: 4))
         #expect(m.message(3).state == .withdrawn)
         try m.checkRestart()
     }
