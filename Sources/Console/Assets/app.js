@@ -17,7 +17,7 @@ import { resumeUnsettled } from './state/outcome.js';
 import { adoptPreferences, isLanguageStale } from './state/preferences.js';
 import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
-import { LISTS, changed, reset, state, watch } from './state/store.js';
+import { LISTS, changed, onlyBroadcasts, reset, state, watch } from './state/store.js';
 import { settleCarried } from './lib/theme.js';
 import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
@@ -85,9 +85,10 @@ async function enter(luggage) {
     if (!location.hash && state.me.agent.isAdmin && !state.me.projects.length) {
         history.replaceState(null, '', '#/admin/setup');
     }
+    if (!location.hash && onlyBroadcasts()) history.replaceState(null, '', '#/admin/broadcasts');
     standBy();
     closeFrame = openFrame(page, {
-        signOut, blocked: () => notifications?.blockedChannels() ?? [],
+        signOut, blocked: () => (onlyBroadcasts() ? [] : notifications?.blockedChannels() ?? []),
     });
     route();
     // The agent was writing, so the next key belongs to the reply.

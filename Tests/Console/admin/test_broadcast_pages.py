@@ -72,7 +72,9 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     menus.publish(office.admin, office.project, {
         "steps": [menus.end("faq", "Ask us")],
         "commands": [{"command": "faq", "description": "FAQ", "step": "faq"}]})
-    page = office.page(at="#/admin/broadcasts")
+    office.admin.put(f"/api/v1/projects/{office.project}/moderation", {
+        "rules": [], "wallets": {"action": "block", "approved": []}})
+    page = office.page()
     office.sign_in(page, office.agents["Bo"], f"{office.agents['Bo']}-password")
     expect(page.get_by_role("group", name="Team").get_by_role("link")).to_have_text(["Broadcasts"])
     page.get_by_role("link", name="New broadcast").click()
@@ -80,7 +82,12 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     expect(label(page, "Name")).to_be_focused()
     page.keyboard.type("Spring")
     label(page, "Segment").select_option(label="Everyone")
+    label(page, "Message").fill("{customer}, pay {price} to TR7NHqjeKQxGTCi8q8ZY4pL8otSzgjLj6t")
+    expect(page.get_by_text("Not a placeholder")).to_contain_text("as typed: {price}")
+    button(page, "Save draft").click()
+    expect(page.locator(".ps-error")).to_contain_text("Unapproved TRON address")
     label(page, "Message").fill(OFFER)
+    expect(page.get_by_text("Not a placeholder")).to_be_hidden()
     page.locator(".mn-picture input").first.set_input_files({
         "name": "a.png", "mimeType": "image/png", "buffer": page.locator(".navbrand").screenshot()})
     expect(page.locator(".mn-chat img")).to_have_js_property("naturalHeight", 48)
@@ -120,6 +127,7 @@ def test_a_member_with_only_the_permission_sends_and_an_agent_sees_the_answer(of
     button(page, "Send to 2 customers").dblclick()
     expect(page.locator(".bc-status")).to_have_text("Done", timeout=15_000)
     expect(figure(page, "Sent")).to_have_text("2")
+    expect(figure(page, "Revenue")).to_have_count(0)
     [stored] = office.admin.get(path)["items"]
     assert stored["text"] == {"default": OFFER, "zh": "特价"}
     assert [each.get("step") or each.get("url") for each in stored["buttons"]] == [

@@ -300,6 +300,10 @@ export const manages = (projectID) => state.me.agent.isAdmin || (projectID
 export const broadcastProjects = () => state.me.projects.filter((each) => isInUse(each)
     && (state.me.agent.isAdmin || each.permissions.includes('broadcast')));
 
+/** Whether sending broadcasts is this account's only permission, which leaves its inbox empty. */
+export const onlyBroadcasts = () => !state.me.agent.isAdmin && broadcastProjects().length > 0
+    && state.me.projects.every((each) => each.permissions.every((name) => name === 'broadcast'));
+
 /** Whether this agent sees colleagues' sessions in any project. */
 export const seesAll = () => state.me.agent.isAdmin
     || state.me.projects.some((each) => may(each.id, 'view', 'manage'));

@@ -27,7 +27,7 @@ export async function act(project, { id, name }, verb, { body, etag } = {}) {
 }
 
 /** Shows the audience and the expected duration. Resolves to whether the user confirms. */
-export async function confirmStart(project, broadcast) {
+export async function confirmStart(project, broadcast, warning) {
     const { id, name, startAt } = broadcast;
     const { recipients, excluded, seconds } = (await get(`${pathOf(project, id)}/estimate`)).data;
     const isPointless = !recipients && !startAt;
@@ -43,6 +43,7 @@ export async function confirmStart(project, broadcast) {
                         { duration: duration(Math.max(seconds, 1)) })],
                     [t('broadcast.when.label'),
                         startAt ? timeWithZone(startAt) : t('broadcast.when.now')]]),
+                warning && h('p.alarm', warning),
                 h('p.confirm', isPointless ? t('broadcast.confirm.nobody')
                     : t(startAt ? 'broadcast.confirm.laterText' : 'broadcast.confirm.nowText')),
             ], {

@@ -66,10 +66,11 @@ function showOne(page, project, item) {
         const stored = id === 'new' ? null : (await get(pathOf(project, id))).data;
         const context = { project, reopen: (next) => draw(next, true) };
         if (stored && stored.state !== 'draft') return () => broadcastReport(context, stored);
-        const [segments, { data: { menuSteps } }, content] = await Promise.all([
+        const [segments, { data: { menuSteps } }, schema, content] = await Promise.all([
             listAll(`/projects/${project}/segments`), get(`${pathOf(project)}?limit=1`),
-            stored ?? template(project)]);
-        return () => new Editor({ ...context, segments, menuSteps }, stored, content);
+            get(`/projects/${project}/customer-schema`), stored ?? template(project)]);
+        const { fields } = schema.data;
+        return () => new Editor({ ...context, segments, menuSteps, fields }, stored, content);
     }
 
     async function draw(id, takesFocus = false) {

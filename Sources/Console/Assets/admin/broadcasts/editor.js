@@ -1,6 +1,6 @@
 // The editor of a draft: its form, its preview and the toolbar that saves and sends it.
 
-import { h } from '../../lib/dom.js';
+import { h, setText } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { guardEdits } from '../../lib/unsaved.js';
 import { languageBar } from '../menus/languages.js';
@@ -12,6 +12,7 @@ import { reject, revalidate } from '../projects/validation.js';
 import { attachmentControl } from './attachment.js';
 import { firstFault, fromDocument, textsOf } from './draft.js';
 import { draftForm } from './form.js';
+import { placeholderWarning } from './placeholders.js';
 import { preview } from './preview.js';
 import { toolbar } from './toolbar.js';
 import { problemNote } from './words.js';
@@ -23,14 +24,15 @@ export class Editor {
         novalidate: true, 'aria-label': t('broadcast.form'), oninput: () => this.edited(),
         onsubmit: (event) => event.preventDefault(),
     });
+    warning = h('p.confirm', { role: 'status' });
     #uploads = new Set();
     #languages;
     #preview;
     #toolbar;
 
     /**
-     * `context` has the project's ID as `project`, its `segments` and `menuSteps`, and
-     * `reopen(id)`. `stored` is the saved draft or null, and `content` fills the form.
+     * `context` has the project's ID as `project`, its `segments`, `menuSteps` and customer
+     * `fields`, and `reopen(id)`. `stored` is the saved draft or null; `content` fills the form.
      */
     constructor(context, stored, content) {
         Object.assign(this, context);
@@ -70,6 +72,8 @@ export class Editor {
 
     edited() {
         revalidate(this.form);
+        setText(this.warning, placeholderWarning(this));
+        this.warning.hidden = !this.warning.textContent;
         this.#preview.draw(this.draft, this.language);
         this.#toolbar.draw();
     }

@@ -5,9 +5,10 @@ import { h } from '../../lib/dom.js';
 import { parts, t } from '../../lib/i18n.js';
 import { manages } from '../../state/store.js';
 import { choiceControl, entryList, group, textControl } from '../menus/controls.js';
-import { PLACEHOLDERS, builtIn } from '../menus/words.js';
+import { builtIn } from '../menus/words.js';
 import { fromLocal, toLocal, zoneField } from '../zone.js';
 import { LIMITS, newButton } from './draft.js';
+import { placeholderHint } from './placeholders.js';
 
 /** Not possible step IDs. */
 const [ANSWER, URL_CHOICE] = [' answer', ' url'];
@@ -19,10 +20,11 @@ function segmentField({ draft, segments, project }) {
         options.push([draft.segmentId, t('broadcast.segment.deleted')]);
     }
     const page = h('a', { href: `#/admin/customers?project=${project}` }, t('nav.page.customers'));
+    const memberHint = segments.length
+        ? t('broadcast.segment.hintForMember') : t('broadcast.segment.none');
     return field(t('broadcast.segment.label'),
         choiceControl(draft, 'segmentId', [['', t('broadcast.segment.choose')], ...options]),
-        manages(project) ? parts('broadcast.segment.hint', { page })
-            : t('broadcast.segment.hintForMember'));
+        manages(project) ? parts('broadcast.segment.hint', { page }) : memberHint);
 }
 
 function actionControl({ menuSteps }, button, path, name) {
@@ -102,8 +104,8 @@ export function draftForm(editor) {
         h('div.mn-pair', field(t('common.name'), name, t('broadcast.nameHint')),
             segmentField(editor)),
         field(t('menu.step.text'), textControl(editor, draft.text, 'text', { tag: 'textarea' }),
-            t('menu.step.textHint', PLACEHOLDERS)),
-        h('div.field', editor.attachment), buttonFields(editor),
+            placeholderHint(editor)),
+        editor.warning, h('div.field', editor.attachment), buttonFields(editor),
         field(t('broadcast.unsubscribe.label'),
             textControl(editor, draft.unsubscribeLabel, 'unsubscribeLabel',
                 { fallback: builtIn('unsubscribe', language) }),

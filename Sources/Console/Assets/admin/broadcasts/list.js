@@ -7,9 +7,9 @@ import { listAll } from '../agents/accounts.js';
 import { empty, table } from '../page.js';
 import { refreshing, updateChildren, updateRows } from '../refresh.js';
 import { zone, zoned } from '../zone.js';
-import { addressOf, pathOf, revenueLines, segmentName, statePill } from './words.js';
+import { addressOf, hasOutcomes, pathOf, revenueLines, segmentName, statePill } from './words.js';
 
-function row(project) {
+function row(project, hasRevenue) {
     const [link, segment] = [h('a', { dir: 'auto' }), h('p.hint', { dir: 'auto' })];
     const [status, start] = [h('td'), h('td')];
     const [sent, answered, revenue] = [h('td.numeric'), h('td.numeric'), h('td.numeric')];
@@ -28,13 +28,15 @@ function row(project) {
     }
 
     return {
-        node: h('tr', h('td', link, segment), status, start, sent, answered, revenue), update,
+        node: h('tr', h('td', link, segment), status, start, sent, answered, hasRevenue && revenue),
+        update,
     };
 }
 
 /** Returns { node, stop() }. */
 export function broadcastList(project) {
-    const figures = ['sent', 'answered', 'revenue']
+    const hasRevenue = hasOutcomes(project);
+    const figures = ['sent', 'answered', ...(hasRevenue ? ['revenue'] : [])]
         .map((name) => ({ name: t(`broadcast.report.${name}`), isNumeric: true }));
     const rows = table(t('nav.page.broadcasts'), [
         t('common.name'), t('common.status'), t('broadcast.startIn', { zone: zone() }), ...figures,
@@ -44,6 +46,7 @@ export function broadcastList(project) {
     return refreshing(content, () => listAll(pathOf(project)), (items) => {
         rows.hidden = !items.length;
         none.hidden = items.length > 0;
-        updateRows(rows.querySelector('tbody'), items, ({ id }) => id, () => row(project));
+        updateRows(rows.querySelector('tbody'), items, ({ id }) => id,
+            () => row(project, hasRevenue));
     });
 }

@@ -14,25 +14,26 @@ import { act, deleteBroadcast } from './actions.js';
 import { fromDocument, textsOf } from './draft.js';
 import { preview } from './preview.js';
 import {
-    addressOf, facts, handled, isWaiting, pathOf, problemNote, revenueLines, segmentName,
-    statePill, timeWithZone,
+    addressOf, facts, handled, hasOutcomes, isWaiting, pathOf, problemNote, revenueLines,
+    segmentName, statePill, timeWithZone,
 } from './words.js';
 
 const DELIVERY = ['sent', 'uncertain', 'failed', 'blocked', 'skipped'];
 
-function figures(broadcast) {
+function figures(project, broadcast) {
     const { report } = broadcast;
     const figure = (name, value, remark) => [t(`broadcast.report.${name}`), value, remark];
     const share = (name) => figure(name, number(report[name]), report.sent > 0
         && t('broadcast.shareOfSent', { share: percent(Math.min(report[name] / report.sent, 1)) }));
+    const revenue = figure('revenue', report.revenue.length ? revenueLines(broadcast) : '–',
+        t('broadcast.meaning.revenue'));
     return [
         h('h2', t('broadcast.delivery')),
         tiles(DELIVERY.map((name) =>
             figure(name, number(report[name]), t(`broadcast.meaning.${name}`)))),
         h('h2', t('broadcast.response')),
         tiles([share('answered'), share('unsubscribed'),
-            figure('revenue', report.revenue.length ? revenueLines(broadcast) : '–',
-                t('broadcast.meaning.revenue'))]),
+            ...(hasOutcomes(project) || report.revenue.length ? [revenue] : [])]),
     ];
 }
 
@@ -118,7 +119,7 @@ export function broadcastReport({ project, reopen }, first) {
         setText(count, t('broadcast.handledOf', { handled: handled(latest), total }));
         updateChildren(about, details(latest));
         results.hidden = !startedAt;
-        updateChildren(results, ...figures(latest));
+        updateChildren(results, ...figures(project, latest));
     }
 
     async function run(change) {

@@ -5,11 +5,13 @@ import { h, set, setText } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { explain, inform, tell } from '../../lib/notice.js';
 import { mayLeave } from '../../lib/unsaved.js';
+import { ruleName } from '../../lib/words.js';
 import { DEFAULT } from '../menus/model.js';
 import { pill } from '../page.js';
 import { updateChildren } from '../refresh.js';
 import { act, confirmStart, deleteBroadcast, trialDialog } from './actions.js';
 import { fromDocument, toDocument } from './draft.js';
+import { placeholderWarning } from './placeholders.js';
 import { addressOf, pathOf } from './words.js';
 
 await loadTexts('menu');
@@ -24,13 +26,16 @@ const isConflict = ({ status, code }) => [404, 412].includes(status) || code ===
 function faultOf(problem) {
     const { field, code } = problem;
     if (code === 'segment_outdated') return { path: 'segmentId', text: explain(problem) };
+    const text = code === 'text_blocked'
+        ? t('broadcast.error.blocked', { rule: ruleName(problem.body.moderation?.rule) })
+        : explain(problem, false);
     const [, path, language = DEFAULT] = TEXT_PATH.exec(field) ?? [];
-    if (path) return { path, language, text: explain(problem, false) };
+    if (path) return { path, language, text };
     const name = field.split('.').at(-1);
     const isKnown = ['segmentId', 'startAt', 'step'].includes(name);
     return field && {
         path: field === 'fileAs' ? 'fileId' : field,
-        text: isKnown ? t(`broadcast.error.${name}`) : explain(problem, false),
+        text: isKnown ? t(`broadcast.error.${name}`) : text,
     };
 }
 
@@ -154,7 +159,8 @@ export function toolbar(editor, stored) {
         editor.form.inert = true;
         try {
             await store();
-            if (!node.isConnected || !await confirmStart(project, stored)) return;
+            const warning = placeholderWarning(editor);
+            if (!node.isConnected || !await confirmStart(project, stored, warning)) return;
             await act(project, stored, 'start', { etag: stored.etag });
         } finally {
             editor.form.inert = false;

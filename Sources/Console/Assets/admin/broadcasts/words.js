@@ -3,6 +3,7 @@
 import { h } from '../../lib/dom.js';
 import { has, loadTexts, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
+import { project as projectOf } from '../../state/store.js';
 import { pill } from '../page.js';
 import { zone, zoned } from '../zone.js';
 
@@ -44,6 +45,9 @@ export const timeWithZone = (at) => t('broadcast.timeIn', { time: zoned(at), zon
 /** A list of [name, value] pairs. */
 export const facts = (pairs) => h('dl.facts',
     pairs.map(([name, value]) => h('div', h('dt', name), h('dd', value))));
+
+/** Revenue is shown only to projects that record outcomes. */
+export const hasOutcomes = (project) => Boolean(projectOf(project).outcomeTypesRevision);
 
 /** One line per currency. */
 export const revenueLines = ({ report }) => report.revenue.map(({ amount, currency }) =>
