@@ -18,6 +18,8 @@ def project(world: World) -> tuple[str, str]:
     segments = world.get(f"/projects/{made}/segments")["items"]
     segment = segments[-1] if segments else world.call(
         "POST", f"/projects/{made}/segments", customer_list.segment_body(world))
+    wait_until("the customers are indexed", lambda: world.send(
+        "GET", f"/api/v1/projects/{made}/customers?limit=1", None, None, None)[0] == 200, 180)
     return made, segment["id"]
 
 
