@@ -180,6 +180,8 @@ struct SendingPace {
     }
 
     /// Telegram has responded to a chat's latest call, which was counted by `called`.
+    /// If a route that was slow for a whole span suddenly recovers, the calls made before the first
+    /// fast response can still exceed the rate.
     mutating func returned(_ chat: Chat, now: Int64) {
         guard var bot = bots.removeValue(forKey: chat.project) else { return }
         defer { bots[chat.project] = bot }
