@@ -1,6 +1,8 @@
 // The placeholders that a broadcast's message can have, and those that nothing would fill.
 
-import { t } from '../../lib/i18n.js';
+import { loadTexts, t } from '../../lib/i18n.js';
+
+await loadTexts('broadcast');
 
 const PLACEHOLDER = /\{[\p{L}\p{N}_.]+\}/gu;
 
