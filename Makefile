@@ -16,7 +16,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
-.PHONY: bench-compare bench-program bench-broadcast soak sizing
+.PHONY: bench-compare bench-program bench-broadcast soak sizing test-long
 .PHONY: install uninstall package package-test tarball-test kubernetes-test
 
 define HELP
@@ -30,6 +30,7 @@ Develop
   make format           format the Swift sources
   make lint             run swift format and TidyTests, plus ruff, mypy and Biome for new files
   make test             run all tests; the last line gives the totals
+  make test-long        the same, with more cases in the random tests
 
 Test under faults
   make sim              simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each
@@ -111,6 +112,9 @@ check:
 test:
 	@cluster/prepare build
 	@python3 Tests/run.py
+
+test-long:
+	@ROUNDHOUSE_LONG=1 $(MAKE) --no-print-directory test
 
 sim:
 	@cluster/prepare build

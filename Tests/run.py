@@ -45,7 +45,7 @@ ENGINES = "Tests/Console/engines"
 UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
 SHOWN_FAILURE_LINES = 60
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
-SIMULATED_SEEDS, SIMULATED_SECONDS = 100, 30
+SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if os.environ.get("ROUNDHOUSE_LONG") == "1" else 30, 30
 CHAOS_SEED, CHAOS_MINUTES = 1, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45

@@ -1,5 +1,6 @@
 """schemathesis at a real node: whatever it sends gets an answer that is described."""
 
+import os
 import pathlib
 import re
 
@@ -13,7 +14,7 @@ from schemathesis.specs.openapi.checks import (
     status_code_conformance)
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-REQUESTS_OF_AN_OPERATION = 15
+REQUESTS_OF_AN_OPERATION = 15 if os.environ.get("ROUNDHOUSE_LONG") == "1" else 5
 CONFORMANCE = [
     status_code_conformance, content_type_conformance, response_headers_conformance,
     response_schema_conformance]

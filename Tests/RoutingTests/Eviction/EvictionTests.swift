@@ -61,7 +61,7 @@ extension World {
         }
     }
 
-    @Test(arguments: 0..<UInt64(150))
+    @Test(arguments: 0..<UInt64(isLongRun ? 150 : 60))
     func `Eviction changes no outcome, row, event or list of a random world`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700_000 + 2 * seed, hasBots: seed % 5 == 0)
         random.archives = seed.isMultiple(of: 3)

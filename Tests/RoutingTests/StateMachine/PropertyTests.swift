@@ -3,17 +3,19 @@ import Wire
 
 @testable import Routing
 
-/// The laws over random rosters, modes, pools, preferences, presence, timers and load: 10,000
-/// random worlds, after every command of which is looked at what must hold.
+/// The laws over random rosters, modes, pools, preferences, presence, timers and load. They are
+/// checked after every command of 2,000 random worlds, or of 10,000 in a long run.
 @Suite struct PropertyTests {
     private static let batches: Range<UInt64> = 0..<100
-    private static let worldsPerBatch: UInt64 = 100
+    private static let worldsPerBatch: UInt64 = isLongRun ? 100 : 20
 
-    /// The first thousand worlds live long enough for deep queues and timers that run anew.
-    private static func commands(inWorld seed: UInt64) -> Int { seed < 1000 ? 200 : 50 }
+    /// A tenth of the worlds live long enough for deep queues and timers that run anew.
+    private static func commands(inWorld seed: UInt64) -> Int {
+        seed < 10 * worldsPerBatch ? 200 : 50
+    }
 
     @Test(arguments: batches)
-    func `The laws hold after each command of 10,000 random worlds`(batch: UInt64) {
+    func `The laws hold after each command of random worlds`(batch: UInt64) {
         for seed in batch * Self.worldsPerBatch..<(batch + 1) * Self.worldsPerBatch {
             let (laws, index) = play(seed)
             #expect(laws.broken.isEmpty, "seed \(seed) at \(index)")
