@@ -19,6 +19,29 @@ import Wire
         #expect(grant(.broadcast).level == .fourth && grant(.all).level == .first)
     }
 
+    @Test func `Each action of a member is audited, without the trial's customer`() throws {
+        var m = Mailing()
+        var content = m.content
+        content.name = "Other"
+        let commands: [BroadcastCommand] = [
+            .save(m.id, in: m.project, by: m.boss, content),
+            .trial(m.id, by: m.boss, to: TelegramID(1)), .start(m.id, by: m.boss),
+            .begin(m.id, recipients: 4), .pause(m.id, by: m.boss), .resume(m.id, by: m.boss),
+            .cancel(m.id, by: m.boss), .remove(m.id, by: m.boss),
+        ]
+        for command in commands { m.world.done(.broadcast(command)) }
+        let lines = try m.world.rows.keys.sorted()
+            .filter { $0.table == RowTable.audit.rawValue && $0.major >= m.id.rawValue }
+            .map { try AuditLine(value: m.world.rows[$0]!) }
+        #expect(
+            lines.map(\.act) == [
+                .createdBroadcast, .changedBroadcast, .sentBroadcastTrial, .startedBroadcast,
+                .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .removedBroadcast,
+            ])
+        #expect(lines.allSatisfy { $0.project == m.project && $0.subject == m.id.rawValue })
+        #expect(lines[2].changes.map(\.after) == ["yes"])
+    }
+
     @Test func `Bad content names its field`() {
         let changes: [(String, (inout BroadcastContent) -> Void)] = [
             ("name", { $0.name = "" }), ("text", { $0.text = Localized("", [.init("zh", "你好")]) }),

@@ -259,6 +259,8 @@ import Wire
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
             .correctedOutcome,
+            .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
+            .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
         ]).union(
             Self.kinds.map(\.act))
