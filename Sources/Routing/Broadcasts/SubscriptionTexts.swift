@@ -28,7 +28,8 @@ struct SubscriptionTexts: Sendable {
         .init("es", "Darse de baja", "Te has dado de baja.", "Suscribirse", "Te has suscrito."),
         .init("fa", "لغو اشتراک", "اشتراک شما لغو شد.", "اشتراک دوباره", "دوباره مشترک شدید."),
         .init(
-            "fr", "Se désabonner", "Désabonnement confirmé.", "Se réabonner", "Abonnement rétabli."),
+            "fr", "Se désabonner", "Désabonnement confirmé.", "Se réabonner",
+            "Abonnement rétabli."),
         .init(
             "id", "Berhenti berlangganan", "Anda telah berhenti berlangganan.",
             "Berlangganan lagi", "Anda berlangganan lagi."),

@@ -85,7 +85,7 @@ extension APIServer {
         }
     }
 
-    /// Nil if the report can have no outcomes. Those of another project count only for its managers.
+    /// Nil if the report can have no outcomes. Another project's count only for its managers.
     private func revenueQuery(
         _ scope: LinkQuery.Scope, _ question: LinkQuestion, for caller: Caller
     ) -> RevenueQuery? {

@@ -31,6 +31,19 @@ def test_every_guide_with_code_blocks_has_a_test():
             assert f"test_{guide.stem.replace('-', '_')}" in globals()
 
 
+def test_revenue(reader):
+    lines = (DOCS / "guides" / "revenue.md").read_text().splitlines()
+    templates = [line for line in lines if line.startswith("https://TRACKER/")]
+    project = f"/api/v1/projects/{reader.project()['id']}"
+    reader.admin.put(project, {"clickIdParameter": "subid"})
+    statuses = [reader.admin.attempt("POST", f"{project}/conversion-destinations", {
+        "name": f"Tracker {number}", "type": "postback", "enabled": False,
+        "url": template.replace("TRACKER", "tracker.invalid"),
+        "events": [{"on": "started", "name": "lead"}]}).status
+        for number, template in enumerate(templates)]
+    assert statuses == [201, 201]
+
+
 def test_managers(reader):
     with reader.page("guides/managers.md") as page:
         page.run_through("hours:=")

@@ -5,7 +5,7 @@ import Wire
 ///
 /// | Table | Contents |
 /// |---|---|
-/// | `kept_spans` | The times that each row of `KeptTotals` adds up, for each project that reports it |
+/// | `kept_spans` | The times that each row of `KeptTotals` adds up, by reporting project |
 /// | `retention_changes` | How far a retention period had deleted when it was changed |
 struct RetentionTables: ReportAggregate {
     static let version = 1
