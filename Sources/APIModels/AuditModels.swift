@@ -86,7 +86,7 @@ extension API.AuditView.Subject {
             lifecycle = state.lifecycle(of: .agent(AgentID(number)))
             known = state.agent(AgentID(number))?.name.string
         case .enabledTwoFactor, .removedTwoFactor, .replacedRecoveryCodes, .usedRecoveryCode,
-            .endedSignIns:
+            .endedSignIns, .changedPushDevices:
             kind = "agent"
             known = state.agent(AgentID(number))?.name.string
         case .changedTwoFactorPolicy: kind = "cluster"
@@ -152,6 +152,7 @@ extension AuditLine.Act {
         case .usedRecoveryCode: "usedRecoveryCode"
         case .changedTwoFactorPolicy: "changedTwoFactorPolicy"
         case .endedSignIns: "endedSignIns"
+        case .changedPushDevices: "changedPushDevices"
         case .changedMenuDraft: "changedMenuDraft"
         case .publishedMenu: "publishedMenu"
         case .unpublishedMenu: "unpublishedMenu"

@@ -27,7 +27,7 @@ extension Job {
 /// What an `Event` is about.
 package enum EventKind: Int, CaseIterable {
     case session, assignment, history, agent, project, link, outbox, hook, botUsage, program
-    case conversion, broadcast
+    case conversion, broadcast, push
 
     init(_ event: Event) {
         switch event {
@@ -41,6 +41,7 @@ package enum EventKind: Int, CaseIterable {
         case .outboxQueued, .outboxChanged: self = .outbox
         case .hookChanged: self = .hook
         case .conversionDue: self = .conversion
+        case .pushDue: self = .push
         case .programChanged: self = .program
         case .broadcastChanged: self = .broadcast
         }

@@ -57,6 +57,8 @@ package struct Secrets: Sendable {
         case conversionSecret = "conversion secret"
         case programWebhook = "bot program webhook"
         case twoFactorSecret = "two-factor secret"
+        case pushKey = "push key"
+        case pushSubscription = "push subscription"
     }
 
     /// Encrypts a secret before it enters the log.

@@ -180,8 +180,11 @@ extension RoutingState {
 
     /// A browser signed out.
     mutating func signOut(_ id: AgentID, _ tokenHash: Text) -> Outcome {
-        guard signIns[tokenHash]?.agent == id else { return .refused(.notFound) }
+        guard let signIn = signIns[tokenHash], signIn.agent == id else {
+            return .refused(.notFound)
+        }
         removeSignIn(tokenHash)
+        endPushDevices(of: id) { $0 == signIn.id }
         return .done(id: id.rawValue)
     }
 
@@ -207,6 +210,8 @@ extension RoutingState {
     mutating func signOutEverywhere(_ desk: Int, but staying: [UInt8]? = nil) {
         let staying = staying.map { Text($0) }
         for hash in desks[desk].signIns where hash != staying { removeSignIn(hash) }
+        let kept = staying.flatMap { signIns[$0]?.id }
+        endPushDevices(of: desks[desk].account.id) { $0 != kept }
         guard desks[desk].signIns.isEmpty else { return }
         for key in desks[desk].connections { drop(key) }
     }

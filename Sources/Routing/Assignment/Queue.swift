@@ -35,9 +35,13 @@ extension RoutingState {
     }
 
     /// Gives a session that is in no queue and nobody's to the chosen agent, and moves the turn.
-    mutating func carryOut(_ decision: Decision, _ session: inout Session, in slot: Int) {
+    /// `actor` is the agent who asked for it, if any.
+    mutating func carryOut(
+        _ decision: Decision, _ session: inout Session, in slot: Int, by actor: AgentID? = nil
+    ) {
         let desk = deskSlots[decision.chosen!]!
         assign(&session, to: desk, in: slot)
+        if decision.chosen != actor { notify(decision.chosen!, of: .assigned, in: session) }
         if decision.way == .named {
             session.forgetNeglect(byHand: level >= .second)
         } else {

@@ -51,6 +51,10 @@ extension RoutingState {
             }
             factor.map { facts.add("recoveryCodesLeft", $0.recoveryHashes.count) }
             facts.add("signIns", signIns(of: id).count)
+        case .agent(let id?) where act == .changedPushDevices:
+            let devices = pushDevices(of: id)
+            facts.add("pushDevices", devices.count)
+            facts.add("pushDevicesWithText", devices.count(where: \.registration.showsText))
         case .cluster where act.isAboutSignIn: facts.add("twoFactorRequired", isTwoFactorRequired)
         case .agent(let id): id.flatMap { agent($0) }.map { add($0, to: &facts) }
         case .project(let id?) where act == .changedMenuDraft:

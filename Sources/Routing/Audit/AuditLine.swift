@@ -23,6 +23,8 @@ public struct AuditLine: Hashable, Sendable {
         case changedTwoFactorPolicy = 239
         /// An account ended some of its own sign-ins.
         case endedSignIns = 240
+        /// An account added, changed or removed a device for push notifications.
+        case changedPushDevices = 140
         /// A file was added to a project's store.
         case storedFile = 241
         /// A file was deleted from a project's store.
@@ -305,7 +307,7 @@ extension AuditTrail.Mark {
         self.init(index: index, at: line.at, actor: line.actor, project: line.project)
         if line.token != nil {
             kind = .throughToken
-        } else if line.act == .changedAgent || line.act.isAboutSignIn,
+        } else if [.changedAgent, .changedPushDevices].contains(line.act) || line.act.isAboutSignIn,
             line.subject == line.actor?.rawValue
         {
             kind = .ownAccount

@@ -47,6 +47,7 @@ public struct FamilyCommand: Hashable, Sendable {
         PreferenceCommand.self,
         ProfileCommand.self,
         ProgramCommand.self,
+        PushCommand.self,
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,

@@ -47,6 +47,10 @@ public struct Resealing: Hashable, Sendable {
         case program = 3
         /// A conversion destination's URL template or access token.
         case destination = 4
+        /// The cluster's VAPID key.
+        case cluster = 6
+        /// A device's push subscription.
+        case device = 7
     }
     /// The most secrets in one command.
     public static let maxCount = 64
@@ -108,6 +112,13 @@ extension RoutingState {
             guard conversions.destinations[id]?.sealedSecret == secret.old else { return }
             conversions.destinations[id]?.sealedSecret = secret.new
             writeDestination(id)
+        case .cluster: _ = setPushKey(secret.new, replacing: secret.old)
+        case .device:
+            guard var device = pushDevice(PushDeviceID(secret.id)),
+                device.registration.sealed == secret.old
+            else { return }
+            device.registration.sealed = secret.new
+            store(device)
         case .program:
             let id = ProjectID(secret.id)
             guard programs[id]?.webhook?.sealed == secret.old else { return }

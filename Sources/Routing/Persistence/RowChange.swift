@@ -165,4 +165,10 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case broadcastProgress = 189
     /// Pages of the customers who unsubscribed from broadcasts: (project, first customer).
     case unsubscribed = 190
+    /// The cluster's VAPID key for Web Push: (0).
+    case pushKey = 199
+    /// Push subscriptions: (device).
+    case pushDevice = 200
+    /// The waiting notifications and the last result of a device: (device).
+    case pushQueue = 201
 }

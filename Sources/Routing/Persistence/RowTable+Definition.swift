@@ -323,6 +323,21 @@ extension RowTable {
                 state.menus[ProjectID(row.major), default: ProjectMenu()].versions[row.minor] =
                     try Menu(alone: row.value)
             }
+        case .pushKey:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.push.sealedKey = row.value
+            }
+        case .pushDevice:
+            .owned(.major, journal: .redact(JournalBase.pushDevice), customerData: false) {
+                state, row throws(WireError) in
+                let device = try PushDevice(id: PushDeviceID(row.major), value: row.value)
+                _ = try state.slot(ofOwner: device.agent)
+                state.load(device)
+            }
+        case .pushQueue:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.push.queues[PushDeviceID(row.major)] = try PushQueue(alone: row.value)
+            }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:
             .loaded(.major, journal: .redact(JournalBase.twoFactor), customerData: false) {

@@ -134,6 +134,8 @@ public struct ProjectSettings: Hashable, Sendable {
     public var botProgram = BotProgramSettings()
     /// Whether and how customers are asked for a rating.
     public var ratings = RatingSettings()
+    /// Whether agents' devices are notified of the project's sessions by Web Push.
+    public var pushNotifications = false
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -210,6 +212,7 @@ extension ProjectSettings {
         SettingField("hours", .hours, fixedSince: .second),
         SettingField("botProgram", .botProgram, number: 8, since: .fourth),
         SettingField("ratings", .ratings, number: 15, since: .fourth),
+        SettingField("pushNotifications", .flag(\.pushNotifications), number: 25, since: .fourth),
     ]
     private static let year = 31_536_000
 

@@ -111,6 +111,7 @@ extension RoutingState {
             take(arrival, opening: .none, nil, into: &session)
             wakeForCustomer(&session)
             if session.state == .assigned { wrote(&session, in: slot) }
+            if let owner = session.owner { notify(owner, of: .message, in: session) }
             tellIfClosed(&session)
         case .bot:
             joinBot(arrival, &session, in: slot)

@@ -67,6 +67,7 @@ extension RoutingState {
         guard canMention(colleagues, in: session) else { return .refused(.invalid("mentions")) }
         for colleague in colleagues where colleague != agent {
             addMention(of: colleague, in: session)
+            notify(colleague, of: .mention, in: session)
         }
         record(.remarked(by: agent, text: text, mentions: colleagues), in: &session)
         store(session)

@@ -16,7 +16,7 @@ extension RoutingState {
         case .success(let decision):
             let from = session.owner
             detach(&session, by: agent, in: slot)
-            carryOut(decision, &session, in: slot)
+            carryOut(decision, &session, in: slot, by: agent)
             record(.tookOver(from: from, by: agent), decision, in: &session)
             store(session)
             return .done(id: id.rawValue)

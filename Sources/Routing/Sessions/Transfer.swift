@@ -33,7 +33,7 @@ extension RoutingState {
             let from = session.owner
             detach(&session, by: agent, in: slot)
             session.forgetNeglect(byHand: false)
-            carryOut(decision, &session, in: slot)
+            carryOut(decision, &session, in: slot, by: agent)
             record(
                 .transferred(from: from, to: decision.chosen!, by: agent, remark: remark),
                 decision, in: &session)

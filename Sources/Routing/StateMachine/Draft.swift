@@ -46,6 +46,8 @@ struct Draft: Sendable {
     var conversions: Int64 = 0
     /// Destinations whose full queues refused a conversion.
     var droppedConversions: [ConversionDestinationID] = []
+    /// Devices whose queues of notifications changed.
+    var pushQueues = Touched<PushDeviceID>()
     /// Whether an API token gave the command that is being performed.
     var isThroughToken = false
 }
@@ -133,6 +135,7 @@ extension RoutingState {
         if !draft.waits.isEmpty { writeWaits() }
         if !draft.hooks.isEmpty || !draft.hooked.isEmpty { writeHookRows() }
         if draft.conversions > 0 || !draft.droppedConversions.isEmpty { writeConversionRows() }
+        if !draft.pushQueues.isEmpty { writePushRows() }
         if draft.isQuiet { return }
         writeRareRows()
     }

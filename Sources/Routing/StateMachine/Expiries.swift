@@ -59,6 +59,7 @@ extension RoutingState {
         case .snooze(let session): endSnooze(of: session)
         case .bot(let project): endIdle(project)
         case .menu(let project): draft.menusDue.note(roomSlots[project]!)
+        case .pushDevice(let id): endPushDevice(id)
         }
     }
 }

@@ -7,6 +7,7 @@ extension RoutingState {
         checkConversions()
         checkPrograms()
         checkMenus()
+        checkPush()
         checkStoredFiles()
         checkBroadcasts()
         checkLifecycles()

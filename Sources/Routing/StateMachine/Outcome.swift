@@ -112,6 +112,8 @@ public enum Event: Hashable, Sendable {
     case hookChanged(HookID)
     /// A lane of a conversion destination has something to send, now or after its backoff.
     case conversionDue(ConversionDestinationID, lane: Int64)
+    /// A device has a notification to be sent, now or after its backoff.
+    case pushDue(PushDeviceID)
     /// A broadcast took another state.
     case broadcastChanged(BroadcastID)
     /// A node reported its use of a bot's rate limit. The state is unchanged.

@@ -51,6 +51,7 @@ public struct RoutingState: Sendable {
     var trail = AuditTrail()
     var hooks = Hooks()
     var conversions = Conversions()
+    var push = PushState()
     var programs: [ProjectID: Program] = [:]
     /// Only for projects that have saved a menu.
     var menus: [ProjectID: ProjectMenu] = [:]
@@ -248,7 +249,7 @@ extension RoutingState: Equatable {
             && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.programs == b.programs && a.menus == b.menus
             && a.ratingsDue == b.ratingsDue
-            && a.conversions == b.conversions
+            && a.conversions == b.conversions && a.push == b.push
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }
@@ -312,6 +313,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case snooze(SessionID)
     case bot(ProjectID)
     case menu(ProjectID)
+    case pushDevice(PushDeviceID)
 }
 
 /// A moment at which a decision may turn out otherwise although nothing stored changes.

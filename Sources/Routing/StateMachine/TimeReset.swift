@@ -10,6 +10,7 @@ extension RoutingState {
         resetConnections()
         resetFileTimes()
         resetProgramTimes()
+        resetPushTimes()
         resetRatingTimes()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }

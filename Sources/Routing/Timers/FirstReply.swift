@@ -181,6 +181,7 @@ extension RoutingState {
         if !session.isAlerted {
             session.isAlerted = true
             record(.alerted(noReplyFrom: owner), in: &session)
+            notifyManagers(overdue: session)
         }
         // Somebody may be there the next time.
         if mayMove { watch(&session, desk: deskSlots[owner]!, in: slot) }

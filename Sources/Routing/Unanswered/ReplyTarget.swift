@@ -173,6 +173,7 @@ extension RoutingState {
         let result = ReplyTargetResult(since: session.waitStart, isMet: false, agent: session.owner)
         record(.replyTarget(result), in: &session)
         tellHooks(overdue: session)
+        notifyManagers(overdue: session)
     }
 }
 
