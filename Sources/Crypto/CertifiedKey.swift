@@ -89,7 +89,7 @@ package final class CertifiedKey {
         PEM.written { PEM_write_bio_PrivateKey($0, key, nil, nil, 0, nil, nil) }
     }
 
-    private static func newKey() throws(Failure) -> OpaquePointer {
+    static func newKey() throws(Failure) -> OpaquePointer {
         let context = EVP_PKEY_CTX_new_from_name(nil, "EC", nil)
         defer { EVP_PKEY_CTX_free(context) }
         var key: OpaquePointer?

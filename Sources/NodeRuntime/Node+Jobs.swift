@@ -25,6 +25,7 @@ extension Node {
             host.makeSender(to: HookDestination(node: self), of: self),
             host.makeSender(to: ProgramDestination(node: self), of: self),
             host.makeSender(to: ConversionSender(node: self), of: self),
+            host.makeSender(to: WebPushDestination(node: self), of: self),
             ProgramWatch(node: self),
             BroadcastJob(node: self),
         ] + bots.jobs

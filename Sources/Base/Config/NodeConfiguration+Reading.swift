@@ -72,6 +72,15 @@ extension NodeConfiguration {
             hooks.allowsPrivate = try section.flag("allowPrivate") ?? false
             hooks.caFile = try section.text("caFile").map(absolute)
             hooks.metaURL = try section.url("metaURL") ?? hooks.metaURL
+            if let contact = try section.word("pushContact") {
+                let isMail = contact.hasPrefix("mailto:") && contact.contains("@")
+                guard isMail || HookURL(contact)?.service.isSecure == true else {
+                    throw section.problem(
+                        "pushContact",
+                        "must be a mailto: or https: URL, such as mailto:it@shop.example")
+                }
+                hooks.pushContact = contact
+            }
             if let text = try section.word("proxy"), text.lowercased() != "none" {
                 do {
                     hooks.proxy = try ProxyURL(text)

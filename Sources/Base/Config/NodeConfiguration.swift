@@ -103,6 +103,8 @@ public struct NodeConfiguration: Sendable {
         public var caFile: String?
         /// The base URL of Meta's Conversions API, with its version.
         public var metaURL = "https://graph.facebook.com/v27.0"
+        /// The operator's address for push services; nil: the node's public URL.
+        public var pushContact: String?
     }
     /// The first administrator.
     public struct Bootstrap: Sendable {

@@ -11,8 +11,10 @@ package struct DeliveryMetrics {
 
     /// The label of outgoing webhooks, which also have counters of their own.
     package static let hooks = "hook"
-    /// The label of conversions, the only deliveries that can be skipped.
+    /// The label of conversions, which can be skipped.
     package static let conversions = "conversion"
+    /// The label of push notifications, which can be skipped.
+    package static let push = "push"
     private var destinations: [String: Attempts] = [:]
 
     /// Starts a destination's series at zero, because `rate` misses a series' first increase.
@@ -39,7 +41,7 @@ package struct DeliveryMetrics {
         for (label, attempts) in sorted {
             counts.append((["destination": label, "result": "delivered"], attempts.delivered))
             counts.append((["destination": label, "result": "failed"], attempts.failed))
-            if label == Self.conversions {
+            if label == Self.conversions || label == Self.push {
                 counts.append((["destination": label, "result": "skipped"], attempts.skipped))
             }
         }

@@ -17,7 +17,11 @@ package struct SealedSecret {
     func opens(with secrets: Keyring) -> Bool { secrets.open(bytes, for: purpose) != nil }
 
     /// For example "bot token of project 7".
-    var name: String { "\(purpose.rawValue) of \(owner) \(id)" }
+    var name: String {
+        owner == .cluster
+            ? "\(purpose.rawValue) (in each agent's notification settings)"
+            : "\(purpose.rawValue) of \(owner) \(id)"
+    }
 
     /// The secret encrypted with `key`; nil if it already is, or if it cannot be decrypted.
     package func resealed(with key: Secrets, _ secrets: Keyring) -> Resealing? {
@@ -31,7 +35,10 @@ package struct SealedSecret {
     static func state(inFile file: String) -> RoutingState {
         var state = RoutingState()
         try? DirectoryInspection.visitRows(
-            of: [.project, .hook, .program, .twoFactor, .keyRotation, .conversionDestination],
+            of: [
+                .project, .hook, .program, .twoFactor, .keyRotation, .conversionDestination,
+                .pushKey,
+            ],
             in: file
         ) {
             try? state.load(table: $0, major: $1, minor: $2, value: $3)
@@ -56,7 +63,7 @@ package struct SealedSecret {
                 owner: .destination, id: $0.id.rawValue, purpose: .conversionSecret,
                 bytes: $0.sealedSecret)
         }
-        return factors + webhooks + destinations.filter { !$0.bytes.isEmpty }
+        return factors + webhooks + ofPush(in: state) + destinations.filter { !$0.bytes.isEmpty }
             + state.projects.flatMap { project in
                 all(
                     in: project.settings, replaced: project.intake.oldSecrets,
@@ -66,6 +73,17 @@ package struct SealedSecret {
                             owner: .hook, id: $0.id.rawValue, purpose: .hookSecret,
                             bytes: $0.sealedSecret)
                     }
+            }
+    }
+
+    private static func ofPush(in state: RoutingState) -> [SealedSecret] {
+        let key = SealedSecret(
+            owner: .cluster, id: 0, purpose: .pushKey, bytes: state.sealedPushKey)
+        return (key.bytes.isEmpty ? [] : [key])
+            + state.pushDevices.map {
+                SealedSecret(
+                    owner: .device, id: $0.id.rawValue, purpose: .pushSubscription,
+                    bytes: $0.registration.sealed)
             }
     }
 

@@ -139,13 +139,13 @@ extension APIServer {
     }
 
     /// Refuses a private address in the field `url`. `subject` begins the problem's detail.
-    func checkIsPublic(_ url: HookURL, for subject: String) throws(Problem) {
+    func checkIsPublic(_ url: HookURL, for subject: String, field: String = "url") throws(Problem) {
         guard url.isPrivate, !configuration.hooks.allowsPrivate else { return }
         throw Problem(
             422, "private_address", "Private address not allowed",
             detail: "\(subject) to loopback or private network addresses.",
             hint: "Use a public address, or ask an operator to set hooks.allowPrivate.",
-            rule: .reference, field: "url")
+            rule: .reference, field: field)
     }
 
     private func ping(_ call: APICall) throws(Problem) {

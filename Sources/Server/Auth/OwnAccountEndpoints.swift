@@ -16,6 +16,7 @@ extension APIServer {
         }
         addTwoFactorRoutes(&routes)
         addOwnSignInRoutes(&routes)
+        addPushRoutes(&routes)
     }
 
     /// The caller's preferences; nil below feature level 3 and for an API token.

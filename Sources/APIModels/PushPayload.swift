@@ -1,0 +1,56 @@
+import Base
+import Routing
+import Wire
+
+/// What a device receives. The service worker shows `title` and `body` as they are.
+package struct PushPayload: Encodable {
+    /// The longest name or message. Even if JSON escapes every byte, the payload fits into a push.
+    private static let textBytes = Session.Preview.previewBytes
+
+    let kind: String
+    @Null var sessionId: String?
+    @Null var projectId: String?
+    var title: String
+    var body: String
+    /// A notification replaces an earlier one with the same tag.
+    package let tag: String
+
+    /// The customer's name and message are included only if the device asks for them.
+    package init(_ notice: PushNotice, for device: PushRegistration, in state: RoutingState) {
+        func localized(_ en: String, _ zh: String) -> String {
+            switch device.language {
+            case .en: en
+            case .zh: zh
+            }
+        }
+        func short(_ text: Text) -> String { text.shortened(toBytes: Self.textBytes).string }
+
+        let session = notice.session.flatMap { state.session($0) }
+        (kind, title) =
+            switch notice.kind {
+            case .assigned: ("assigned", localized("New session", "新会话"))
+            case .message: ("message", localized("New message", "新消息"))
+            case .mention: ("mention", localized("You were mentioned", "有人提及了你"))
+            case .overdue where session?.isOverdue == true:
+                ("overdue", localized("Reply overdue", "回复超时"))
+            case .overdue: ("overdue", localized("No first reply", "未首次回复"))
+            case .test: ("test", localized("Test notification", "测试通知"))
+            }
+        guard let session else {
+            body = localized("Notifications reach this device.", "此设备可以收到通知。")
+            tag = "test"
+            return
+        }
+        body = short(state.project(session.project)?.settings.name ?? "")
+        tag = "session-\(session.id)"
+        (sessionId, projectId) = ("\(session.id)", "\(session.project)")
+        guard device.showsText else { return }
+        if !session.name.isEmpty { title += localized(": ", "：") + short(session.name) }
+        // The preview is empty for a text that moderation withholds.
+        if notice.kind != .mention, let last = session.last, last.from == .customer,
+            !last.text.isEmpty
+        {
+            body = short(last.text)
+        }
+    }
+}
