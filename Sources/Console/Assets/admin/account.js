@@ -13,6 +13,7 @@ import { reloadPage } from '../state/move.js';
 import { isLanguageStale } from '../state/preferences.js';
 import { hasTargets, state, watch } from '../state/store.js';
 import { card, pageHead } from './page.js';
+import { readLanguagesCard } from './readlanguages.js';
 import { ownPasswordInput } from './security/enrolment.js';
 import { signInCard } from './security/signins.js';
 import { twoFactorCard } from './security/twofactor.js';
@@ -27,13 +28,15 @@ const PASSWORD_BYTES = { least: 8, most: 1024 };
 export function openAccount(page, section) {
     const { name, login } = state.me.agent;
     const notifications = notificationCard();
+    const languages = readLanguagesCard();
     const signIns = signInCard();
     const password = passwordCard(signIns.load);
     const twoFactor = twoFactorCard(password.askForCurrent, signIns.load);
     page.classList.add('account');
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
-        preferenceCard(), notifications.node, password.node, twoFactor, signIns.node);
+        preferenceCard(), languages.node,
+        notifications.node, password.node, twoFactor, signIns.node);
     const draw = () => {
         if (!state.me) return;
         // Another tab may have changed a preference.
@@ -42,10 +45,12 @@ export function openAccount(page, section) {
             if (control.type === 'checkbox') control.checked = value === 'yes';
             else if (control.value !== value) control.value = value;
         }
+        languages.draw();
         notifications.draw();
     };
     draw();
     if (section === 'notifications') notifications.node.scrollIntoView({ block: 'nearest' });
+    if (section === 'translation') languages.node.scrollIntoView({ block: 'nearest' });
     return watch(draw);
 }
 

@@ -9,12 +9,12 @@ export const CHANNELS = ['sound', 'toast', 'desktop'];
 
 /** The preferences that belong to the account, with their defaults. */
 export const ACCOUNT_DEFAULTS = {
-    theme: 'auto', language: '', enterSends: 'yes', shortcuts: 'yes', zone: '',
+    theme: 'auto', language: '', enterSends: 'yes', shortcuts: 'yes', zone: '', reads: '',
     ...Object.fromEntries(EVENTS.flatMap((event) =>
         CHANNELS.map((channel) => [`${event}-${channel}`, 'yes']))),
 };
 
-const DEFAULTS = { ...ACCOUNT_DEFAULTS, panel: 'yes' };
+const DEFAULTS = { ...ACCOUNT_DEFAULTS, panel: 'yes', replyLanguages: '' };
 const listeners = [];
 
 /** Preferences from another node. They apply at once, but are stored only after the sign-in. */

@@ -25,18 +25,19 @@ function draftOf(one) {
     const { id, replyTo, caption } = one;
     const about = aboutOf(one);
     const pending = one.pending.filter((each) => each.state !== 'accepted').map((each) => {
-        const { text, entities, confirm, at, after } = each;
+        const { text, entities, original, confirm, at, after } = each;
         // The cluster remembers a refusal under its key, so a retry needs another.
         if (each.state === 'refused' && !each.isInDoubt) each.retryKey ??= newKey();
         const key = each.retryKey ?? each.key;
-        return { key, text, entities, replyTo: each.replyTo, confirm, at, after };
+        return { key, text, entities, original, replyTo: each.replyTo, confirm, at, after };
     });
     // The caption of a running upload has left the composer, but is not sent yet.
     const [draft, draftEntities] = caption && !one.draft
         ? [caption.text, caption.entities] : [one.draft, one.draftEntities];
     if (!draft && !about && !replyTo && !pending.length) return null;
     if (session(id) && isErased(session(id))) return null;
-    return { draft, draftEntities, about, replyTo, pending };
+    const preview = one.preview?.state === 'ready' ? one.preview : undefined;
+    return { draft, draftEntities, about, replyTo, pending, preview };
 }
 
 /** This tab's drafts, as [session ID, draft]. */
@@ -44,10 +45,10 @@ export const drafts = () => [...state.talks.values()].map((one) => [one.id, draf
     .filter(([, draft]) => draft);
 
 /** Puts a draft into its conversation, and checks whether its unconfirmed messages arrived. */
-export function restoreDraft(id, { draft, draftEntities, about, replyTo, pending }) {
+export function restoreDraft(id, { draft, draftEntities, about, replyTo, pending, preview }) {
     const one = Object.assign(talk(id), {
         draft: draft ?? '', draftEntities: draftEntities ?? [], about: about ?? '',
-        replyTo: replyTo ?? null,
+        replyTo: replyTo ?? null, preview: preview ?? null,
     });
     if (!pending?.length) return;
     one.pending = pending.map((each) => ({ ...each, state: 'unknown', isInDoubt: true }));

@@ -16,6 +16,7 @@ import {
 import { Watching } from './watching.js';
 
 const PAGE = 50;
+const MAX_EXTRA_PAGES = 20;
 /** Conversations kept in memory for quick switching. */
 const KEPT_TALKS = 30;
 /** Pause before it is looked again whether a message arrived, in milliseconds. */
@@ -108,10 +109,27 @@ function loaded(one) {
 /** Whether a conversation is still that of this page: another agent may have signed in since. */
 const isKept = (one) => state.talks.get(one.id) === one;
 
+/**
+ * Reads a page of a session's history. Translations are items without a row of their own, so a
+ * page that mostly has those is extended backwards.
+ */
+export async function historyPage(id, query) {
+    const read = async () => (await get(`/sessions/${id}/history?${query}`)).data;
+    const page = await read();
+    const isSparse = () => page.items.some((item) => item.translation)
+        && page.items.filter((item) => !item.translation).length < PAGE / 2;
+    for (let count = 0; count < MAX_EXTRA_PAGES && page.next && isSparse(); count += 1) {
+        query.set('before', page.next);
+        const { items, next } = await read();
+        Object.assign(page, { items: [...items, ...page.items], next });
+    }
+    return page;
+}
+
 async function loadHistory(one, more = {}) {
     const { before } = more;
     const query = new URLSearchParams({ limit: PAGE, ...more });
-    const { data } = await get(`/sessions/${one.id}/history?${query}`);
+    const data = await historyPage(one.id, query);
     // Meanwhile it may have begun anew behind a gap.
     if (!isKept(one) || (before && before !== one.next)) return;
     const oldest = Math.min(...data.items.map((item) => Number(item.ordinal)));
@@ -324,8 +342,8 @@ async function check() {
 }
 
 /**
- * Sends an answer, which shows at once; `more`: { entities, replyTo, confirm: although a rule
- * speaks }. One that may have arrived is sent again under its old `key`, so that it comes once.
+ * Sends an answer, which shows at once; `more` is { entities, original, replyTo, confirm }.
+ * One that may have arrived is sent again under its old `key`, so that it comes once.
  */
 export async function reply(id, text, { key: oldKey, ...more } = {}) {
     const key = oldKey ?? newKey();

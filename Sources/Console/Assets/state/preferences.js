@@ -77,5 +77,5 @@ whenChosen((name) => {
 });
 watch(save);
 addEventListener('storage', ({ key }) => {
-    if (NAMES.includes(key)) changed();
+    if (NAMES.includes(key) || key === 'replyLanguages') changed();
 });

@@ -10,8 +10,8 @@ const STALL_TIMEOUT = 120_000;
 
 /**
  * Sends one file, or several as an album, to a session's customer. A file is { file, kind,
- * playback }, and `wanted` is { caption, entities, replyTo, confirm, key, etag }. `onProgress` gets
- * the part that has left, from 0 to 1. Throws a Problem if the files are not sent.
+ * playback }, and `wanted` is { caption, entities, original, replyTo, confirm, key, etag }.
+ * `onProgress` gets the part that has left, from 0 to 1. Throws a Problem if nothing is sent.
  */
 export function sendFiles(session, files, wanted, onProgress) {
     const described = files.map(({ file, kind, playback }) => (
@@ -19,6 +19,7 @@ export function sendFiles(session, files, wanted, onProgress) {
     const query = new URLSearchParams(files.length > 1 ? { kind: 'album' } : described[0]);
     if (wanted.caption) query.set('caption', wanted.caption);
     if (wanted.entities?.length) query.set('entities', JSON.stringify(wanted.entities));
+    if (wanted.original) query.set('original', JSON.stringify(wanted.original));
     if (wanted.replyTo !== undefined) query.set('replyTo', wanted.replyTo);
     if (wanted.confirm) query.set('confirm', 'true');
     const contents = files.map(({ file }) => file);
@@ -26,7 +27,8 @@ export function sendFiles(session, files, wanted, onProgress) {
     const body = files.length > 1
         ? new Blob([JSON.stringify(list), '\n', ...contents]) : contents[0];
     const path = `/sessions/${session}/files?${query}`;
-    return conclusively({ key: wanted.key, session, kind: 'file', text: wanted.caption },
+    const text = wanted.original?.text ?? wanted.caption;
+    return conclusively({ key: wanted.key, session, kind: 'file', text },
         (key) => upload(path, body, { key, etag: wanted.etag }, onProgress));
 }
 

@@ -26,6 +26,8 @@ const TABS = {
     customers: async (view) => (await queued(() => import('./customers.js'))).customersTab(view),
     ratings: async (view) => (await queued(() => import('./ratings.js'))).ratingsTab(view),
     moderation: async (view) => (await queued(() => import('./moderation.js'))).moderationTab(view),
+    translation: async (view) =>
+        (await queued(() => import('./translation.js'))).translationTab(view),
     outcomes: async (view) => (await queued(() => import('../ads/outcomes.js'))).outcomesTab(view),
     conversions: async (view) =>
         (await queued(() => import('../ads/conversions.js'))).conversionsTab(view),

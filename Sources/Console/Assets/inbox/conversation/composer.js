@@ -10,7 +10,7 @@ import { t } from '../../lib/i18n.js';
 import { openEditor } from './editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
 import { linkError } from './formatdialogs.js';
-import { alertOf } from '../../lib/notice.js';
+import { alertNotLoaded, alertOf } from '../../lib/notice.js';
 import { editLastReply } from './lastreply.js';
 import { replyBar } from './quotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
@@ -18,6 +18,7 @@ import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
     changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk,
 } from '../../state/store.js';
+import { loadTranslation, translates, translation } from '../translation/feature.js';
 import { presenceName, reachOf } from '../../lib/words.js';
 
 /** Telegram's limit for one message; longer answers are split. */
@@ -33,7 +34,8 @@ export function openComposer({ onSent }) {
     const editor = openEditor(text, typed);
     const attachments = openAttachments({ onChanged: () => drawHint() });
     const hint = h('span.hint', { id: 'composer-hint' });
-    const button = h('button.primary.send', { type: 'submit' });
+    const verb = h('span');
+    const button = h('button.primary.send', { type: 'submit' }, icon('send'), verb);
     const canned = openCanned(text, () => id, editor.insert, attachments.add);
     const cannedButton = h('button.bare', {
         type: 'button', title: t('canned.button'), 'aria-label': t('canned.title'),
@@ -52,9 +54,16 @@ export function openComposer({ onSent }) {
     let toldAt = 0;
     /** Sessions whose files are on their way to the node. */
     const sending = new Set();
+    /** The language menu and the translation's preview, once a project needs them. */
+    let translator = null;
+    let sendVerb = '';
 
-    async function submitted(event) {
+    function submitted(event) {
         event.preventDefault();
+        submit(false);
+    }
+
+    async function submit(isUntranslated) {
         if (attachments.isRecording() && !await attachments.finishRecording()) return;
         const words = trimmed(editor.value());
         if (!isWritable() || !session(id)) return;
@@ -67,21 +76,32 @@ export function openComposer({ onSent }) {
             }));
         } else if (linkError(words)) {
             alertOf(new Problem(0, { title: t('composer.notSent'), detail: linkError(words) }));
-        } else if (!attachments.isEmpty()) sendFiles(words);
-        else if (words.text) send(words);
+        } else if (translates(id) && !translator) {
+            // Without that code, nothing can tell whether the reply needs a translation.
+            await loadTranslation();
+            if (!translation) alertNotLoaded();
+        } else {
+            const message = translator && !isUntranslated
+                ? translator.message(talk(id), words) : words;
+            if (!message) return;
+            const draft = { words, preview: isUntranslated ? null : talk(id).preview };
+            if (translator?.preview.contains(document.activeElement)) text.focus();
+            if (!attachments.isEmpty()) sendFiles(message, draft);
+            else if (message.text) send(message, draft);
+        }
     }
 
     /**
      * Sends the files with the words as a caption, or before the words if those are too long.
-     * Words that did not go come back.
+     * If the words did not go, the `draft` that they came from returns.
      */
-    async function sendFiles(words) {
+    async function sendFiles(words, draft) {
         if (sending.has(id)) return;
         const isCaption = Array.from(words.text).length <= CAPTION;
         const to = id;
         const one = talk(to);
         sending.add(to);
-        one.caption = words;
+        one.caption = draft.words;
         const { replyTo } = one;
         one.replyTo = null;
         const message = { ...isCaption && words, replyTo: replyTo?.ordinal };
@@ -97,10 +117,10 @@ export function openComposer({ onSent }) {
         drawHint();
         onSent();
         if (problem) {
-            if (!isCaption || !isCaptionSent) redraft(to, words, draftOf(to));
+            if (!isCaption || !isCaptionSent) restore(to, draft);
             alertOf(problem, t('composer.fileNotSent'));
         } else if (isCaption) follow(to);
-        else sendText(to, words, null);
+        else sendText(to, words, null, draft);
     }
 
     /** Makes texts the draft of a session, which need not be the one that is shown by now. */
@@ -109,11 +129,18 @@ export function openComposer({ onSent }) {
         if (to === id) showDraft();
     }
 
+    /** Puts unsent words before what was written since, with the translation that they had. */
+    function restore(to, { words, preview }) {
+        talk(to).preview = preview;
+        redraft(to, words, draftOf(to));
+    }
+
     function showDraft() {
         canned.close();
         editor.load(draftOf(id));
         keep(id, editor.value());
         drawHint();
+        drawTranslation();
     }
 
     function pasted(event) {
@@ -123,23 +150,24 @@ export function openComposer({ onSent }) {
         attachments.add(files);
     }
 
-    function send(words) {
+    function send(words, draft) {
         const { replyTo } = talk(id);
         talk(id).replyTo = null;
         redraft(id, EMPTY);
-        sendText(id, words, replyTo);
+        sendText(id, words, replyTo, draft);
     }
 
-    async function sendText(to, words, replyTo) {
+    async function sendText(to, words, replyTo, draft) {
         const entities = words.entities.length ? words.entities : undefined;
-        const sent = answer(to, words.text, { entities, replyTo: replyTo?.ordinal });
+        const sent = answer(to, words.text,
+            { entities, original: words.original, replyTo: replyTo?.ordinal });
         onSent();
         const problem = await sent;
         if (problem?.code === 'confirm_text') {
             // Thought better of: the words are a draft again, before what was written since.
             takeOff(to, problem);
             talk(to).replyTo ??= replyTo;
-            redraft(to, words, draftOf(to));
+            restore(to, draft);
             return;
         }
         if (problem && !problem.isUncertain) alertOf(problem, t('composer.notSent'));
@@ -159,12 +187,14 @@ export function openComposer({ onSent }) {
         if (!editor.value().text && attachments.isEmpty()) editLastReply(event, id);
         if (!isSendKey(event)) return;
         event.preventDefault();
-        form.requestSubmit();
+        // A held key must not also send the translation that it asked for.
+        if (!event.repeat || !talk(id).preview) form.requestSubmit();
     }
 
     function typed() {
         keep(id, editor.value());
         drawHint();
+        drawTranslation();
         const each = session(id);
         if (!text.value || !each || !isMine(each) || !isWritable()) return;
         if (Date.now() - toldAt < TYPING) return;
@@ -187,6 +217,17 @@ export function openComposer({ onSent }) {
         else setText(hint, t('composer.hint.send'));
     }
 
+    function drawTranslation() {
+        if (translation && !translator) {
+            translator = translation.openReplyTranslation(
+                { submit: () => form.requestSubmit(), sendUntranslated: () => submit(true) });
+            answered.node.before(translator.bar);
+            text.after(translator.preview);
+        }
+        if (id) translator?.draw(talk(id));
+        setText(verb, translator?.verb() ?? sendVerb);
+    }
+
     function draw(each, one) {
         // The draft also changes from outside: when it is restored, or a rejected reply is edited.
         if (one.id === id && !isSame(draftOf(id), editor.value())) showDraft();
@@ -198,10 +239,11 @@ export function openComposer({ onSent }) {
         const isOn = isWritable();
         set(button, { disabled: !isOn || !each || sending.has(id) });
         attachments.draw();
+        sendVerb = mode.verb ?? t('composer.send');
+        drawTranslation();
         const next = JSON.stringify([id, says, mode.step?.name, mode.verb, mode.place, isOn]);
         if (next === stamp) return;
         stamp = next;
-        button.replaceChildren(icon('send'), h('span', mode.verb ?? t('composer.send')));
         text.placeholder = isOn ? mode.place ?? '' : t('composer.readOnly');
         drawHint();
         if (!says) return;

@@ -20,6 +20,7 @@ import {
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
+import { loadTranslation, translates, translation } from '../translation/feature.js';
 import { fitAboveKeyboard } from './viewport.js';
 
 /** Further from the end than this many pixels, a button leads there. */
@@ -70,6 +71,7 @@ export function openConversation({ togglePanel }) {
     current = { invite, showItem };
     fitAboveKeyboard();
     if (hasBot()) loadBotMessages();
+    if (state.me.projects.some((each) => each.translation)) loadTranslation();
 
     function scrolled() {
         if (!shownID || !state.me) return;
@@ -80,6 +82,7 @@ export function openConversation({ togglePanel }) {
             loadOlder(shownID, undefined, () => { hasOlderFailed = true; });
         }
         if (!isNearTop) hasOlderFailed = false;
+        translation?.requestVisible(scroll, log);
     }
 
     function showItem(item) {
@@ -136,6 +139,8 @@ export function openConversation({ togglePanel }) {
             composer.draw(each, one);
         });
         position.apply(one);
+        if (translates(id)) loadTranslation();
+        translation?.requestVisible(scroll, log);
         missed = position.missed(one);
         drawToEnd();
         if (each && !document.hidden && !position.isOpening && !missed) {

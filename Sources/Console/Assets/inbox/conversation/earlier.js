@@ -1,8 +1,8 @@
 // What the customer and the desk said in sessions before this one: shown above it, to read alone.
 
-import { get } from '../../lib/api.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
+import { historyPage } from '../../state/load.js';
 import { changed, session, talk } from '../../state/store.js';
 import { timelineRows } from './timeline.js';
 
@@ -37,8 +37,7 @@ export async function loadEarlier(id) {
     try {
         const query = new URLSearchParams({ limit: PAGE, from: id });
         if (wanted.before) query.set('before', wanted.before);
-        const { data } = await get(`/sessions/${wanted.id}/history?${query}`);
-        absorb(one, wanted.id, data);
+        absorb(one, wanted.id, await historyPage(wanted.id, query));
     } catch (problem) {
         // The earlier session was deleted after this one was loaded.
         if (problem.code === 'not_found') one.hasNoEarlier = true;

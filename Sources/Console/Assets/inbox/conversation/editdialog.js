@@ -8,28 +8,33 @@ import { linkError } from './formatdialogs.js';
 import { t } from '../../lib/i18n.js';
 import { revise, ruleWarning } from './sending.js';
 import { isSendKey } from './sendkey.js';
+import { translation } from '../translation/feature.js';
 
-/** Edits the message at an API path, starting from its current { text, entities }. */
-export function editMessage(path, current) {
+/** Edits a session's message at an API path, starting from its current { text, entities }. */
+export function editMessage(session, path, current) {
     const words = h('rich-text', { 'aria-label': t('message.edit.text'), onkeydown: keyed });
     let isConfirmed = false;
+    const translator = translation?.editTranslation(session, current, { submit, setVerb });
     const editor = openEditor(words, () => {
-        isConfirmed = false;
-        node.querySelector('button[type=submit]').textContent = t('common.save');
+        setVerb(t('common.save'));
+        translator?.edited();
     });
-    editor.load(current);
+    editor.load(translator?.words ?? current);
     const node = formDialog(t('message.edit.title'), [
         field(t('message.edit.text'), words, t('message.edit.hint')),
-        h('div.edit-tools', editor.toolbar),
+        h('div.edit-tools', editor.toolbar), translator?.node,
     ], {
         verb: t('common.save'),
         submit: async ({ button, said }) => {
-            const { text, entities } = trimmed(editor.value());
-            said.textContent = linkError({ text, entities }) ?? '';
+            const written = trimmed(editor.value());
+            said.textContent = linkError(written) ?? '';
             if (said.textContent) return false;
+            const message = translator ? translator.message(written) : written;
+            if (!message) return false;
+            const { text, entities, original } = message;
             try {
                 await revise(path, {
-                    text, entities: entities.length ? entities : undefined,
+                    text, entities: entities.length ? entities : undefined, original,
                     confirm: isConfirmed || undefined,
                 });
                 return true;
@@ -44,10 +49,20 @@ export function editMessage(path, current) {
     });
     words.focus();
 
+    /** Names the main button. The text has changed, so an earlier confirmation does not count. */
+    function setVerb(verb) {
+        isConfirmed = false;
+        node.querySelector('button[type=submit]').textContent = verb;
+    }
+
+    function submit() {
+        node.querySelector('button[type=submit]').click();
+    }
+
     function keyed(event) {
         if (!isSendKey(event)) return;
         event.preventDefault();
         // A held key must not also confirm a moderation warning.
-        if (!event.repeat) node.querySelector('button[type=submit]').click();
+        if (!event.repeat) submit();
     }
 }

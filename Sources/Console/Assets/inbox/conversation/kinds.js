@@ -9,6 +9,7 @@ import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { broadcastLabel, eventLine, nameOf } from './events.js';
 import { menuLine, menuSummary } from './menupath.js';
+import { inAgentLanguage } from './messages.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
 
@@ -55,6 +56,7 @@ const RENDERERS = {
     tagged: (row) => eventLine(row, 'list', tagged(row.item)),
     tookOver: line('person', (item) => item.text && 'tookOverFrom'),
     transferred: line('transfer', (item) => nameOf(item.to) && 'transferredTo'),
+    translation: null, // It is shown in the item that it translates.
     unbarred: line('info'),
     unblocked: line('info'),
     unreachable: (row) => eventLine(row, 'warn', reachOf(row.item.text || 'notAllowed').event),
@@ -114,7 +116,9 @@ function handover(row) {
 
 function rating(row) {
     const { step, score, comment } = row.item.rating;
-    const text = comment && h('p.remark', { dir: 'auto' }, comment);
+    const text = comment && (row.item.translated
+        ? h('div.change', inAgentLanguage(row.item, h('p.text', { dir: 'auto' }, comment)))
+        : h('p.remark', { dir: 'auto' }, comment));
     return eventLine(row, 'star', t(`event.rating.${step}`, { agent: actor(row.item), score }),
         text && row.isHidden ? h('details', h('summary', t('message.hidden')), text) : text);
 }

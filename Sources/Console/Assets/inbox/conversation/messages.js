@@ -9,6 +9,7 @@ import { alertNotLoaded, alertOf } from '../../lib/notice.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state } from '../../state/store.js';
+import { loadTranslation, translates, translation } from '../translation/feature.js';
 
 /** What became of messages: by their ordinal, { shown, isDeleted, items }. */
 export function revisionsOf(items) {
@@ -34,14 +35,20 @@ export function wordsNow(item, revision) {
     }
     const shown = revision?.shown ?? item;
     if (!shown.text) return [];
-    const words = paragraph(shown.summary ? 'p.text.summary' : 'p.text', shown,
-        shown.summary && h('span.unseen', t('message.summary'), ' '));
+    const words = inAgentLanguage(shown, paragraph(shown.summary ? 'p.text.summary' : 'p.text',
+        shown, shown.summary && h('span.unseen', t('message.summary'), ' ')));
     return revision?.shown && item.text
         ? [words, before(item, t('message.beforeEdit'))] : [words];
 }
 
+/** The element `words` with an item's text, behind the version that the agent reads, if any. */
+export function inAgentLanguage({ translated, original }, words) {
+    if (translated) return translation.translatedWords(translated, words);
+    return original && translation ? translation.ownWords(original, words) : words;
+}
+
 function before(item, title) {
-    return h('details.before', h('summary', title), paragraph('p', item));
+    return h('details.before', h('summary', title), inAgentLanguage(item, paragraph('p', item)));
 }
 
 /** What its author can do with a message now; null: nothing. `album` are its items. */
@@ -75,7 +82,11 @@ const address = (item, session) => `/sessions/${session}/messages/${item.ordinal
 export async function changeDialog(item, now, session) {
     try {
         const { editMessage } = await import('./editdialog.js');
-        if (!document.querySelector('dialog[open]')) editMessage(address(item, session), now);
+        if (translates(session)) await loadTranslation();
+        if (translates(session) && !translation) alertNotLoaded();
+        else if (!document.querySelector('dialog[open]')) {
+            editMessage(session, address(item, session), now);
+        }
     } catch {
         alertNotLoaded();
     }

@@ -50,7 +50,8 @@ export function quoter(items, hidden) {
 
 function excerpt(item, isHidden) {
     if (isHidden) return t('message.hiddenQuote');
-    if (item.text) return shortened(item.text.trim().replace(/[^\S\n]+/g, ' '), LENGTH);
+    const text = item.translated?.text ?? item.original?.text ?? item.text;
+    if (text) return shortened(text.trim().replace(/[^\S\n]+/g, ' '), LENGTH);
     return enclosureName(item) || item.file?.name || kindName(item.messageKind ?? 'message');
 }
 

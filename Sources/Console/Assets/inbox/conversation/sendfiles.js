@@ -56,8 +56,9 @@ function nextBatch([first, ...others], canGroup) {
 }
 
 /**
- * Sends a session's files in order, the first with the words: { text, entities, replyTo }. Stops at
- * the first that fails, which stays in the strip with its reason. Gives { problem, isCaptionSent }.
+ * Sends a session's files in order, the first with the words: { text, entities, original,
+ * replyTo }. Stops at the first that fails, which stays in the strip with its reason. Gives
+ * { problem, isCaptionSent }.
  */
 export async function sendAll(id, words, confirmed) {
     const one = talk(id);
@@ -85,8 +86,8 @@ export async function sendAll(id, words, confirmed) {
     return { problem: null, isCaptionSent };
 }
 
-async function sendBatch(id, batch, { text, entities, replyTo }, confirm) {
-    const wanted = { caption: text, entities, replyTo, confirm };
+async function sendBatch(id, batch, { text, entities, original, replyTo }, confirm) {
+    const wanted = { caption: text, entities, original, replyTo, confirm };
     // The same again is the same request: what the node may have taken is not sent twice.
     const stamp = JSON.stringify([wanted, batch.map(({ key, kind }) => [key, kind])]);
     const request = batch[0].request?.stamp === stamp ? batch[0].request : { stamp, key: newKey() };

@@ -56,7 +56,7 @@ export async function discard(id, pending) {
 
 /** Sends a failed reply again, under a new key only if the old one can no longer take effect. */
 export async function sendAgain(id, pending) {
-    const { text, entities, replyTo, confirm, problem } = pending;
+    const { text, entities, original, replyTo, confirm, problem } = pending;
     let key = pending.isInDoubt ? pending.key : undefined;
     // The cluster may remember a rejection under the old key.
     if (key && pending.state === 'refused' && problem.status < 500) {
@@ -65,7 +65,7 @@ export async function sendAgain(id, pending) {
         if (outcome === 'cancelled' || problem.status !== 429) key = undefined;
     }
     drop(id, pending);
-    await answer(id, text, { entities, replyTo, confirm, key });
+    await answer(id, text, { entities, original, replyTo, confirm, key });
 }
 
 /** Cancels a reply that a node may still hold: 'cancelled', 'sent', 'unsupported' or 'failed'. */

@@ -4,15 +4,15 @@ import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
 import { joined } from './entities.js';
-import { paragraph } from './format.js';
 import { renderItem } from './kinds.js';
 import { withMenuPaths } from './menupath.js';
-import { revisionsOf } from './messages.js';
+import { revisionsOf, wordsNow } from './messages.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, explain } from '../../lib/notice.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { discard, sendAgain } from './sending.js';
 import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
+import { loadTranslation, translation } from '../translation/feature.js';
 
 /** Messages of one side within this time are drawn as one group. */
 const GROUP = 4 * 60_000;
@@ -31,6 +31,14 @@ export function loadBotMessages() {
     }, alertNotLoaded);
 }
 
+/** A history's items, with each translation in the item that it translates. */
+function translatedItems(one) {
+    const all = itemsOf(one);
+    if (all.some((item) => item.translation || item.original)) loadTranslation();
+    const items = all.filter((item) => item.kind !== 'translation');
+    return translation?.withTranslations(one, items) ?? items;
+}
+
 const timeOf = (item) => new Date(item.writtenAt ?? item.at);
 
 /**
@@ -44,11 +52,12 @@ export function timelineRows(one, names, unread = null) {
     const hidden = new Set(itemsOf(one)
         .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
         .map((item) => String(Number(item.ordinal) - 1)));
-    const revisions = revisionsOf(itemsOf(one));
-    if (itemsOf(one).some(needsBotModule)) loadBotMessages();
-    const items = withMenuPaths(bot?.withBotMessages(itemsOf(one), revisions) ?? itemsOf(one));
+    const history = translatedItems(one);
+    const revisions = revisionsOf(history);
+    if (history.some(needsBotModule)) loadBotMessages();
+    const items = withMenuPaths(bot?.withBotMessages(history, revisions) ?? history);
     const albums = albumsOf(items, revisions);
-    const quoted = quoter(itemsOf(one), hidden);
+    const quoted = quoter(history, hidden);
     for (const item of items) {
         if (item.replyTarget?.met) continue; // Only reports show the targets that were met.
         const parts = albums.get(item.ordinal);
@@ -86,6 +95,7 @@ export function timelineRows(one, names, unread = null) {
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
                 hidden.has(item.ordinal), revision, parts, Boolean(needsBotModule(item) && bot),
+                Boolean((item.original || revision) && translation),
                 parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
             ]),
         });
@@ -101,7 +111,7 @@ export function timelineRows(one, names, unread = null) {
     for (const each of one.pending) {
         rows.push({
             key: each.key, pending: each, id: one.id,
-            stamp: `${each.state} ${each.isCancelling} ${isWritable()}`,
+            stamp: `${each.state} ${each.isCancelling} ${isWritable()} ${Boolean(translation)}`,
         });
     }
     return rows;
@@ -125,7 +135,8 @@ function pendingBubble({ pending, id }) {
     const edit = async () => {
         if (!await discard(id, pending)) return;
         const one = talk(id);
-        const draft = joined({ text: pending.text, entities: pending.entities ?? [] },
+        const draft = joined(
+            { text: (pending.original ?? pending).text, entities: pending.entities ?? [] },
             { text: one.draft, entities: one.draftEntities });
         Object.assign(one, { draft: draft.text, draftEntities: draft.entities });
         changed();
@@ -133,7 +144,7 @@ function pendingBubble({ pending, id }) {
     };
     return h(`li.message.ours.pending.${pending.state}`,
         h('div.bubble',
-            paragraph('p.text', pending),
+            wordsNow(pending),
             h('span.when', h('time', { datetime: pending.at }, clock(pending.at)))),
         h('p.aftermath', { role: isOver ? 'alert' : null }, words, ' ',
             isOver && h('button.quiet', {

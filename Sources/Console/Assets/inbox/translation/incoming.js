@@ -1,0 +1,176 @@
+// Translations of the customer's messages: finds the stored ones, and requests those in view.
+
+import { call } from '../../lib/api.js';
+import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
+import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
+import { translates } from './feature.js';
+
+/** The API's limit of messages per request. */
+const BATCH = 20;
+/** Messages within this many pixels of the view count as visible. */
+const MARGIN = 200;
+// Times are in milliseconds.
+/** Messages that arrive or scroll into view within this time share a request. */
+const GATHER = 80;
+/** How long a request may wait for the translation service. */
+export const TIMEOUT = 90_000;
+/** The pauses before a message is requested again. In all, they outlast another node's claim. */
+const RETRY_PAUSES = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 30_000, 30_000];
+/** A shorter message, in bytes, is weak evidence of the customer's language. */
+const RELIABLE_BYTES = 16;
+const BOT_COMMAND = /^\/\w+(@\w+)?( [\w-]+)?$/;
+
+/**
+ * What is known about each history, which is a conversation or one of its earlier sessions:
+ * { languages, results, isRequesting }. `results` has the API's results by ordinal, and
+ * { state: 'pending', attempts, isDue } for a message that will be requested again.
+ */
+const records = new WeakMap();
+/** The conversation on the page: { scroll, log }. */
+let view = null;
+let timer = null;
+
+function recordOf(history) {
+    const languages = readLanguages();
+    if (String(records.get(history)?.languages) !== String(languages)) {
+        records.set(history, { languages, results: new Map(), isRequesting: false });
+    }
+    return records.get(history);
+}
+
+/** The customer's own words in an item, if there is anything to translate. */
+function customerText(item) {
+    const isCustomers = item.kind === 'edited'
+        || (item.kind === 'message' && item.from === 'customer');
+    const text = isCustomers ? item.text : item.rating?.comment;
+    return text && /\p{L}/u.test(text) && !BOT_COMMAND.test(text) ? text : null;
+}
+
+/** The results for a history, including the translations that anybody's request has stored. */
+function resultsOf(history) {
+    const { languages, results } = recordOf(history);
+    const known = new Map(results);
+    for (const { item: { translation: stored } } of history.items.values()) {
+        if (!stored) continue;
+        const language = languageCode(stored.language);
+        const isReadable = isAmong(stored.sourceLanguage, languages);
+        const isBetter = language === languages[0]
+            || (languages.includes(language) && known.get(stored.of)?.state !== 'translated');
+        if (isReadable) known.set(stored.of, { ...stored, state: 'readable' });
+        else if (isBetter && stored.text) known.set(stored.of, { ...stored, state: 'translated' });
+    }
+    return known;
+}
+
+/** A history's items. Those with a translation or a failure to show have it as `translated`. */
+export function withTranslations(history, items) {
+    const results = resultsOf(history);
+    const isOn = translates(state.route.id);
+    return items.map((item) => {
+        const result = results.get(item.ordinal);
+        const isShown = result?.state === 'translated' || (result?.state === 'failed' && isOn);
+        // An erasure removes the text, and the translation must not outlast it in this page.
+        if (!isShown || !customerText(item) || result.text === customerText(item)) return item;
+        const { text, language, sourceLanguage, changed: altered, problem } = result;
+        const retry = () => retryFailed(history);
+        return { ...item, translated: { text, language, sourceLanguage, altered, problem, retry } };
+    });
+}
+
+/** The language in which the customer last wrote, or null if none has been detected. */
+export function detectedLanguage(one) {
+    const results = resultsOf(one);
+    const languageOf = (item) => item && languageCode(results.get(item.ordinal)?.sourceLanguage);
+    const detected = itemsOf(one).filter((item) => customerText(item) && languageOf(item));
+    const reliable = detected.findLast(
+        (item) => new TextEncoder().encode(customerText(item)).length >= RELIABLE_BYTES);
+    return languageOf(reliable ?? detected.at(-1)) ?? null;
+}
+
+/** Whether a conversation waits for translations. */
+export const isTranslating = (one) => [one, ...one.earlier ?? []]
+    .some((history) => records.get(history)?.isRequesting);
+
+function retryFailed(history) {
+    const { results } = recordOf(history);
+    for (const [ordinal, result] of results) if (result.state === 'failed') results.delete(ordinal);
+    changed();
+}
+
+/** Soon requests the untranslated messages that `scroll` shows of the list `log`. */
+export function requestVisible(scroll, log) {
+    view = { scroll, log };
+    timer ??= setTimeout(requestNow, GATHER);
+}
+
+function requestNow() {
+    timer = null;
+    const { id } = state.route;
+    if (!state.me || !view.log.isConnected || document.hidden) return;
+    if (!isWritable() || !translates(id) || isTranslating(talk(id))) return;
+    for (const history of [talk(id), ...[...talk(id).earlier ?? []].reverse()]) {
+        const ordinals = missingInView(history).slice(0, BATCH);
+        if (!ordinals.length) continue;
+        request(history, ordinals, id);
+        return;
+    }
+}
+
+/** The ordinals of a history's visible messages that need a request, newest first. */
+function missingInView(history) {
+    const results = resultsOf(history);
+    const isMissing = (ordinal) => history.items.has(ordinal)
+        && (!results.has(ordinal) || results.get(ordinal).isDue)
+        && customerText(history.items.get(ordinal).item);
+    const frame = view.scroll.getBoundingClientRect();
+    const found = new Set();
+    for (const row of view.log.children) {
+        if (row.dataset.session !== history.id) continue;
+        const ordinals = row.dataset.ordinals.split(' ').filter(isMissing);
+        if (!ordinals.length) continue;
+        const { top, bottom } = row.getBoundingClientRect();
+        if (bottom < frame.top - MARGIN || top > frame.bottom + MARGIN) continue;
+        for (const ordinal of ordinals) found.add(ordinal);
+    }
+    return [...found].reverse();
+}
+
+/** Requests translations. `open` is the session through which the agent sees an earlier one. */
+async function request(history, ordinals, open) {
+    const record = recordOf(history);
+    const path = `/sessions/${history.id}/translations${history.id === open ? '' : `?from=${open}`}`;
+    let results = [];
+    let fallback = { state: 'failed', problem: 'translation_failed' };
+    record.isRequesting = true;
+    changed();
+    try {
+        const body = { languages: record.languages, ordinals };
+        results = (await call('POST', path, body, { timeout: TIMEOUT })).data.translations;
+    } catch ({ status, code }) {
+        // The cluster's own trouble, such as an election, passes without the agent's help.
+        const isTemporary = (status === 0 || status >= 500) && !code?.startsWith('translation_');
+        fallback = { state: isTemporary ? 'pending' : 'failed', problem: code };
+    }
+    for (const ordinal of ordinals) {
+        keep(record, ordinal, results.find((each) => each.ordinal === ordinal) ?? fallback);
+    }
+    record.isRequesting = false;
+    changed();
+}
+
+function keep({ results }, ordinal, result) {
+    const attempts = results.get(ordinal)?.attempts ?? 0;
+    if (result.state !== 'pending') results.set(ordinal, result);
+    else if (attempts === RETRY_PAUSES.length) {
+        results.set(ordinal, { state: 'failed', problem: result.problem ?? 'translation_busy' });
+    } else {
+        const pending = { state: 'pending', attempts: attempts + 1, isDue: false };
+        results.set(ordinal, pending);
+        setTimeout(() => {
+            pending.isDue = true;
+            requestVisible(view.scroll, view.log);
+        }, RETRY_PAUSES[attempts]);
+    }
+}
+
+document.addEventListener('visibilitychange', () => view && requestVisible(view.scroll, view.log));

@@ -1,0 +1,10 @@
+// The parts of translation that a conversation uses. feature.js loads them together.
+
+import { loadStyles } from '../../lib/dom.js';
+
+export { editTranslation } from './edit.js';
+export { requestVisible, withTranslations } from './incoming.js';
+export { openReplyTranslation } from './outgoing.js';
+export { ownWords, translatedWords } from './words.js';
+
+await loadStyles('/assets/inbox/translation/translation.css');
