@@ -8,7 +8,7 @@ public struct Asset: Sendable {
     public let contentType: String
     /// The content.
     public let bytes: [UInt8]
-    /// The content compressed with gzip, if the file is embedded.
+    /// The content compressed with gzip, if the file is embedded text.
     public let gzip: [UInt8]?
     /// Changes with the content, so nodes of one build give the same tag.
     public let etag: String
@@ -26,11 +26,18 @@ public struct Asset: Sendable {
         #endif
         // The `EmbedAssets` build plugin generates `embeddedFiles()`.
         return embeddedFiles().map { name, text, gzip in
-            Asset(
-                name: name, bytes: text.withUTF8Buffer { Array($0) },
-                gzip: Data(base64Encoded: gzip.description).map { Array($0) })
+            name.hasSuffix(".png")
+                ? Asset(name: name, bytes: decoded(text), gzip: nil)
+                : Asset(name: name, bytes: text.withUTF8Buffer { Array($0) }, gzip: decoded(gzip))
         }
     }()
+
+    private static func decoded(_ base64: StaticString) -> [UInt8] {
+        guard let data = Data(base64Encoded: base64.description) else {
+            preconditionFailure("EmbedAssets generated invalid Base64")
+        }
+        return Array(data)
+    }
 
     private init(name: String, bytes: [UInt8], gzip: [UInt8]?) {
         path = name == "index.html" ? "/" : "/assets/\(name)"
@@ -42,9 +49,16 @@ public struct Asset: Sendable {
     /// The `Content-Security-Policy` under which the page works: its own files, nothing inline.
     private static let contentSecurityPolicy = """
         default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-        img-src 'self'; media-src 'self' blob:; base-uri 'none'; form-action 'self'; \
-        frame-ancestors 'none'
+        img-src 'self'; media-src 'self' blob:; manifest-src 'self'; base-uri 'none'; \
+        form-action 'self'; frame-ancestors 'none'
         """
+
+    /// The path of the service worker.
+    public static let workerPath = "/assets/worker.js"
+
+    /// The service worker's policy. A browser keeps it until the script changes, so it cannot list
+    /// the cluster's nodes. The worker connects only to the node that its page uses.
+    public static let workerPolicy = "default-src 'none'; connect-src *; img-src 'self'"
 
     /// The policy of a node whose page may also connect to these addresses, other nodes', over
     /// HTTP and WebSocket. What is no plain address is left out.
@@ -69,6 +83,7 @@ public struct Asset: Sendable {
         case "css": "text/css; charset=utf-8"
         case "js": "text/javascript; charset=utf-8"
         case "json": "application/json"
+        case "png": "image/png"
         case "svg": "image/svg+xml"
         default: "application/octet-stream"
         }

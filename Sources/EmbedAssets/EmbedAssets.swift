@@ -4,9 +4,9 @@ import PackagePlugin
 /// Build plugin that compiles every file below a target's `Assets` folder into that target, as
 /// `embeddedFiles()`. Hidden files are ignored.
 ///
-/// Each file becomes a raw string literal, plus a gzip copy in Base64. SwiftPM's `embedInCode`
-/// generates byte arrays, which are far slower to compile, and its support for generated C is still
-/// experimental.
+/// Each text file becomes a raw string literal, plus a gzip copy in Base64. A PNG image becomes
+/// Base64 alone. SwiftPM's `embedInCode` generates byte arrays, which are far slower to compile,
+/// and its support for generated C is still experimental.
 @main
 struct EmbedAssets: BuildToolPlugin {
     /// Arguments: the output file, the folder, then the file paths relative to the folder.
@@ -23,9 +23,14 @@ struct EmbedAssets: BuildToolPlugin {
             echo '-> [(name: String, text: StaticString, gzip: StaticString)] { ['
             for name in "$@"; do
                 printf '(#"%s"#, ####"""\n' "$name"
-                cat "$folder/$name"
-                compressed=$(gzip -9n <"$folder/$name" | base64 -w0)
-                [ -n "$compressed" ]
+                if [ "${name##*.}" = png ]; then
+                    base64 -w0 <"$folder/$name"
+                    compressed=
+                else
+                    cat "$folder/$name"
+                    compressed=$(gzip -9n <"$folder/$name" | base64 -w0)
+                    [ -n "$compressed" ]
+                fi
                 printf '\n"""####, "%s"),\n' "$compressed"
             done
             echo '] }'

@@ -24,11 +24,12 @@ extension APIServer {
         response.headers.append("ETag", etag)
         response.headers.append("Cache-Control", "no-cache")
         response.headers.append("Vary", "Accept-Encoding")
-        // The relay serves the page at `/`, which is outside its own folder.
-        if asset.path == "/assets/relay.js" {
-            response.headers.append("Service-Worker-Allowed", "/")
-        }
         addSecurityHeaders(&response)
+        if asset.path == Asset.workerPath {
+            // The worker serves the page at `/`, which is outside its own folder.
+            response.headers.append("Service-Worker-Allowed", "/")
+            response.headers.set("Content-Security-Policy", Asset.workerPolicy)
+        }
         exchange.respond(response)
     }
 

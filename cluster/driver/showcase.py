@@ -59,7 +59,7 @@ def demo_menu(picture: str, link: str) -> Json:
 
 
 def add_showcase(seeded: Seeded) -> None:
-    """Gives the latest customers of the history profiles, and turns the menu and ratings on."""
+    """Gives the latest customers of the history profiles, and turns the optional features on."""
     admin, path = seeded.admin, f"/api/v1/projects/{seeded.project}"
     admin.put(f"{path}/customer-schema", SCHEMA)
     sessions = admin.get(
@@ -72,7 +72,7 @@ def add_showcase(seeded: Seeded) -> None:
                 "since": str(datetime.date.today() - datetime.timedelta(30 + 11 * number))}})
     admin.post(f"{path}/segments", {
         "name": "Active VIPs", "filter": {"tags": ["VIP"], "activeWithinDays": 30}})
-    admin.put(path, {"ratings": {"enabled": True}})
+    admin.put(path, {"ratings": {"enabled": True}, "pushNotifications": True})
     card = next(link["id"] for link in seeded.links if link["code"] == "card")
     picture = store_picture(admin, seeded.project, "welcome.png")
     publish(admin, seeded.project, demo_menu(picture, card))

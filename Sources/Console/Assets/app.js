@@ -15,6 +15,7 @@ import { guestAt, useNode } from './lib/node.js';
 import { alertOf, clearNotices, tell, trouble, warn } from './lib/notice.js';
 import { resumeUnsettled } from './state/outcome.js';
 import { adoptPreferences, isLanguageStale } from './state/preferences.js';
+import { isInstalled } from './state/serviceworker.js';
 import { chooseProject } from './state/sessions.js';
 import { openSignIn } from './signin.js';
 import { LISTS, changed, onlyBroadcasts, reset, state, watch } from './state/store.js';
@@ -97,6 +98,7 @@ async function enter(luggage) {
         .catch(() => alertOf(new Problem(0, { code: 'module' })));
     whenArrived(async (kind, session) => (await loading)?.notify(kind, session));
     notifications = await loading;
+    notifications?.resumePush();
     changed();
 }
 
@@ -114,8 +116,9 @@ function unpack({ talks, project = state.project, actions = [], losses = [], las
 function leave(message, mustEnrol = false) {
     if (!state.me) return;
     // Signing in needs a cookie, which only a node's own page can get.
-    if (guestAt() && isSigningOut) location.assign(guestAt());
-    else if (guestAt()) leaveFor(guestAt());
+    const host = !isInstalled() && guestAt();
+    if (host && isSigningOut) location.assign(host);
+    else if (host) leaveFor(host);
     useNode(null);
     end();
     if (isSigningOut) deleteDrafts();
@@ -143,6 +146,7 @@ async function signOut() {
     isSigningOut = true;
     try {
         await post('/sign-out');
+        notifications?.forgetDevice();
         leave();
     } catch (problem) {
         if (state.me) alertOf(problem, t('signin.notSignedOut'));

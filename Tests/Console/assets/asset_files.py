@@ -6,6 +6,7 @@ import re
 
 FOLDER = pathlib.Path(__file__).resolve().parents[3] / "Sources" / "Console" / "Assets"
 FILES = sorted(path for path in FOLDER.rglob("[!.]*") if path.is_file())
+TEXT_FILES = [path for path in FILES if path.suffix != ".png"]
 SCRIPTS = [path for path in FILES if path.suffix == ".js"]
 LOCALES = FOLDER / "locales"
 STATIC_IMPORT = re.compile(

@@ -5,19 +5,19 @@ import re
 
 import pytest
 from asset_files import FILES as ASSETS
-from asset_files import FOLDER, SCRIPTS
+from asset_files import FOLDER, SCRIPTS, TEXT_FILES
 from driver.api import request
 
 
 def test_every_file_can_be_embedded_unchanged():
-    # The build plugin puts each file into a raw Swift string literal, which must be UTF-8 and
-    # cannot hold control characters, a carriage return, or its own delimiter or escape.
+    # The build plugin puts each text file into a raw Swift string literal, which must be UTF-8
+    # and cannot hold control characters, a carriage return, or its own delimiter or escape.
     unsafe = re.compile(r'[\x00-\x08\x0b-\x1f\x7f]|"""####|\\####')
-    assert [path for path in ASSETS if unsafe.search(path.read_bytes().decode())] == []
+    assert [path for path in TEXT_FILES if unsafe.search(path.read_bytes().decode())] == []
 
 
 def test_every_reference_exists():
-    for path in ASSETS:
+    for path in TEXT_FILES:
         for name in re.findall(r"""['"]/assets/([^'"$]+)['"]""", path.read_text()):
             assert FOLDER / name in ASSETS, f"{path.name} names {name}"
 
@@ -42,6 +42,10 @@ def test_files_are_compressed_for_clients_that_accept_it(new_office, monkeypatch
     assert get("gzip", **{"If-None-Match": packed.headers["ETag"]}).status == 304
     assert get("identity", **{"If-None-Match": packed.headers["ETag"]}).status == 200
 
+    icon = request(office.url, "GET", "/assets/icons/app192.png", {"Accept-Encoding": "gzip"})
+    assert icon.body == (FOLDER / "icons" / "app192.png").read_bytes()
+    assert icon.headers["Content-Type"] == "image/png"
+
 
 @pytest.mark.parametrize("path", SCRIPTS, ids=lambda path: path.name)
 def test_text_never_becomes_markup(path):
@@ -49,7 +53,7 @@ def test_text_never_becomes_markup(path):
     assert not re.search(banned, path.read_text())
 
 
-@pytest.mark.parametrize("path", ASSETS, ids=lambda path: path.name)
+@pytest.mark.parametrize("path", TEXT_FILES, ids=lambda path: path.name)
 def test_lines_are_short_and_load_nothing_foreign(path):
     lines = path.read_text().splitlines()
     if path.suffix in (".js", ".css"):

@@ -77,7 +77,7 @@ def test_imports_point_to_lower_layers(imports):
 
 def test_every_module_but_the_entry_point_is_imported(imports):
     imported = {target for targets in imports.values() for target in targets}
-    assert set(imports) - imported == {ASSETS / "app.js", ASSETS / "relay.js"}
+    assert set(imports) - imported == {ASSETS / "app.js", ASSETS / "worker.js"}
 
 
 def test_the_page_preloads_exactly_the_modules_of_the_first_load():

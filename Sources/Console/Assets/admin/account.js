@@ -7,12 +7,13 @@ import { LANGUAGES, t } from '../lib/i18n.js';
 import { explain, tell } from '../lib/notice.js';
 import { CHANNELS, choice, choose } from '../lib/theme.js';
 import {
-    askPermission, blockedChannels, ownEvents, permission, testNotifications,
+    askPermission, blockedChannels, eventName, ownEvents, permission, testNotifications,
 } from '../state/notifications.js';
 import { reloadPage } from '../state/move.js';
 import { isLanguageStale } from '../state/preferences.js';
-import { hasTargets, state, watch } from '../state/store.js';
+import { state, watch } from '../state/store.js';
 import { card, pageHead } from './page.js';
+import { pushCard } from './pushdevices.js';
 import { readLanguagesCard } from './readlanguages.js';
 import { ownPasswordInput } from './security/enrolment.js';
 import { signInCard } from './security/signins.js';
@@ -24,19 +25,20 @@ await loadStyles('/assets/admin/account.css');
 /** The API's limits, in bytes. */
 const PASSWORD_BYTES = { least: 8, most: 1024 };
 
-/** Fills the page. `section` is `notifications` to go straight to that card. */
+/** Fills the page. `section` is `notifications` or `push` to go straight to that card. */
 export function openAccount(page, section) {
     const { name, login } = state.me.agent;
     const notifications = notificationCard();
     const languages = readLanguagesCard();
-    const signIns = signInCard();
+    const push = pushCard(section === 'push');
+    const signIns = signInCard(push.load);
     const password = passwordCard(signIns.load);
     const twoFactor = twoFactorCard(password.askForCurrent, signIns.load);
     page.classList.add('account');
     page.replaceChildren(
         pageHead(t('nav.page.account'), t('account.intro', { name, login })),
         preferenceCard(), languages.node,
-        notifications.node, password.node, twoFactor, signIns.node);
+        notifications.node, push.node, password.node, twoFactor, signIns.node);
     const draw = () => {
         if (!state.me) return;
         // Another tab may have changed a preference.
@@ -47,6 +49,7 @@ export function openAccount(page, section) {
         }
         languages.draw();
         notifications.draw();
+        push.draw();
     };
     draw();
     if (section === 'notifications') notifications.node.scrollIntoView({ block: 'nearest' });
@@ -88,7 +91,7 @@ function preferenceCard() {
 function notificationCard() {
     const channelName = (channel) => t(`notify.channel.${channel}`);
     const rows = ownEvents().map((code) => {
-        const event = t(`notify.event.${code === 'alerted' && hasTargets() ? 'overdue' : code}`);
+        const event = eventName(code);
         return h('tr', h('th', { scope: 'row' }, event), CHANNELS.map((channel) => h('td',
             h('label', checkbox(`${code}-${channel}`,
                 t('notify.switch', { event, channel: channelName(channel) }))))));

@@ -60,7 +60,14 @@ export function settleCarried(isTrusted) {
 }
 
 function applyTheme() {
-    document.documentElement.dataset.theme = choice('theme');
+    const theme = choice('theme');
+    document.documentElement.dataset.theme = theme;
+    // The colour of a phone's status bar follows the top bar.
+    for (const meta of document.querySelectorAll('meta[name="theme-color"]')) {
+        const { scheme } = meta.dataset;
+        if (theme === 'auto') meta.media = `(prefers-color-scheme: ${scheme})`;
+        else meta.media = theme === scheme ? 'all' : 'not all';
+    }
 }
 
 applyTheme();

@@ -6,15 +6,13 @@ import { h } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { credentials, currentTicket, guestAt, nodeURL } from '../lib/node.js';
 import { alertOf } from '../lib/notice.js';
+import { startWorker, workers } from './serviceworker.js';
 
 // Times are in milliseconds.
 const CONSENT_TIMEOUT = 3_000;
 /** A draining node waits 3 seconds for its consoles. */
 const RELAY_TIMEOUT = 2_000;
 const DOWNLOAD_START = 60_000;
-
-/** Browsers offer service workers only over HTTPS and on localhost. */
-const workers = navigator.serviceWorker;
 
 /** Whether a node serves this page as its guest. Releases before 0.3.0 do not. */
 export const acceptsGuest = (url) => fetch(`${url}/api/v1/me`, {
@@ -35,7 +33,7 @@ export function whenUnrelayed(load) {
     loadAhead = load;
 }
 
-/** Installs relay.js while the page's own node can still serve it. */
+/** Installs the service worker while the page's own node can still serve it. */
 export function startRelay() {
     if (hasRelay()) return Promise.resolve();
     return new Promise((done) => {
@@ -45,17 +43,9 @@ export function startRelay() {
             return;
         }
         workers.addEventListener('controllerchange', done, { once: true });
-        workers.register('/assets/relay.js', { scope: '/' }).catch(done);
+        startWorker().catch(done);
     });
 }
-
-// An unregistered worker goes on serving the open pages, and no later ones.
-workers?.addEventListener('controllerchange', async () => {
-    (await workers.getRegistration())?.unregister();
-});
-workers?.addEventListener('message', ({ ports }) => {
-    ports[0].postMessage({ host: guestAt(), headers: credentials() });
-});
 
 /** Browsers follow a link without asking the relay, so a guest downloads its target itself. */
 async function download(event) {

@@ -1,6 +1,7 @@
-// Failover to another node. If the node drains, or the agent is busy, the page stays loaded and
-// becomes another node's guest. Otherwise it opens that node's console. Another address shares no
-// cookie or storage with this one, so the page takes a sign-in ticket and its drafts along.
+// Failover to another node. If the node drains, the agent is busy or the console is an installed
+// app, the page stays loaded and becomes another node's guest. Otherwise it opens that node's
+// console. Another address shares no cookie or storage with this one, so the page takes a sign-in
+// ticket and its drafts along.
 
 import { hasSeen, post, seenIndex } from '../lib/api.js';
 import { h } from '../lib/dom.js';
@@ -16,6 +17,7 @@ import { hiddenSeconds, isSilent, wasHidden, whenDraining } from './live.js';
 import { reconnect } from './load.js';
 import { takeUnsettled } from './outcome.js';
 import { unsaved } from './preferences.js';
+import { isInstalled } from './serviceworker.js';
 import { changed, isWritable, state, watch } from './store.js';
 import { draftsToTake, hasAttachments, isBusy, losses } from './unsent.js';
 
@@ -59,6 +61,8 @@ let navigatedAt = -Infinity;
 
 const pause = (time) => new Promise((done) => { setTimeout(done, time); });
 const isTroubled = () => Boolean(state.me) && (!isWritable() || isSilent());
+/** An installed app belongs to one origin, and would show any other in a browser window. */
+const mustStayLoaded = () => isPlanned || isBusy() || isInstalled();
 const nodeInUse = () => guestAt() ?? location.origin;
 
 /** From now on the page moves to another node if this one fails. */
@@ -106,7 +110,7 @@ async function failOver() {
     const from = nodeInUse();
     const url = await destination();
     if (!url) return false;
-    const mayStay = (isPlanned || isBusy() || url === location.origin) && await serves(url);
+    const mayStay = (mustStayLoaded() || url === location.origin) && await serves(url);
     if (!state.me || nodeInUse() !== from) return false;
     if (mayStay) {
         abortRequests();
@@ -168,7 +172,7 @@ export async function returnToOwnNode() {
 async function endVisit() {
     returnDueAt = Infinity;
     const isLeaving = !await returnToOwnNode() && Boolean(state.me)
-        && (failedRenewals >= GUEST_RENEWAL_ATTEMPTS || (!isPlanned && !isBusy()));
+        && (failedRenewals >= GUEST_RENEWAL_ATTEMPTS || !mustStayLoaded());
     if (isLeaving) leaveFor(guestAt());
     returnDueAt = performance.now() + (isLeaving ? UNUSABLE_AFTER : RETURN_EVERY);
 }

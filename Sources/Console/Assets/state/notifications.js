@@ -6,7 +6,11 @@ import { t } from '../lib/i18n.js';
 import { toast } from '../lib/notice.js';
 import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
 import { EVENTS, choice } from '../lib/theme.js';
-import { changed, isMine, manages, project, state, watch } from './store.js';
+import { hidesText } from './push.js';
+import { changed, hasTargets, isMine, manages, project, state, watch } from './store.js';
+import { closeNotification, sessionTag, showNotification } from './systemnotifications.js';
+
+export { forgetDevice, resumePush } from './push.js';
 
 /** Events closer together than this many milliseconds share one notification. */
 const BURST = 3_000;
@@ -35,6 +39,10 @@ const wants = (event, channel) => choice(`${event}-${channel}`) === 'yes';
 
 /** The events that can occur for this agent. */
 export const ownEvents = () => EVENTS.filter((event) => event !== 'alerted' || manages());
+
+/** An event's name in the settings. */
+export const eventName = (event) => t(
+    `notify.event.${event === 'alerted' && hasTargets() ? 'overdue' : event}`);
 
 /** 'granted', 'denied', 'default' or 'unsupported'. */
 export const permission = () => (globalThis.Notification && isSecureContext
@@ -132,16 +140,22 @@ function add(channel, event, session, title) {
     const { name } = session.customer;
     const areas = new Set([...events.values()].map((each) => each.area));
     const [area] = areas.size > 1 ? ['mine'] : areas;
-    const close = SHOW[channel](events.size > 1
+    const shown = events.get(session.id);
+    const content = events.size > 1
         ? {
             title: t('notify.several', { count: events.size }),
             body: t('notify.latest', { name }), hash: `#/${area}`,
         }
         : {
-            title: events.get(session.id).title,
-            body: session.lastMessage?.text || project(session.project).name,
-            hash: session.address ?? `#/${area}/${session.id}`,
-        });
+            title: shown.title, body: session.lastMessage?.text || project(session.project).name,
+            hash: session.address ?? `#/${area}/${session.id}`, tag: sessionTag(session.id),
+        };
+    // The page's own notifications reach the same lock screen as pushes.
+    if (channel === 'desktop' && hidesText()) {
+        if (events.size === 1) content.title = eventName(shown.event);
+        content.body = project(session.project).name;
+    }
+    const close = SHOW[channel](content);
     bursts[channel] = { events, at: Date.now(), close };
 }
 
@@ -151,24 +165,7 @@ const SHOW = {
         const run = () => { location.hash = hash; };
         return toast(title, { detail: body, action: hash && { name: t('notify.view'), run } });
     },
-    desktop({ title, body, hash }) {
-        if (permission() !== 'granted') return () => {};
-        try {
-            // With one tag, the notifications of several tabs replace each other.
-            const note = new Notification(title, {
-                body, tag: 'roundhouse', icon: '/assets/icon.svg', silent: true,
-            });
-            note.addEventListener('click', () => {
-                window.focus();
-                if (hash) location.hash = hash;
-                note.close();
-            });
-            return () => note.close();
-        } catch {
-            // Mobile browsers show notifications only from a service worker.
-            return () => {};
-        }
-    },
+    desktop: (content) => (permission() === 'granted' ? showNotification(content) : () => {}),
 };
 
 /** Shows a sample on every channel that is switched on for any event. */
@@ -190,6 +187,7 @@ function noteReading({ type } = {}) {
         if (now !== null) localStorage.setItem(READING, now);
         else if (localStorage.getItem(READING) === reading) localStorage.removeItem(READING);
         reading = now;
+        if (now) closeNotification(sessionTag(now));
     }
     for (const [channel, burst] of Object.entries(bursts)) {
         if (!burst || (state.me && !burst.events.has(reading))) continue;

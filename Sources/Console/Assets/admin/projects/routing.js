@@ -26,6 +26,8 @@ function build(fields, project) {
         section(t('projects.section.queue'), null,
             fields.row('claim', choice(options('claim', ['any', 'head']), project.claim)),
             fields.row('messagesPerMinute', count(project.messagesPerMinute, 10_000))),
+        section(t('projects.section.phones'), null,
+            fields.row('pushNotifications', toggle(project.pushNotifications))),
     ];
 }
 

@@ -19,15 +19,19 @@ const SYSTEMS = [
     [/Macintosh/, 'macOS'], [/Linux/, 'Linux'],
 ];
 
-function clientName(userAgent) {
+/** A short name for a browser, such as "Safari on iOS". */
+export function clientName(userAgent) {
     if (!userAgent) return t('signIns.unknown');
     const [browser, system] = [BROWSERS, SYSTEMS]
         .map((names) => names.find(([pattern]) => pattern.test(userAgent))?.[1]);
     return browser && system ? t('signIns.client', { browser, system }) : userAgent;
 }
 
-/** Returns the card as `node`, and `load`, which reads the list again. */
-export function signInCard() {
+/**
+ * Returns the card as `node`, and `load`, which reads the list again. `onLoad` runs with each
+ * reading, for whatever ends together with a sign-in.
+ */
+export function signInCard(onLoad) {
     const body = h('div', h('p.hint', t('common.loading')));
     const node = card(t('signIns.title'), h('p.hint', t('signIns.intro')), body);
 
@@ -54,6 +58,7 @@ export function signInCard() {
     }
 
     async function load() {
+        onLoad();
         try {
             const { items } = (await get('/me/sign-ins')).data;
             items.reverse().sort((a, b) => b.current - a.current);

@@ -6,6 +6,8 @@ function fit() {
     const root = document.documentElement;
     const isCovered = Math.abs(scale - 1) < 0.01 && height < root.clientHeight - 1;
     root.style.setProperty('--visible-height', isCovered ? `${height}px` : '');
+    // The keyboard covers the home indicator, too.
+    root.style.setProperty('--safe-bottom', isCovered ? '0px' : '');
     if (isCovered) scrollTo(0, 0);
 }
 
