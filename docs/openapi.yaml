@@ -563,8 +563,9 @@ paths:
         - `gone` (`index`, `session`): The session was deleted or is no longer visible to the caller. Ignore unknown IDs.
         - `item` (`index`, `session`, `item`): A `HistoryItem` was added to the session with this ID, or its delivery
           state changed.
-        - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`. The
-          caller's own also has `mentions`, as in `GET /api/v1/me`, and is sent when one is added or read.
+        - `agent` (`agent`): An agent's presence changed. `agent` has `id`, `name`, `presence` and `away`, and may
+          have `phoneUntil`. The caller's own also has `mentions`, as in `GET /api/v1/me`, and is sent when one is
+          added or read.
         - `project` (`index`, `project`): A project's name, members, tags or reply target changed. `project` is an `OwnProject`
           object.
         - `refresh`: The client must reload `/api/v1/me` and its lists. The node sends `refresh` when the caller's
@@ -774,6 +775,53 @@ paths:
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/phone-availability:
+    put:
+      operationId: setPhoneAvailability
+      tags: [sessions]
+      summary: Make the current agent available on their phone
+      description: |
+        For `seconds` from now, the caller is assigned sessions that no colleague at a console can take, even with the
+        console closed. This also ends the status away. Each project ends the period after its own
+        `phoneAvailabilitySeconds` at the latest.
+
+        The period ends early when the caller sends 0, sets themselves away, loses their last push device, or does not
+        open two sessions in a row. It outlives the expiry of the sign-in.
+
+        Fails with 422 and the rule `state` if the caller has no push device or no project that allows this. Requires
+        feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [seconds]
+              properties:
+                seconds:
+                  type: integer
+                  minimum: 0
+                  maximum: 86400
+                  description: At most `phone.maxSeconds` of `GET /api/v1/me/status`. 0 ends the period.
+      responses:
+        '200':
+          description: The caller's account and projects.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Me'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
@@ -1775,6 +1823,41 @@ paths:
         '415': {$ref: '#/components/responses/NotJSON'}
         '422': {$ref: '#/components/responses/Invalid'}
         '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/opened:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: markOpened
+      tags: [sessions]
+      summary: Mark a session as opened by its agent
+      description: >-
+        Keeps a session with `isUnopened` from being routed again at `openDueAt`. Any other action of its agent in the
+        session, such as a reply, does the same; reading it does not. Changes nothing if the caller is not its agent.
+        Requires feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '200':
+          description: The session.
+          headers:
+            Roundhouse-Index: {$ref: '#/components/headers/Index'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        '204':
+          description: The request succeeded, and the session is no longer visible to the caller.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
@@ -6645,6 +6728,7 @@ components:
             isAdmin: {type: boolean}
             away: {type: boolean}
             presence: {$ref: '#/components/schemas/PresenceWord'}
+            phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
             mentions:
               type: array
               items: {$ref: '#/components/schemas/ID'}
@@ -6674,12 +6758,25 @@ components:
           additionalProperties: {type: string, maxLength: 64}
           description: Values by name. An account has at most 64. A name or a value has at most 64 bytes.
 
+    PhoneUntil:
+      type: string
+      format: date-time
+      description: Present while the agent is available on their phone. The end of that period.
+
     OwnStatus:
       type: object
       required: [open, openLimit, projects]
       properties:
         open: {type: integer, description: The caller's open sessions in all projects.}
         openLimit: {type: integer, description: The account's limit of open sessions. 0 is unlimited.}
+        phone:
+          type: object
+          description: Present if a project lets the caller be available on their phone.
+          required: [maxSeconds, hasDevice]
+          properties:
+            maxSeconds: {type: integer, description: The longest period that one of the caller's projects allows.}
+            hasDevice: {type: boolean, description: Whether the caller has a push device.}
+            stoppedAt: {type: string, format: date-time, description: When unopened sessions ended the last period.}
         projects:
           type: array
           items:
@@ -6700,6 +6797,7 @@ components:
               openLimit: {type: integer, description: With `atCapacity`. The limit of the account or the project.}
               rateLimitedUntil: {type: string, format: date-time, description: With `rateLimited`.}
               opensAt: {type: string, format: date-time, description: With `outsideHours`. Absent if no opening is known.}
+              phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
 
     OwnProject:
       type: object
@@ -6738,6 +6836,7 @@ components:
               id: {$ref: '#/components/schemas/ID'}
               name: {type: string}
               presence: {$ref: '#/components/schemas/PresenceWord'}
+              phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
 
     Source:
       type: [object, 'null']
@@ -6866,6 +6965,13 @@ components:
           type: string
           description: The `revision` of the customer's profile. Present only in their latest session, if they have one.
         snoozedUntil: {type: string, format: date-time, description: Present while the session is snoozed.}
+        isUnopened:
+          type: boolean
+          description: Present and true while its agent, who got it on their phone, has not opened it.
+        openDueAt:
+          type: string
+          format: date-time
+          description: When the unopened session is routed again. Absent if `phoneOpenSeconds` is 0.
         wokeAt:
           type: string
           format: date-time
@@ -6994,14 +7100,18 @@ components:
             - `linkRestricted`: The agent is not in the session's pool.
             - `atCapacity`: The agent has reached an open session limit.
             - `rateLimited`: The agent has reached a `newPerMinute` limit.
-            - `excluded`: The session is being moved away from this agent, or the agent recently unassigned it.
+            - `excluded`: The session is being moved away from this agent, or the agent recently unassigned it or did
+              not open it on their phone.
+            - `unopened`: The agent's last two sessions on their phone have not been opened.
             - `away`: The agent's status is away.
             - `notReceiving`: The agent's console tabs are hidden or stale.
             - `offline`: The agent has no console connected.
             - `neverSignedIn`: The agent has never signed in.
+            - `onPhone`: With `offline` or `notReceiving`. The agent is available on their phone, and eligible if no
+              colleague at a console is.
           type: string
           enum: [deactivated, cannotReply, overSeat, notInScope, linkRestricted, atCapacity, rateLimited, excluded,
-            away, notReceiving, offline, neverSignedIn]
+            unopened, away, notReceiving, offline, neverSignedIn, onPhone]
         text: {type: string, description: A human-readable explanation.}
         count: {type: integer, description: "Open sessions for `atCapacity`, or new sessions for `rateLimited`."}
         limit: {type: integer, description: "The limit for `atCapacity` and `rateLimited`, or the seats for `overSeat`."}
@@ -7036,17 +7146,20 @@ components:
             - `leaving`: The agent was deactivated, was removed from the project or lost the `reply` permission.
             - `unanswered`: The first-reply timer expired.
             - `gone`: The agent was offline for longer than `goneSeconds`.
+            - `unopened`: The agent did not open the session on their phone within `phoneOpenSeconds`.
             - `claim`, `reopenByHand`: An agent claimed or reopened the session.
             - `handover`: The bot handed the conversation to a person.
             - `question`: A dry run that assigns nothing. Dry runs are not stored in the history.
           type: string
-          enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand, handover]
+          enum: [new, reopen, drain, transfer, giveBack, leaving, question, unanswered, gone, claim, reopenByHand, handover,
+            unopened]
         mode: {$ref: '#/components/schemas/Mode'}
         method:
           description: |
             How the agent was chosen, or why none was:
 
             - `mode`: The routing mode chose among the available agents.
+            - `phone`: No agent at a console was eligible, and the mode chose among agents on their phones.
             - `offline`: No eligible agent was online, and `assignOffline` applied.
             - `lastAgent`: The session returned to its previous agent.
             - `previousAgent`: `preferPreviousAgent` chose the agent of the customer's previous session.
@@ -7054,7 +7167,7 @@ components:
             - `none`, `queued`, `closed`: No agent was chosen, earlier sessions were waiting, or the project was outside
               business hours.
           type: string
-          enum: [mode, offline, lastAgent, previousAgent, manual, none, queued, closed]
+          enum: [mode, phone, offline, lastAgent, previousAgent, manual, none, queued, closed]
         pool:
           $ref: '#/components/schemas/Named'
           description: The pool that restricted the decision. Absent if no pool applied.
@@ -7106,7 +7219,7 @@ components:
               any.
             - `requeued`, `handedOver`: `agent` was deactivated, was removed or lost the `reply` permission. The session
               was routed again (`requeued`) or given to the successor in `to` (`handedOver`).
-            - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered` or `gone`.
+            - `rerouted`: A timer took the session away from `agent`. `text` is `unanswered`, `gone` or `unopened`.
             - `alerted`: `agent` sent no first reply in time, and the session could not be reassigned.
             - `replyTarget`: `agent` answered within the reply target, or had the session when the target ran out.
             - `autoCompleted`: The auto-complete timer completed the session.
@@ -8861,6 +8974,7 @@ components:
           description: False while the account waits for a one-time link to be used, or has the password that `serve` printed.
         away: {type: boolean}
         presence: {$ref: '#/components/schemas/PresenceWord'}
+        phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
         openSessions:
           type: integer
           minimum: 0
@@ -9102,7 +9216,7 @@ components:
             cause:
               type: string
               description: >-
-                For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone` or `handover`. For
+                For `session.unassigned`: `new`, `reopen`, `giveBack`, `leaving`, `gone`, `unopened` or `handover`. For
                 `bot.handover`: the `cause` of a history item's `handover`.
             message:
               type: object
@@ -10386,10 +10500,11 @@ components:
             How a new session without a pool or a preference would be assigned now:
 
             - `inTurn`, `leastLoaded`, `random`: To an eligible agent, by that strategy.
+            - `phone`: To an agent on their phone, because no agent at a console is eligible.
             - `offline`: In turn to agents who are not online, because no eligible agent is.
             - `claimOnly`, `closed`, `nobody`: It would wait for a claim, for business hours or for an eligible agent.
           type: string
-          enum: [inTurn, leastLoaded, random, offline, claimOnly, closed, nobody]
+          enum: [inTurn, leastLoaded, random, phone, offline, claimOnly, closed, nobody]
         waiting: {type: integer, description: The number of waiting sessions.}
         waitingSince: {type: [string, 'null'], description: The start of the longest wait in the queue.}
         unanswered: {type: integer, description: 'The number of customers who wait for an answer, in the queue or assigned.'}
@@ -10412,6 +10527,7 @@ components:
                   id: {$ref: '#/components/schemas/ID'}
                   name: {type: string}
                   presence: {$ref: '#/components/schemas/PresenceWord'}
+                  phoneUntil: {$ref: '#/components/schemas/PhoneUntil'}
               reasons: {type: array, items: {$ref: '#/components/schemas/Reason'}}
               openSessions: {type: integer, description: The agent's open sessions in this project that are not snoozed.}
               unanswered: {type: integer, description: How many of them wait for an answer.}
@@ -10435,7 +10551,7 @@ components:
     AssignmentCause:
       description: See `cause` of a `Decision`.
       type: string
-      enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand, handover]
+      enum: [new, reopen, drain, transfer, giveBack, leaving, unanswered, gone, claim, reopenByHand, handover, unopened]
     Assignments:
       type: object
       required: [index, items, next]
@@ -10460,6 +10576,7 @@ components:
               previous: {$ref: '#/components/schemas/MaybeNamed', description: The agent who had the session until then.}
               actor: {$ref: '#/components/schemas/MaybeNamed', description: The person who made the assignment.}
               override: {type: boolean, description: Whether the assignment overrode the agent's presence or limits.}
+              onPhone: {type: boolean, description: Present and true if the agent was available only on their phone.}
     ClusterOverview:
       type: object
       required: [cluster, node, leader, term, level, nodes, elections]
@@ -10645,6 +10762,7 @@ components:
                   How the decision ended:
 
                   - `mode`: The routing mode chose an eligible agent.
+                  - `phone`: The routing mode chose among `onPhone`. These agents take turns separately.
                   - `offline`: `assignOffline` chose an agent who was not `receiving`.
                   - `lastOwner`: The session returned to its previous agent.
                   - `named`: The session was assigned manually.
@@ -10662,6 +10780,10 @@ components:
                 type: array
                 items: {type: string}
                 description: The IDs of the eligible members, in list order.
+              onPhone:
+                type: array
+                items: {type: string}
+                description: The IDs of the members who could take the session on their phones. Absent if there are none.
               roster: {type: array, items: {type: string}, description: 'The IDs of all members, in list order.'}
               rosterVersion:
                 type: integer

@@ -19,6 +19,7 @@ package enum LiveMessage {
         var name: String
         var presence: String
         var away: Bool
+        var phoneUntil: String?
         /// Only for the agent's own consoles.
         var mentions: [String]?
     }
@@ -75,7 +76,10 @@ package enum LiveMessage {
     package static func project(_ view: API.Me.OwnProject, index: LogIndex) -> [UInt8] {
         JSON.encode(Message(type: "project", index: "\(index)", project: view))
     }
-    package static func agent(_ agent: API.AgentSummary, isAway: Bool, mentions: [String]? = nil)
+    package static func agent(
+        _ agent: API.AgentSummary, isAway: Bool, phoneUntil: LogTime? = nil,
+        mentions: [String]? = nil
+    )
         -> [UInt8]
     {
         JSON.encode(
@@ -83,6 +87,6 @@ package enum LiveMessage {
                 type: "agent",
                 agent: LiveAgent(
                     id: agent.id, name: agent.name, presence: agent.presence, away: isAway,
-                    mentions: mentions)))
+                    phoneUntil: phoneUntil?.text, mentions: mentions)))
     }
 }

@@ -30,6 +30,8 @@ package enum API {
         var id: String
         var name: String
         var presence: String
+        /// Absent unless the agent is available on their phone.
+        var phoneUntil: String?
     }
     /// An agent as administrators see it.
     package struct AgentDetail: Encodable {
@@ -46,6 +48,7 @@ package enum API {
         var isTokenManaged: Bool?
         var away: Bool
         var presence: String
+        var phoneUntil: String?
         var openSessions: Int
         var snoozedSessions: Int
         var openLimit: Int
@@ -72,6 +75,7 @@ package enum API {
             var isAdmin: Bool
             var away: Bool
             var presence: String
+            var phoneUntil: String?
             /// The IDs of the unread mentions; absent if there are none.
             var mentions: [String]?
         }
@@ -191,6 +195,9 @@ package enum API {
         var snoozedUntil: String?
         /// Absent unless the session woke and has had no reply since.
         var wokeAt: String?
+        /// True while its agent has yet to open it on their phone, and the deadline for that.
+        var isUnopened: Bool?
+        var openDueAt: String?
         /// The customer's session before this one, whose history is shown together with it.
         var previous: String?
         /// When the oldest unanswered message arrived.
@@ -240,6 +247,8 @@ package enum API {
             json.field("tags", texts: tags)
             json.field("snoozedUntil", ifAny: snoozedUntil)
             json.field("wokeAt", ifAny: wokeAt)
+            json.field("isUnopened", ifAny: isUnopened)
+            json.field("openDueAt", ifAny: openDueAt)
             json.field("previous", orNull: previous)
             json.field("unansweredSince", orNull: unansweredSince)
             json.field("replyDueAt", ifAny: replyDueAt)

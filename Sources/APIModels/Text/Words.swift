@@ -50,6 +50,17 @@ extension Decision.Cause {
         case .claim: "claim"
         case .reopenByHand: "reopenByHand"
         case .handover: "handover"
+        case .unopened: "unopened"
+        }
+    }
+}
+
+extension HistoryItem.Neglect {
+    var word: String {
+        switch self {
+        case .unanswered: "unanswered"
+        case .gone: "gone"
+        case .unopened: "unopened"
         }
     }
 }
@@ -62,6 +73,7 @@ extension Decision.Way {
         case .offline: "offline"
         case .lastOwner: "lastAgent"
         case .previousAgent: "previousAgent"
+        case .phone: "phone"
         case .named: "manual"
         case .behindQueue: "queued"
         case .held: "closed"
@@ -117,10 +129,12 @@ extension Reasons {
         (.atCapacity, "atCapacity", "has reached the limit of open sessions"),
         (.rateLimited, "rateLimited", "has reached the limit of new sessions per minute"),
         (.excluded, "excluded", "is excluded after unassigning this session or not replying to it"),
+        (.unopened, "unopened", "must first open a session that was assigned to their phone"),
         (.away, "away", "is set to away"),
         (.notReceiving, "notReceiving", "has a hidden or unresponsive console tab"),
         (.offline, "offline", "is offline"),
         (.neverSignedIn, "neverSignedIn", "has never signed in"),
+        (.onPhone, "onPhone", "is available on their phone, after colleagues at a console"),
     ]
     /// Each reason by code and in general words.
     package var views: [API.Reason] {

@@ -47,7 +47,7 @@ extension RoutingState {
             let (load, limit) = load(of: candidate, in: project, for: viewer)
             let own = unanswered(of: id, in: project.id)
             return API.Board.Member(
-                agent: summary(id, presence: presence(of: id, in: project.id, at: time)),
+                agent: summary(id, in: project.id, at: time),
                 reasons: candidate.reasonViews, openSessions: openCount(of: id, in: project.id),
                 snoozedSessions: snoozedCount(of: id, in: project.id),
                 load: load, limit: limit, place: places[id], unanswered: own.count,

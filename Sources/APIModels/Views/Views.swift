@@ -21,6 +21,13 @@ extension RoutingState {
             id: "\(id)", name: agent(id)?.name.string ?? "agent \(id)", presence: presence.word)
     }
 
+    /// An agent as the members of a project see them.
+    func summary(_ id: AgentID, in project: ProjectID, at time: LogTime) -> API.AgentSummary {
+        var view = summary(id, presence: presence(of: id, in: project, at: time))
+        view.phoneUntil = phoneUntil(of: id, in: project, at: time)?.text
+        return view
+    }
+
     /// What If-Match takes for a setting, without its quotes; nil: nothing before level 2.
     package func etag(of setting: Setting) -> String? { version(of: setting).map { "\($0)" } }
 
@@ -34,6 +41,7 @@ extension RoutingState {
                 ? twoFactor(of: agent.id) != nil : nil,
             isTokenManaged: agent.isTokenManaged ? true : nil, away: agent.isAway,
             presence: presence(of: agent.id, seenBy: viewer, at: time).word,
+            phoneUntil: phoneUntil(of: agent.id, seenBy: viewer, at: time)?.text,
             openSessions: openCount(of: agent.id, seenBy: viewer),
             snoozedSessions: snoozedCount(of: agent.id, seenBy: viewer),
             openLimit: Int(agent.openLimit),
@@ -51,7 +59,8 @@ extension RoutingState {
             agent: API.Me.Own(
                 id: "\(id)", login: agent.login.string, name: agent.name.string,
                 isAdmin: agent.isAdmin, away: agent.isAway,
-                presence: presence(of: id, at: time).word, mentions: mentionIDs(of: id)),
+                presence: presence(of: id, at: time).word,
+                phoneUntil: phoneUntil(of: id, at: time)?.text, mentions: mentionIDs(of: id)),
             projects: [], nodes: nodes, node: node,
             index: index)
     }
@@ -65,9 +74,7 @@ extension RoutingState {
             botUsername: project.settings.botUsername.string, status: project.lifecycle.word,
             mode: project.settings.mode.word,
             permissions: permissions(of: viewer, in: project.id).words,
-            members: project.members.map {
-                summary($0.agent, presence: presence(of: $0.agent, in: project.id, at: time))
-            },
+            members: project.members.map { summary($0.agent, in: project.id, at: time) },
             tags: deskBook(of: project.id).tags.map(\.string),
             replyTargetRevision: replyTargetRevision(of: project.id),
             customerSchemaRevision: customerSchemaRevision(of: project.id),
@@ -78,7 +85,8 @@ extension RoutingState {
 
     /// A session as lists show it to an agent.
     package func view(_ session: Session, for viewer: AgentID, at time: LogTime) -> API.Session {
-        API.Session(
+        let opening = opening(of: session)
+        return API.Session(
             id: "\(session.id)", project: "\(session.project)", state: session.state.word,
             version: Int64(clamping: session.version), owner: session.owner.map { named($0) },
             customer: API.Customer(
@@ -98,6 +106,7 @@ extension RoutingState {
             spokenLanguage: session.spokenLanguage.string,
             tags: tags(of: session.id).map(\.string),
             snoozedUntil: session.snooze?.until.text, wokeAt: session.wokeAt?.text,
+            isUnopened: opening.isAwaited ? true : nil, openDueAt: opening.due?.text,
             previous: sessionBefore(session).map { "\($0)" },
             unansweredSince: session.unansweredSince?.text,
             replyDueAt: replyDeadline(of: session)?.text, isOverdue: session.isOverdue ? true : nil,
@@ -187,7 +196,7 @@ extension RoutingState {
             if isOverride { view.override = true }
         case .rerouted(let agent, let why):
             (view.kind, view.agent) = ("rerouted", named(agent))
-            view.text = why == .gone ? "gone" : "unanswered"
+            view.text = why.word
             view.to = item.decision?.chosen.map { named($0) }
         case .alerted(let agent): (view.kind, view.agent) = ("alerted", named(agent))
         case .replyTarget(let result):

@@ -179,6 +179,7 @@ final class ChangeFeed {
         var isActive: Bool
         var limits: [Int]
         var presences: [ProjectID: Presence] = [:]
+        var phonesUntil: [ProjectID: LogTime] = [:]
     }
 
     /// Whether colleagues need to hear of a change. Opening another tab, for example, changes
@@ -190,6 +191,7 @@ final class ChangeFeed {
             limits: [Int(agent.openLimit), Int(agent.newPerMinute)])
         for project in memberships {
             now.presences[project] = node.state.presence(of: id, in: project, at: node.logTime)
+            now.phonesUntil[project] = node.state.phoneUntil(of: id, in: project, at: node.logTime)
         }
         return appearances.updateValue(now, forKey: id) != now
     }

@@ -17,7 +17,7 @@ final class PushEncoder {
 
     /// Everything on which a message's bytes depend.
     private enum View: Hashable {
-        case agent(AgentID, Presence, mentions: [String]?, LogIndex)
+        case agent(AgentID, Presence, phoneUntil: LogTime?, mentions: [String]?, LogIndex)
         case project(ProjectID, Permissions, LogIndex)
         case session(SessionID, canClaim: Bool, changedAt: LogIndex)
         case gone(SessionID, LogIndex)
@@ -58,10 +58,12 @@ final class PushEncoder {
     private func agent(_ id: AgentID, for viewer: AgentID, changedAt: LogIndex) -> [UInt8]? {
         let presence = node.state.presence(of: id, seenBy: viewer, at: node.logTime)
         let mentions = id == viewer ? node.state.mentionIDs(of: id) : nil
-        return cached(.agent(id, presence, mentions: mentions, changedAt)) {
+        let phoneUntil = node.state.phoneUntil(of: id, seenBy: viewer, at: node.logTime)
+        return cached(.agent(id, presence, phoneUntil: phoneUntil, mentions: mentions, changedAt)) {
             LiveMessage.agent(
                 node.state.summary(id, presence: presence),
-                isAway: node.state.agent(id)?.isAway ?? false, mentions: mentions)
+                isAway: node.state.agent(id)?.isAway ?? false, phoneUntil: phoneUntil,
+                mentions: mentions)
         }
     }
 

@@ -18,6 +18,8 @@ extension API {
         @Null var previous: Named?
         @Null var actor: Named?
         var override: Bool
+        /// Absent unless true.
+        var onPhone: Bool?
 
         package init(_ record: AssignmentRecord, in state: RoutingState, zone: Zone) {
             at = zone.text(record.position.at)
@@ -32,12 +34,13 @@ extension API {
             previous = record.previous.map { state.named($0) }
             actor = record.actor.map { state.named($0) }
             override = record.isOverride
+            onPhone = record.isOnPhone ? true : nil
         }
 
         /// The header of the CSV export.
         package static let columns = [
             "at", "session", "customerId", "customer", "agentId", "agent", "cause", "mode",
-            "previousId", "previous", "actorId", "actor", "override",
+            "previousId", "previous", "actorId", "actor", "override", "onPhone",
         ]
 
         /// The record in the CSV export.
@@ -45,7 +48,7 @@ extension API {
             func cells(_ named: Named?) -> [String] { [named?.id ?? "", named?.name ?? ""] }
             let groups: [[String]] = [
                 [at, session], cells(customer), cells(agent), [cause, mode ?? ""], cells(previous),
-                cells(actor), ["\(override)"],
+                cells(actor), ["\(override)", "\(onPhone ?? false)"],
             ]
             return groups.flatMap(\.self)
         }

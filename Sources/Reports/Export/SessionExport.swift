@@ -127,6 +127,8 @@ extension API {
             @Null var cursorAfter: String?
             /// Members against whom nothing spoke, in list order.
             var candidates: [String]
+            /// Members who could take the session on their phones; absent if there are none.
+            var onPhone: [String]?
             /// Every member, in list order.
             var roster: [String]
             var rosterVersion: Int64
@@ -141,6 +143,8 @@ extension API {
                 cursorBefore = decision.cursorBefore.map { "\($0)" }
                 cursorAfter = decision.cursorAfter.map { "\($0)" }
                 candidates = decision.candidates.filter { $0.reasons.isEmpty }.map { "\($0.agent)" }
+                let phones = decision.candidates.filter(\.reasons.isFreeOnPhone)
+                onPhone = phones.isEmpty ? nil : phones.map { "\($0.agent)" }
                 roster = decision.candidates.map { "\($0.agent)" }
                 rosterVersion = Int64(clamping: decision.rosterVersion)
             }

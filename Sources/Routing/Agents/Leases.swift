@@ -54,6 +54,7 @@ extension RoutingState {
         guard let desk = deskSlots[id] else { return .refused(.notFound) }
         guard desks[desk].account.isAway != isAway else { return .done(id: id.rawValue) }
         desks[desk].account.isAway = isAway
+        if isAway { endPhoneAvailability(of: desk) }
         draft.desks.note(desk)
         runWatches(of: desk)
         noteDrain(ofDesk: desk)
@@ -83,6 +84,7 @@ extension RoutingState {
             omitOnlineTime(of: desk, since: end)
             omitReplyTime(of: desk, since: end)
         }
+        omitPhoneOutage(lastLease: last)
         guard let last, last < now.time else { return }
         for slot in rooms.indices { omitGoneTime(in: slot, since: last) }
     }

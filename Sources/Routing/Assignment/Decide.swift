@@ -36,31 +36,56 @@ extension RoutingState {
             decision.way = .held
             return decision
         }
+        if choose(&decision, question, in: slot, moment, way: .mode) { return decision }
+        if !phones.isEmpty, chooseOnPhone(&decision, question, in: slot, moment) { return decision }
+        if mayGoOffline(question, in: slot, decision.candidates, at: moment.time),
+            elect(
+                .inTurn, &decision, question, in: slot, moment,
+                barring: [.rules, .load, .neverSignedIn], isOnPhone: false)
+        {
+            decision.way = .offline
+        }
+        return decision
+    }
+
+    /// Chooses among the members without any reason against them; false if there is none. `way` is
+    /// recorded if the mode makes the choice.
+    private func choose(
+        _ decision: inout Decision, _ question: Question, in slot: Int, _ moment: Moment,
+        way: Decision.Way
+    ) -> Bool {
         if let lastOwner = question.lastOwner,
             decision.candidates.contains(where: { $0.agent == lastOwner && $0.reasons.isEmpty })
         {
             decision.chosen = lastOwner
             decision.way = .lastOwner
-            return decision
+            return true
         }
         if question.cause != .transfer,
             let agent = previousAgent(for: question.session, among: decision.candidates, in: slot)
         {
             decision.chosen = agent
             decision.way = .previousAgent
-            return decision
+            return true
         }
-        let strategy = Strategy(mode, rooms[slot].project.settings.balance)
-        if elect(strategy, &decision, question, in: slot, moment, barring: .all) {
-            decision.way = .mode
-        } else if mayGoOffline(question, in: slot, decision.candidates, at: moment.time),
-            elect(
-                .inTurn, &decision, question, in: slot, moment,
-                barring: [.rules, .load, .neverSignedIn])
-        {
-            decision.way = .offline
+        let strategy = Strategy(decision.mode, rooms[slot].project.settings.balance)
+        let isElected = elect(
+            strategy, &decision, question, in: slot, moment, barring: .all, isOnPhone: way == .phone
+        )
+        if isElected { decision.way = way }
+        return isElected
+    }
+
+    /// Nobody at a console can take the session: chooses by the same rules among those on phones.
+    private func chooseOnPhone(
+        _ decision: inout Decision, _ question: Question, in slot: Int, _ moment: Moment
+    ) -> Bool {
+        let assessed = decision.candidates
+        defer { decision.candidates = assessed }
+        for index in assessed.indices where assessed[index].reasons.isFreeOnPhone {
+            decision.candidates[index].reasons = []
         }
-        return decision
+        return choose(&decision, question, in: slot, moment, way: .phone)
     }
 
     /// Makes a decision look at the cursor of a session's pool.
@@ -109,6 +134,7 @@ extension RoutingState {
             graceMilliseconds: rooms[slot].project.settings.hiddenGraceMilliseconds)
         candidate.reasons.formUnion(absence.reasons)
         candidate.since = absence.since
+        if !phones.isEmpty { addPhone(of: place.desk, in: slot, at: time, to: &candidate) }
         return candidate
     }
 
@@ -160,7 +186,7 @@ extension RoutingState {
     }
 
     /// Whether the session may go to somebody who is not receiving: nobody who passes the rules
-    /// is, and it has waited long enough.
+    /// is, or is available on their phone, and it has waited long enough.
     private func mayGoOffline(
         _ question: Question, in slot: Int, _ candidates: [Candidate], at time: LogTime
     ) -> Bool {
@@ -170,16 +196,14 @@ extension RoutingState {
         } else {
             guard patience <= 0 else { return false }
         }
-        return !candidates.contains {
-            $0.reasons.isDisjoint(with: .rules) && $0.reasons.isDisjoint(with: .presence)
-        }
+        return !candidates.contains { $0.reasons.isDisjoint(with: .rules) && $0.reasons.isPresent }
     }
 
     /// Lets the strategy choose among the members against whom none of the `barring` reasons
     /// speaks, in the first tier that has one; false: there is none.
     private func elect(
         _ strategy: Strategy, _ decision: inout Decision, _ question: Question, in slot: Int,
-        _ moment: Moment, barring: Reasons
+        _ moment: Moment, barring: Reasons, isOnPhone: Bool
     ) -> Bool {
         var cursor = decision.cursorBefore
         let preference = preference(of: question.session, in: slot)
@@ -188,6 +212,10 @@ extension RoutingState {
             tier = bestTier(decision.candidates, preference, in: slot, barring: barring)
             guard tier != nil else { return false }
             let key = rooms[slot].cursorKey(pool: decision.pool, tier: tier, preference)
+            cursor = rooms[slot].cursor(key)
+        }
+        if isOnPhone {
+            let key = rooms[slot].phoneCursorKey(pool: decision.pool, tier: tier, preference)
             cursor = rooms[slot].cursor(key)
         }
         var ballot = Strategy.Ballot(
@@ -205,8 +233,9 @@ extension RoutingState {
         }
         guard let position = strategy.choose(ballot) else { return false }
         decision.tier = tier
-        decision.cursorBefore = cursor
         decision.chosen = decision.candidates[position].agent
+        if isOnPhone { return true }
+        decision.cursorBefore = cursor
         decision.cursorAfter = decision.chosen
         return true
     }

@@ -28,6 +28,8 @@ public struct Decision: Hashable, Sendable {
         case reopenByHand = 10
         /// The bot handed it to a person (level 4).
         case handover = 11
+        /// Its agent did not open it on their phone in time (level 4).
+        case unopened = 12
     }
     /// How the chosen agent was found.
     public enum Way: UInt8, Hashable, Sendable, CaseIterable {
@@ -47,6 +49,9 @@ public struct Decision: Hashable, Sendable {
         case held = 6
         /// To the agent of the customer's previous session; the cursor stays (level 4).
         case previousAgent = 7
+        /// The mode chose among agents on their phones. They have a turn of their own, so the
+        /// cursor stays (level 4).
+        case phone = 8
     }
     /// What made the router look.
     public var cause: Cause

@@ -7,7 +7,7 @@ private struct Openings {
         var agent: AgentID
         var pools: UInt64
     }
-    /// Members without any reason against them.
+    /// Members without any reason against them, or free on their phones.
     var candidates: [Opening] = []
     /// Members who could be given a session although they are not receiving.
     var offline: [Opening] = []
@@ -19,8 +19,8 @@ private struct Openings {
     /// Adds a member to the lists that these reasons allow.
     mutating func add(_ place: ProjectRoom.Place, _ reasons: Reasons) {
         let opening = Opening(agent: place.agent, pools: place.pools)
-        if reasons.isEmpty { candidates.append(opening) }
-        if reasons.isDisjoint(with: [.rules, .presence]) { receiving |= place.pools }
+        if reasons.isEmpty || reasons.isFreeOnPhone { candidates.append(opening) }
+        if reasons.isDisjoint(with: .rules), reasons.isPresent { receiving |= place.pools }
         if reasons.isDisjoint(with: [.rules, .load, .neverSignedIn]) { offline.append(opening) }
     }
 

@@ -109,7 +109,19 @@ extension ProjectRoom {
     /// The key of a tier's cursor; 0 for the project's own, whose members are all alike.
     func cursorKey(pool: PoolID?, tier: UInt8?, _ preference: Preference?) -> Int64 {
         guard pool != nil || tier != nil else { return 0 }
-        var digest = preference?.name ?? Digest64()
+        return cursorKey(pool: pool, tier: tier, named: preference?.name ?? Digest64())
+    }
+
+    /// The key of the cursor of a tier's agents on phones. With a shared cursor, each assignment at
+    /// a console would hand the turn back to the same phone.
+    func phoneCursorKey(pool: PoolID?, tier: UInt8?, _ preference: Preference?) -> Int64 {
+        var name = preference?.name ?? Digest64()
+        name.absorb(UInt64.max)
+        return cursorKey(pool: pool, tier: tier, named: name)
+    }
+
+    private func cursorKey(pool: PoolID?, tier: UInt8?, named name: Digest64) -> Int64 {
+        var digest = name
         digest.absorb(UInt64(bitPattern: pool?.rawValue ?? 0))
         digest.absorb(tier.map { UInt64($0) + 1 } ?? 0)
         let key = Int64(bitPattern: digest.value)

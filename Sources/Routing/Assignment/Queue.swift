@@ -47,8 +47,10 @@ extension RoutingState {
         } else {
             session.isByHand = false
             watch(&session, desk: desk, in: slot)
+            if !phones.isEmpty { awaitOpening(of: session.id, by: desk, in: slot) }
             if decision.way == .offline, !desks[desk].isOnline { went(decision.chosen!, in: slot) }
         }
+        if decision.way == .phone { return movePhoneCursor(decision, session, in: slot) }
         guard decision.way == .mode || decision.way == .offline else { return }
         let key = cursorKey(decision, session, in: slot)
         // A tier that never chose looked where the project stands. Now its turn is its own, also
@@ -57,6 +59,13 @@ extension RoutingState {
             return
         }
         rooms[slot].moveCursor(key, pool: decision.pool, to: decision.cursorAfter)
+        draft.note(key, in: slot)
+    }
+
+    private mutating func movePhoneCursor(_ decision: Decision, _ session: Session, in slot: Int) {
+        let key = rooms[slot].phoneCursorKey(
+            pool: decision.pool, tier: decision.tier, preference(of: session, in: slot))
+        rooms[slot].moveCursor(key, pool: decision.pool, to: decision.chosen)
         draft.note(key, in: slot)
     }
 
@@ -97,6 +106,7 @@ extension RoutingState {
         forgetUntold(&session)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
         if session.isSnoozed { cancelSnooze(&session) }
+        if !phones.isEmpty { forgetOpening(of: session.id, by: session.owner!) }
         desks[desk].remove(session.id, of: session.project)
         session.owner = nil
         noteDrain(ofDesk: desk)

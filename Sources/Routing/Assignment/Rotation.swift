@@ -10,6 +10,8 @@ public struct Rotation: Sendable {
         case leastLoaded
         /// To any eligible agent.
         case random
+        /// By the mode to agents on their phones, because nobody at a console is eligible.
+        case phone
         /// In list order to agents who are not online, because nobody is.
         case offline
         /// Not at all: agents claim sessions.
@@ -46,8 +48,12 @@ extension RoutingState {
         }
         let first = rooms[slot].position(of: chosen)
         let barring: Reasons = decision.way == .offline ? [.rules, .load, .neverSignedIn] : .all
+        let isOnPhone = decision.way == .phone
         var positions = candidates.indices.map { ($0 + first) % candidates.count }
-            .filter { candidates[$0].reasons.isDisjoint(with: barring) }
+            .filter {
+                let reasons = candidates[$0].reasons
+                return isOnPhone ? reasons.isFreeOnPhone : reasons.isDisjoint(with: barring)
+            }
         var rule = Rotation.Rule.offline
         if decision.way != .offline {
             switch Strategy(settings.mode, settings.balance) {
@@ -62,7 +68,8 @@ extension RoutingState {
             }
         }
         return Rotation(
-            rule: rule, candidates: candidates, order: positions.map { candidates[$0].agent })
+            rule: isOnPhone ? .phone : rule, candidates: candidates,
+            order: positions.map { candidates[$0].agent })
     }
 
     /// The oldest open sessions of an agent in one project.

@@ -147,7 +147,11 @@ extension RoutingState {
             ideas.append(.projectNewPerMinute(max(recent, limit) + 1))
         }
         if reasons.contains(.away) { ideas.append(.notAway(agent)) }
-        if reasons.contains(.notReceiving) { ideas.append(.pageVisible(agent)) }
+        if reasons.contains(.notReceiving)
+            || reasons.intersection([.unopened, .offline]) == .unopened
+        {
+            ideas.append(.pageVisible(agent))
+        }
         if !reasons.isDisjoint(with: [.offline, .neverSignedIn]) { ideas.append(.online(agent)) }
         if reasons.contains(.deactivated) { ideas.append(.activated(agent)) }
         if reasons.contains(.cannotReply) { ideas.append(.mayReply(agent)) }
@@ -168,6 +172,7 @@ extension RoutingState {
     ) -> [LogTime] {
         var moments = now.candidates.flatMap { [$0.rateLimitedUntil, $0.excludedUntil] }
         moments.append(heldUntil(slot, at: time))
+        moments += now.candidates.map { phoneUntil(of: $0.agent, in: session.project, at: time) }
         if case .after(let patience) = rooms[slot].project.assignOffline {
             moments.append(session.place.adding(milliseconds: patience))
         }

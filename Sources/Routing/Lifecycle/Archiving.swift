@@ -87,6 +87,7 @@ extension RoutingState {
         rooms[slot].project = project
         draft.rooms.note(slot)
         noteDrain(slot)
+        updatePhones()
     }
 
     private mutating func setLifecycle(_ new: Lifecycle, ofLink slot: Int) {

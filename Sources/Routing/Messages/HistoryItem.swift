@@ -88,6 +88,8 @@ public struct HistoryItem: Hashable, Sendable {
         case unanswered = 0
         /// The agent has been gone for too long.
         case gone = 1
+        /// The agent did not open it on their phone in time (level 4).
+        case unopened = 2
     }
     /// A customer's message in the history.
     public struct Inbound: Hashable, Sendable {

@@ -171,4 +171,6 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case pushDevice = 200
     /// The waiting notifications and the last result of a device: (device).
     case pushQueue = 201
+    /// Availability on a phone, and the sessions to be opened there: (agent).
+    case phone = 204
 }

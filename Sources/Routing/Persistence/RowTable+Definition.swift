@@ -106,6 +106,10 @@ extension RowTable {
                 state.desks[desk].watches.append(
                     ReplyWatch(project: ProjectID(row.minor), clock: try .init(alone: row.value)))
             }
+        case .phone:
+            .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
+                try state.loadPhone(row)
+            }
         case .goneWatch:
             .owned(.major, journal: .copy, customerData: false) { state, row throws(WireError) in
                 let slot = try state.slot(ofOwner: ProjectID(row.major))

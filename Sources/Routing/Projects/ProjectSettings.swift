@@ -136,6 +136,11 @@ public struct ProjectSettings: Hashable, Sendable {
     public var ratings = RatingSettings()
     /// Whether agents' devices are notified of the project's sessions by Web Push.
     public var pushNotifications = false
+    /// The longest time for which an agent can be available on their phone; nil if they cannot.
+    /// It has no effect without `pushNotifications`.
+    public var phoneAvailabilityMilliseconds: Int64?
+    /// The time within which such an agent must open a session; nil: no deadline.
+    public var phoneOpenMilliseconds: Int64? = 120_000
     /// Settings with defaults.
     public init(
         name: Text, botUsername: Text, sealedToken: [UInt8] = [], sealedSecret: [UInt8] = []
@@ -213,6 +218,13 @@ extension ProjectSettings {
         SettingField("botProgram", .botProgram, number: 8, since: .fourth),
         SettingField("ratings", .ratings, number: 15, since: .fourth),
         SettingField("pushNotifications", .flag(\.pushNotifications), number: 25, since: .fourth),
+        SettingField(
+            "phoneAvailabilitySeconds",
+            .timeout(\.phoneAvailabilityMilliseconds, max: 86_400, never: 0), number: 26,
+            since: .fourth),
+        SettingField(
+            "phoneOpenSeconds", .timeout(\.phoneOpenMilliseconds, max: 3_600, never: 0), number: 27,
+            since: .fourth),
     ]
     private static let year = 31_536_000
 

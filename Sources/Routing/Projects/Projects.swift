@@ -58,6 +58,7 @@ extension RoutingState {
         scheduleRest(slot)
         scheduleTarget(slot)
         scheduleBot(slot)
+        updatePhones()
         return .done(id: id.rawValue)
     }
 
@@ -105,6 +106,7 @@ extension RoutingState {
                 leave(place.agent, id, as: .left, to: handOver)
             }
         }
+        updatePhones()
         return .done(id: id.rawValue)
     }
 

@@ -109,6 +109,7 @@ extension RoutingState {
 
     /// The agent can no longer be reached with the console closed.
     mutating func lastPushDeviceEnded(of desk: Int) {
+        endPhoneAvailability(of: desk)
         draft.applied.events.append(.agentChanged(desks[desk].account.id))
     }
 

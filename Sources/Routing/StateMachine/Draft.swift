@@ -18,6 +18,8 @@ struct Draft: Sendable {
     var overdue: [(session: SessionID, owner: AgentID)] = []
     /// Sessions whose snooze ran out in this entry, with their versions at that moment.
     var woken: [(session: SessionID, version: UInt64)] = []
+    /// Likewise, sessions that were not opened on a phone in time.
+    var unopened: [(session: SessionID, version: UInt64)] = []
     /// Projects whose bots were switched off and still have sessions.
     var withoutBot: [Int] = []
     /// Projects with conversations in menus that are due to reach a person.

@@ -15,6 +15,10 @@ extension RoutingState {
                 budget -= decisionCost(in: roomSlots[key.project]!)
             } else if case .snooze(let id) = expiry {
                 budget -= decisionCost(in: roomSlots[sessions.project(of: id)!]!)
+            } else if case .phone(let agent) = expiry {
+                budget -= phones[agent]!.unopened.reduce(1) {
+                    $0 + decisionCost(in: roomSlots[sessions.project(of: $1.session)!]!)
+                }
             } else {
                 budget -= 1
             }
@@ -57,6 +61,7 @@ extension RoutingState {
         case .rest(let project): endRest(project)
         case .replyTarget(let project): endTarget(project)
         case .snooze(let session): endSnooze(of: session)
+        case .phone(let agent): endPhoneTimers(of: agent)
         case .bot(let project): endIdle(project)
         case .menu(let project): draft.menusDue.note(roomSlots[project]!)
         case .pushDevice(let id): endPushDevice(id)

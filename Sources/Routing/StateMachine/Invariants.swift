@@ -13,6 +13,7 @@ extension RoutingState {
         checkLifecycles()
         checkRetention()
         checkMentions()
+        checkPhones()
         checkEviction()
         var waiting = 0
         var owned = 0
@@ -221,7 +222,8 @@ extension RoutingState {
             barring = [.rules, .load, .neverSignedIn]
         }
         return rooms[slot].roster.contains { place in
-            assess(place, pool: .max, in: slot, at: now.time).reasons.isDisjoint(with: barring)
+            let reasons = assess(place, pool: .max, in: slot, at: now.time).reasons
+            return reasons.isDisjoint(with: barring) || reasons.isFreeOnPhone
         }
     }
 }

@@ -74,6 +74,12 @@ public struct Reasons: OptionSet, Hashable, Sendable {
     public static let offline = Reasons(rawValue: 1 << 10)
     /// Presence: has never signed in.
     public static let neverSignedIn = Reasons(rawValue: 1 << 11)
+    /// Presence: available on their phone, so after those who are receiving (level 4). It comes
+    /// with `offline` or `notReceiving`.
+    public static let onPhone = Reasons(rawValue: 1 << 12)
+    /// Load: must first open a session that was assigned to their phone (level 4). Bit 13 is a
+    /// flag of the encoding.
+    public static let unopened = Reasons(rawValue: 1 << 14)
     /// Every reason.
     static let all = Reasons(rawValue: .max)
     /// The rule reasons.
@@ -81,9 +87,16 @@ public struct Reasons: OptionSet, Hashable, Sendable {
         .deactivated, .cannotReply, .overSeat, .notInScope, .linkRestricted,
     ]
     /// The load reasons.
-    public static let load: Reasons = [.atCapacity, .rateLimited, .excluded]
+    public static let load: Reasons = [.atCapacity, .rateLimited, .excluded, .unopened]
     /// The presence reasons.
-    public static let presence: Reasons = [.away, .notReceiving, .offline, .neverSignedIn]
+    public static let presence: Reasons = [
+        .away, .notReceiving, .offline, .neverSignedIn, .onPhone,
+    ]
+
+    /// Whether the member can be assigned a session on their phone.
+    public var isFreeOnPhone: Bool { subtracting([.notReceiving, .offline]) == .onPhone }
+    /// Whether the member is receiving or available on their phone.
+    var isPresent: Bool { isDisjoint(with: .presence) || contains(.onPhone) }
 }
 
 /// What changed, for the consoles that watch and the sender; read the state for the rest.

@@ -45,6 +45,8 @@ public struct RoutingState: Sendable {
     /// By hash.
     var tokens: [Text: APIToken] = [:]
     var connections: [Connection.Key: Connection] = [:]
+    /// Only for agents who are or lately were available on their phones.
+    var phones: [AgentID: Phone] = [:]
     var outgoing = Outbox()
     var records = DeskRecords()
     var frontDoor = FrontDoor()
@@ -108,10 +110,16 @@ public struct RoutingState: Sendable {
         settle(&budget)
         if !draft.overdue.isEmpty { moveOverdue() }
         if !draft.woken.isEmpty { rerouteWoken() }
+        if !draft.unopened.isEmpty {
+            rerouteUnopened()
+            settle(&budget)
+        }
         if !draft.menusDue.isEmpty { handOverFromMenus() }
         if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
         let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
+        let opened = phones.isEmpty ? nil : unopenedSession(of: command)
         let outcome = isReady ? performAudited(command) : .refused(.evicted)
+        if let opened, outcome.isDone { noteOpened(opened.session, by: opened.by) }
         if !cleanups.isEmpty { cleanUp() }
         if !draft.replyChanges.isEmpty { followReplies() }
         if !draft.replayedAnswers.isEmpty { replayAnswers() }
@@ -248,7 +256,7 @@ extension RoutingState: Equatable {
             && a.erasures == b.erasures && a.retention == b.retention
             && a.expiries == b.expiries && a.botSessions == b.botSessions
             && a.programs == b.programs && a.menus == b.menus
-            && a.ratingsDue == b.ratingsDue
+            && a.ratingsDue == b.ratingsDue && a.phones == b.phones
             && a.conversions == b.conversions && a.push == b.push
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
@@ -311,6 +319,7 @@ enum Expiry: Hashable, Comparable, Sendable {
     case rest(ProjectID)
     case replyTarget(ProjectID)
     case snooze(SessionID)
+    case phone(AgentID)
     case bot(ProjectID)
     case menu(ProjectID)
     case pushDevice(PushDeviceID)

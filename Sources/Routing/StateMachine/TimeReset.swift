@@ -12,6 +12,7 @@ extension RoutingState {
         resetProgramTimes()
         resetPushTimes()
         resetRatingTimes()
+        resetPhoneTimes()
         for desk in desks.indices { resetAgent(desk) }
         for slot in rooms.indices { resetProject(slot) }
         for (epoch, interval) in seenClicks.cap(at: now.time) {

@@ -232,10 +232,10 @@ extension HistoryItem {
 }
 
 extension Decision {
-    /// Whether nothing of their presence spoke against the agent who was chosen.
+    /// Whether the chosen agent was receiving or available on their phone.
     var choseReceiving: Bool {
         guard way != .offline, let chosen else { return false }
         let reasons = candidates.first { $0.agent == chosen }?.reasons ?? []
-        return reasons.isDisjoint(with: .presence)
+        return reasons.isPresent
     }
 }

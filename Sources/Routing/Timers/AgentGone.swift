@@ -66,7 +66,7 @@ extension RoutingState {
 
     /// An agent who is gone has sessions in a project: their time begins, unless it runs.
     mutating func went(_ agent: AgentID, in slot: Int) {
-        guard level >= .second,
+        guard level >= .second, !hasPhonePeriod(agent, in: slot),
             let patience = rooms[slot].project.settings.timers.goneMilliseconds
         else { return }
         var watch = rooms[slot].gone ?? GoneWatch()
@@ -111,7 +111,7 @@ extension RoutingState {
     }
 
     /// An agent is there again, or has nothing more to be taken away.
-    private mutating func returned(_ agent: AgentID, in slot: Int) {
+    mutating func returned(_ agent: AgentID, in slot: Int) {
         guard var watch = rooms[slot].gone else { return }
         watch.dues.removeAll { $0.agent == agent }
         keep(watch, in: slot)
@@ -154,7 +154,8 @@ extension RoutingState {
     private func hasCandidate(in slot: Int) -> Bool {
         heldUntil(slot, at: now.time) == nil
             && rooms[slot].roster.contains {
-                assess($0, pool: .max, in: slot, at: now.time).reasons.isEmpty
+                let reasons = assess($0, pool: .max, in: slot, at: now.time).reasons
+                return reasons.isEmpty || reasons.isFreeOnPhone
             }
     }
 

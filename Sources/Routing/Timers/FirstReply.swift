@@ -118,6 +118,7 @@ extension RoutingState {
     /// Whether an agent could answer. A stale page stops no clock: what its agent does not see is
     /// to go to somebody else.
     func isReceiving(_ desk: Int, in slot: Int) -> Bool {
+        if hasPhonePeriod(desks[desk].account.id, in: slot) { return true }
         let grace = rooms[slot].project.settings.hiddenGraceMilliseconds
         let reasons = desks[desk].absence(at: now.time, graceMilliseconds: grace).reasons
         let isStale = desks[desk].pages.staleSince(at: now.time) != nil
@@ -170,8 +171,10 @@ extension RoutingState {
             if decision.way == .held {
                 return watch(&session, desk: deskSlots[owner]!, in: slot)
             }
-            if decision.way == .mode {
+            if decision.way == .mode || decision.way == .phone {
+                let isMissed = opening(of: session).isAwaited
                 release(&session)
+                if isMissed { countMiss(of: owner) }
                 session.moves += 1
                 carryOut(decision, &session, in: slot)
                 record(.rerouted(from: owner, because: .unanswered), decision, in: &session)

@@ -194,7 +194,8 @@ extension RoutingState {
 
     /// A session that has to wait returns to its owner if they are the first to be available.
     private mutating func rerouteIfOffline(_ session: inout Session) {
-        guard let owner = session.owner, !desks[deskSlots[owner]!].isOnline, !session.isOutOfReach
+        guard let owner = session.owner, !desks[deskSlots[owner]!].isOnline, !session.isOutOfReach,
+            !hasPhonePeriod(owner, in: roomSlots[session.project]!)
         else { return }
         reroute(&session, from: owner)
         if session.state == .unassigned { session.isReturning = true }

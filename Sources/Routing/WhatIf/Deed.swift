@@ -102,6 +102,7 @@ extension Command {
     func done(with session: Session, by agent: AgentID) -> Command {
         if let snooze = asSnooze { return .snoozing(snooze.done(with: session, by: agent)) }
         let (id, version) = (session.id, session.version)
+        if isOpened { return .phone(.opened(id, by: agent)) }
         if isReturnToBot { return .bot(.returnToBot(id, by: agent, version: version)) }
         return switch self {
         case .reply, .send: .reply(id, by: agent, text: "x")

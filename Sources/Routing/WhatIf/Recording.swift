@@ -150,7 +150,7 @@ extension Command {
     fileprivate var moves: Bool {
         switch unconditional {
         case .reply, .send, .complete, .giveBack, .transfer: true
-        case .family: asSnooze != nil || isReturnToBot
+        case .family: asSnooze != nil || isReturnToBot || isOpened
         default: false  // Claims and the like are of their own time.
         }
     }

@@ -155,7 +155,7 @@ struct Rehearsal: Sendable {
             // The customer has written again: it goes on.
             let isOver = (paces[deed.chat]?.messages ?? 0) == deed.messages
             return isOver ? deed.command.done(with: session, by: session.owner!) : nil
-        case (.assigned, .family) where deed.command.asSnooze != nil:
+        case (.assigned, .family) where deed.command.asSnooze != nil || deed.command.isOpened:
             return deed.command.done(with: session, by: session.owner!)
         case (.assigned, _):
             // Somebody's own reason to hand it on is not another's.

@@ -17,6 +17,7 @@ extension APIServer {
         addTwoFactorRoutes(&routes)
         addOwnSignInRoutes(&routes)
         addPushRoutes(&routes)
+        addPhoneRoutes(&routes)
     }
 
     /// The caller's preferences; nil below feature level 3 and for an API token.
@@ -50,7 +51,8 @@ extension APIServer {
     private func respondOwnStatus(_ call: APICall) throws(Problem) {
         let id = call.caller.agent
         guard let agent = state.agent(id) else { throw .notSignedIn }
-        let status = API.OwnStatus(open: state.openCount(of: id), openLimit: agent.openLimit)
+        let status = API.OwnStatus(
+            open: state.openCount(of: id), openLimit: agent.openLimit, phone: phoneStatus(of: id))
         let projects = state.memberships(of: id).filter {
             !state.permissions(of: id, in: $0).isEmpty
                 && state.lifecycle(of: .project($0)) == .active
@@ -58,7 +60,8 @@ extension APIServer {
         call.respond(status, filling: "projects", with: projects) { [self] in
             API.OwnStatus.InProject(
                 $0, state.availability(of: id, in: $0, at: logTime),
-                hoursKnownUntil: state.openTimes(of: $0)?.end)
+                hoursKnownUntil: state.openTimes(of: $0)?.end,
+                phoneUntil: state.phoneUntil(of: id, in: $0, at: logTime))
         }
     }
 }
@@ -73,6 +76,8 @@ extension API {
     struct OwnStatus: Encodable {
         var open: Int
         var openLimit: UInt32
+        /// Absent unless a project lets the caller be available on their phone.
+        var phone: PhoneStatus?
         var projects: [InProject] = []
 
         struct InProject: Encodable {
@@ -83,10 +88,15 @@ extension API {
             var openLimit: UInt32?
             var rateLimitedUntil: String?
             var opensAt: String?
+            var phoneUntil: String?
 
             /// `availability` is nil if the agent left the project during a long response.
-            init(_ project: ProjectID, _ availability: Availability?, hoursKnownUntil: LogTime?) {
+            init(
+                _ project: ProjectID, _ availability: Availability?, hoursKnownUntil: LogTime?,
+                phoneUntil: LogTime?
+            ) {
                 id = "\(project)"
+                self.phoneUntil = phoneUntil?.text
                 let codes = availability?.candidate.reasons ?? .cannotReply
                 reasons = codes.views.map(\.code)
                 guard let availability else { return }

@@ -87,7 +87,7 @@ extension APIServer {
 
     private func me(_ call: APICall) throws(Problem) { respondMe(call) }
 
-    private func respondMe(_ call: APICall) {
+    func respondMe(_ call: APICall) {
         guard
             var me = state.me(
                 call.caller.agent, node: "\(configuration.node)",

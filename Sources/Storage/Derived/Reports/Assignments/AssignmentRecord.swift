@@ -35,6 +35,8 @@ package struct AssignmentRecord: Equatable, Sendable {
     /// The person who made the assignment.
     package var actor: AgentID?
     package var isOverride: Bool
+    /// Whether the agent was available only on their phone.
+    package var isOnPhone = false
 }
 
 extension AssignmentRecord {
@@ -42,12 +44,14 @@ extension AssignmentRecord {
     init?(_ item: HistoryItem, ordinal: Int64, of session: Session) {
         guard let assignee = item.assignee else { return nil }
         let decision = item.decision
+        let chosen = decision?.candidates.first { $0.agent == assignee }
         self.init(
             position: Position(
                 at: item.at.milliseconds, session: session.id.rawValue, ordinal: ordinal),
             project: session.project, agent: assignee, cause: decision?.cause ?? .transfer,
             mode: decision?.way == .named ? nil : decision?.mode,
-            isOverride: decision?.isOverride ?? false)
+            isOverride: decision?.isOverride ?? false,
+            isOnPhone: chosen?.reasons.contains(.onPhone) ?? false)
         switch item.what {
         case .claimed(let agent, let wasOverride):
             (cause, actor, isOverride) = (.claim, agent, wasOverride)

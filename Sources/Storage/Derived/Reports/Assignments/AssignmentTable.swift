@@ -3,11 +3,11 @@ import Routing
 /// Every assignment in reports.db, ordered by time within each cause. A query for all causes merges
 /// their ranges, so two orders serve every combination of filters without skipping rows.
 struct AssignmentTable: ReportAggregate {
-    static let version = 2
+    static let version = 3
     static let schema = [
         "CREATE TABLE assignments(session INTEGER, ordinal INTEGER, at INTEGER, project INTEGER,"
             + " agent INTEGER, cause INTEGER, mode INTEGER, previous INTEGER, actor INTEGER,"
-            + " override INTEGER, PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
+            + " override INTEGER, phone INTEGER, PRIMARY KEY(session, ordinal)) WITHOUT ROWID",
         "CREATE INDEX assignments_by_time ON assignments(project, cause, at, session, ordinal)",
         "CREATE INDEX assignments_by_agent"
             + " ON assignments(project, cause, agent, at, session, ordinal)",
@@ -81,11 +81,11 @@ struct AssignmentTable: ReportAggregate {
         let previous = record.previous?.rawValue ?? Self.absent
         let actor = record.actor?.rawValue ?? Self.absent
         try sql.run(
-            "REPLACE INTO assignments VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            "REPLACE INTO assignments VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             [
                 record.position.session, record.position.ordinal, record.position.at,
                 record.project.rawValue, record.agent.rawValue, Int64(record.cause.rawValue), mode,
-                previous, actor, record.isOverride ? 1 : 0,
+                previous, actor, record.isOverride ? 1 : 0, record.isOnPhone ? 1 : 0,
             ])
     }
 
@@ -106,7 +106,8 @@ struct AssignmentTable: ReportAggregate {
                     project: ProjectID(row.integer(3)), agent: AgentID(row.integer(4)),
                     cause: cause,
                     mode: UInt8(exactly: row.integer(6)).flatMap(Mode.init(rawValue:)),
-                    previous: agent(7), actor: agent(8), isOverride: row.integer(9) != 0))
+                    previous: agent(7), actor: agent(8), isOverride: row.integer(9) != 0,
+                    isOnPhone: row.integer(10) != 0))
         }
         return records
     }

@@ -1,0 +1,120 @@
+import Wire
+
+/// An agent's availability on their phone, and the sessions that they must open (level 4).
+struct Phone: Equatable, Sendable {
+    /// The availability in one project.
+    struct Period: Equatable, Sendable {
+        var project: ProjectID
+        var until: LogTime
+    }
+    /// A session that was assigned while the agent had no visible page.
+    struct Unopened: Equatable, Sendable {
+        var session: SessionID
+        /// When it is routed again; nil if the project sets no deadline.
+        var due: LogTime?
+    }
+
+    /// The availability ends after this many missed sessions in a row.
+    static let maxMisses: UInt8 = 2
+
+    /// When the agent chose the availability; each project's maximum counts from then.
+    var since = LogTime(milliseconds: 0)
+    /// The end that the agent chose.
+    var until = LogTime(milliseconds: 0)
+    /// In order of project creation. Empty once the availability has ended.
+    var periods: [Period] = []
+    /// In order of assignment. They keep their deadlines when the availability ends.
+    var unopened: [Unopened] = []
+    /// Sessions that were routed again since the agent last opened one.
+    var misses: UInt8 = 0
+    /// When missed sessions ended the availability.
+    var stoppedAt: LogTime?
+
+    /// Whether the agent must open a session before getting another. Misses count, so that an
+    /// unattended phone delays at most `maxMisses` customers.
+    var isFull: Bool { unopened.count + Int(misses) >= Self.maxMisses }
+
+    /// When the next period or deadline ends.
+    var nextChange: LogTime? { (periods.map(\.until) + unopened.compactMap(\.due)).min() }
+
+    /// Whether the row can be deleted.
+    var isEmpty: Bool { periods.isEmpty && unopened.isEmpty && stoppedAt == nil }
+
+    /// The end of the availability in a project.
+    func until(in project: ProjectID) -> LogTime? {
+        periods.first { $0.project == project }?.until
+    }
+}
+
+extension Phone: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(since)
+        writer.put(until)
+        writer.put(periods)
+        writer.put(unopened)
+        writer.put(misses)
+        writer.put(stoppedAt)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(
+            since: try reader.take(), until: try reader.take(), periods: try reader.take(),
+            unopened: try reader.take(), misses: try reader.take(), stoppedAt: try reader.take())
+    }
+}
+
+extension Phone.Period: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(project)
+        writer.put(until)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(project: try reader.take(), until: try reader.take())
+    }
+}
+
+extension Phone.Unopened: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(session)
+        writer.put(due)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(session: try reader.take(), due: try reader.take())
+    }
+}
+
+extension RoutingState {
+    /// Stores an agent's phone state, writes its row and schedules its next change.
+    mutating func keep(_ phone: Phone, of agent: AgentID) {
+        let kept = phone.isEmpty ? nil : phone
+        guard kept != phones[agent] else { return }
+        phones[agent] = kept
+        expiries.set(.phone(agent), kept?.nextChange)
+        draft.applied.write(.phone, agent.rawValue, as: kept?.encodedAlone())
+        noteDrain(ofDesk: deskSlots[agent]!)
+    }
+
+    /// Loads a row of `RowTable.phone`.
+    mutating func loadPhone(_ row: LoadedRow) throws(WireError) {
+        let (agent, phone) = (AgentID(row.major), try Phone(alone: row.value))
+        _ = try slot(ofOwner: agent)
+        phones[agent] = phone
+        expiries.set(.phone(agent), phone.nextChange)
+    }
+
+    /// Traps if a phone disagrees with its agent, sessions or timers. For tests.
+    func checkPhones() {
+        for (agent, phone) in phones {
+            let desk = desks[deskSlots[agent]!]
+            precondition(level >= .fourth && !phone.isEmpty)
+            precondition(expiries[.phone(agent)] == phone.nextChange)
+            precondition(phone.unopened.count <= Phone.maxMisses)
+            precondition(phone.unopened.allSatisfy { sessions[$0.session]?.owner == agent })
+            for period in phone.periods where now.time < period.until {
+                precondition(hasPushDevice(agent) && !desk.account.isAway)
+                let slot = roomSlots[period.project]!
+                precondition(longestPhonePeriod(of: agent, in: slot) != nil)
+                precondition(rooms[slot].gone?.dues.contains { $0.agent == agent } != true)
+            }
+        }
+    }
+}

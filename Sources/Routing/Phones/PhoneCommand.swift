@@ -1,0 +1,69 @@
+import Wire
+
+/// The commands for an agent's availability on their phone.
+public enum PhoneCommand: Hashable, Sendable {
+    /// Makes the agent available on their phone for this long from now; 0 ends the availability.
+    case setAvailable(AgentID, seconds: UInt32)
+    /// The agent's console displays the session.
+    case opened(SessionID, by: AgentID)
+
+    /// The refusal if none of the agent's projects allows the availability.
+    public static let notAllowed: Text = "no project allows phone availability"
+    /// The refusal if nothing could notify the agent.
+    public static let noDevice: Text = "no push device"
+    /// The refusal of a period that exceeds every project's maximum.
+    public static let tooLong: Text = "phone availability too long"
+}
+
+extension Command {
+    /// A command for an agent's availability on their phone.
+    public static func phone(_ command: PhoneCommand) -> Command { Command(command) }
+
+    /// Whether it reports that an agent opened a session.
+    var isOpened: Bool {
+        guard case .family(let command) = self else { return false }
+        return if case .opened? = command.base as? PhoneCommand { true } else { false }
+    }
+}
+
+extension PhoneCommand: CommandFamily {
+    var traits: CommandTraits {
+        switch self {
+        case .setAvailable(let agent, _): CommandTraits(.fourth, by: agent)
+        case .opened(let id, let agent): CommandTraits(.fourth, by: agent, on: .session(id))
+        }
+    }
+
+    var forJournal: Command { Command(self) }
+
+    var customerTraces: [CustomerTrace] { [] }
+
+    func apply(to state: inout RoutingState) -> Outcome {
+        switch self {
+        case .setAvailable(let agent, let seconds): state.setPhoneAvailability(agent, seconds)
+        // `RoutingState.apply` marks the session as opened, as after any command on a session.
+        case .opened(let id, let agent):
+            state.visible(id, to: agent) == nil ? .refused(.notFound) : .done(id: id.rawValue)
+        }
+    }
+
+    enum Tag: UInt8, CaseIterable {
+        case setAvailable = 134
+        case opened = 135
+    }
+
+    func encode(into writer: inout ByteWriter) {
+        switch self {
+        case .setAvailable(let agent, let seconds):
+            put(.setAvailable, agent, seconds, into: &writer)
+        case .opened(let id, let agent): put(.opened, id, agent, into: &writer)
+        }
+    }
+
+    init(_ tag: Tag, from r: inout ByteReader) throws(WireError) {
+        switch tag {
+        case .setAvailable: self = .setAvailable(try r.take(), seconds: try r.take())
+        case .opened: self = .opened(try r.take(), by: try r.take())
+        }
+    }
+}

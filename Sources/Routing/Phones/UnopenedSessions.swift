@@ -1,0 +1,108 @@
+import Wire
+
+// A session that is assigned automatically to an agent who relies on their phone must be opened in
+// time. Otherwise it is routed again without that agent.
+extension RoutingState {
+    /// Whether a session's agent has yet to open it, and the deadline if it has one.
+    public func opening(of session: Session) -> (isAwaited: Bool, due: LogTime?) {
+        guard !phones.isEmpty, let owner = session.owner,
+            let entry = phones[owner]?.unopened.first(where: { $0.session == session.id })
+        else { return (false, nil) }
+        return (true, entry.due)
+    }
+
+    /// The router assigned a session to an agent.
+    mutating func awaitOpening(of id: SessionID, by desk: Int, in slot: Int) {
+        guard reliesOnPhone(desk, in: slot, at: now.time) else { return }
+        let agent = desks[desk].account.id
+        var phone = phones[agent]!
+        phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
+        keep(phone, of: agent)
+    }
+
+    private func openDeadline(in slot: Int) -> LogTime? {
+        rooms[slot].project.settings.phoneOpenMilliseconds.map { now.time.adding(milliseconds: $0) }
+    }
+
+    /// The unopened session on which a command of its own agent acts.
+    func unopenedSession(of command: Command) -> (session: SessionID, by: AgentID)? {
+        // An update's traits take a copy of its message.
+        if case .update = command { return nil }
+        guard let (id, agent) = command.deed,
+            phones[agent]?.unopened.contains(where: { $0.session == id }) == true
+        else { return nil }
+        return (id, agent)
+    }
+
+    /// The agent opened an unopened session or acted in it.
+    mutating func noteOpened(_ id: SessionID, by agent: AgentID) {
+        guard var phone = phones[agent] else { return }
+        phone.unopened.removeAll { $0.session == id }
+        phone.misses = 0
+        keep(phone, of: agent)
+        draft.sessions.note(id)
+    }
+
+    /// A session leaves its agent, who need not open it any more.
+    mutating func forgetOpening(of id: SessionID, by agent: AgentID) {
+        guard var phone = phones[agent] else { return }
+        phone.unopened.removeAll { $0.session == id }
+        keep(phone, of: agent)
+    }
+
+    /// The agent did not open a session before it was taken from them.
+    mutating func countMiss(of agent: AgentID) {
+        guard var phone = phones[agent], !phone.periods.isEmpty else { return }
+        phone.misses += 1
+        if phone.misses >= Phone.maxMisses { (phone.until, phone.stoppedAt) = (now.time, now.time) }
+        updatePeriods(phone, of: deskSlots[agent]!)
+    }
+
+    /// One of an agent's periods or deadlines ended. `rerouteUnopened` follows after the drain, so
+    /// that the sessions cannot overtake the queue.
+    mutating func endPhoneTimers(of agent: AgentID) {
+        var phone = phones[agent]!
+        let late = phone.unopened.filter { $0.due.map { $0 <= now.time } ?? false }
+        phone.unopened.removeAll(where: late.contains)
+        updatePeriods(phone, of: deskSlots[agent]!)
+        for entry in late {
+            let session = sessions[entry.session]!
+            draft.sessions.note(session.id)
+            // No other agent could do more for these.
+            guard !session.isSnoozed, !session.isOutOfReach,
+                project(session.project)!.lifecycle == .active
+            else { continue }
+            draft.unopened.append((session.id, session.version))
+            countMiss(of: agent)
+        }
+    }
+
+    /// Routes the sessions again whose deadlines ended in this entry, at their old places.
+    mutating func rerouteUnopened() {
+        let unopened = draft.unopened
+        draft.unopened.removeAll(keepingCapacity: true)
+        for (id, version) in unopened {
+            guard var session = sessions[id], session.version == version, let owner = session.owner
+            else { continue }
+            release(&session)
+            exclude(owner, from: &session)
+            let decision = arrive(&session, cause: .unopened, in: roomSlots[session.project]!)
+            record(.rerouted(from: owner, because: .unopened), decision, in: &session)
+            store(session)
+        }
+    }
+
+    /// Gives every unopened session its whole time again, because nobody can open one while the
+    /// cluster has no leader.
+    mutating func restartOpenDeadlines() {
+        for agent in phones.keys.sorted() {
+            var phone = phones[agent]!
+            for (index, entry) in phone.unopened.enumerated() {
+                let slot = roomSlots[sessions.project(of: entry.session)!]!
+                phone.unopened[index].due = openDeadline(in: slot)
+                draft.sessions.note(entry.session)
+            }
+            keep(phone, of: agent)
+        }
+    }
+}
