@@ -292,6 +292,134 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/me/push:
+    get:
+      operationId: ownPush
+      tags: [signing in]
+      summary: Retrieve the current agent's push devices
+      description: >-
+        Returns the key with which a browser subscribes to Web Push, and the agent's devices. The cluster creates the key
+        when an agent first needs it, so that request needs a quorum. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The key and the devices.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Push'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/me/push/devices:
+    post:
+      operationId: registerPushDevice
+      tags: [signing in]
+      summary: Add or renew a push device
+      description: |
+        Registers a browser's push subscription. A known endpoint renews its device, and one that another account
+        registered moves to the caller. Requires feature level 4. Not available to API tokens.
+
+        A new device fails with 422 `invalid` if the agent already has 10 (rule `limit`), or if none of their projects
+        has `pushNotifications` on (rule `state`). A loopback or private endpoint fails with 422 `private_address`
+        unless the node sets `hooks.allowPrivate`.
+
+        A device outlives the expiry of its sign-in. It ends 30 days after its last registration, when the sign-in that
+        last registered it signs out or is revoked, when the account's sign-ins are ended together, and when the push
+        service answers 404 or 410.
+
+        The leader sends each notification as an encrypted `PushPayload` (RFC 8030, 8291 and 8292), unless the agent has
+        a visible, up-to-date console page. At most 20 wait for a device, one per session and for up to an hour. A
+        timeout or a 408, 429 or 5xx response is retried after 2 seconds to 5 minutes, or after `Retry-After`. A new
+        leader can repeat a notification.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PushRegistration'}}}
+      responses:
+        '200':
+          description: The renewed device.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PushDevice'}}}
+        '201':
+          description: The new device.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PushDevice'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/push/devices/{id}:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    delete:
+      operationId: removePushDevice
+      tags: [signing in]
+      summary: Remove a push device
+      description: >-
+        Ends one of the agent's devices and discards its waiting notifications. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The device has ended.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/me/push/devices/{id}/test:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: testPushDevice
+      tags: [signing in]
+      summary: Send a test notification
+      description: >-
+        Queues a notification that is sent even while the agent is at a console. The device's `lastResult` then shows the
+        push service's response. Not available to API tokens.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '202':
+          description: The notification is queued.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/me/two-factor:
     get:
       operationId: ownTwoFactor
@@ -6521,6 +6649,70 @@ components:
               userAgent: {type: [string, 'null'], description: Up to 256 bytes. Null if created below feature level 3.}
               address: {type: [string, 'null'], description: The IP address at sign-in. Null like `userAgent`.}
         next: {$ref: '#/components/schemas/Next'}
+    Push:
+      type: object
+      required: [available, publicKey, devices]
+      properties:
+        available: {type: boolean, description: Whether one of the agent's projects has `pushNotifications` on.}
+        publicKey:
+          type: [string, 'null']
+          description: The cluster's VAPID key in base64url, for `applicationServerKey`. Never null if `available`.
+        devices: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/PushDevice'}}
+    PushRegistration:
+      type: object
+      description: >-
+        The result of the browser's `PushSubscription.toJSON()`, with the agent's choices. A renewal keeps the choices
+        that it omits. The endpoint and keys are stored encrypted and never returned.
+      required: [endpoint, keys]
+      properties:
+        endpoint: {type: string, minLength: 1, maxLength: 2048, description: An `https` URL.}
+        keys:
+          type: object
+          required: [p256dh, auth]
+          properties:
+            p256dh: {type: string, description: An uncompressed P-256 public key in base64url.}
+            auth: {type: string, description: 16 bytes in base64url.}
+        expirationTime: {type: [number, 'null'], description: Ignored.}
+        name: {type: string, maxLength: 256, description: Up to 256 bytes. Empty by default.}
+        showText: {type: boolean, description: Includes the customer's name and message. Defaults to false.}
+        language: {type: string, enum: [en, zh], description: The language of notifications. Defaults to `en`.}
+        replaces:
+          type: string
+          description: The browser's previous endpoint. That device passes on its choices and ends.
+    PushDevice:
+      type: object
+      required: [id, name, showText, language, createdAt, expiresAt, lastResult, endpointHash]
+      properties:
+        id: {$ref: '#/components/schemas/ID'}
+        name: {type: string}
+        showText: {type: boolean}
+        language: {type: string, enum: [en, zh]}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        expiresAt: {$ref: '#/components/schemas/Time'}
+        lastResult:
+          type: [object, 'null']
+          description: The last attempt. `delivered` means that the push service accepted it, not that it was shown.
+          required: [at, outcome, status, error]
+          properties:
+            at: {$ref: '#/components/schemas/Time'}
+            outcome: {type: string, enum: [delivered, failed]}
+            status: {type: [integer, 'null'], description: The push service's HTTP status.}
+            error: {type: [string, 'null']}
+        endpointHash: {type: string, description: The SHA-256 of the endpoint in hexadecimal.}
+    PushPayload:
+      type: object
+      description: What a device receives. Only with `showText` does it include up to 160 bytes each of name and message.
+      required: [kind, sessionId, projectId, title, body, tag]
+      properties:
+        kind:
+          type: string
+          enum: [assigned, message, mention, overdue, test]
+          description: A project's managers get `overdue` for a missed reply target or first reply.
+        sessionId: {type: [string, 'null'], description: Null for a test.}
+        projectId: {type: [string, 'null'], description: Null for a test.}
+        title: {type: string, description: In the device's language.}
+        body: {type: string, description: The project's name or the customer's message.}
+        tag: {type: string, description: '`session-ID` or `test`. A notification replaces one with the same tag.'}
     TwoFactorStatus:
       type: object
       required: [enabled, required, recoveryCodesLeft]
@@ -8271,6 +8463,11 @@ components:
             The number of seats. Seats go to active members with the `reply` permission, in list order, and only members
             with a seat can be assigned sessions. The default of 0 means no limit.
         claim: {$ref: '#/components/schemas/Claim'}
+        pushNotifications:
+          type: boolean
+          description: >-
+            If true, agents can register devices and receive Web Push notifications about the project's sessions. Defaults
+            to false. Requires feature level 4.
         preferPreviousAgent:
           type: boolean
           description: >-
@@ -8883,6 +9080,7 @@ components:
         claim: {$ref: '#/components/schemas/Claim'}
         claimOnly: {type: boolean}
         preferPreviousAgent: {type: boolean}
+        pushNotifications: {type: boolean}
         openLimit: {type: integer}
         newPerMinute: {type: integer}
         hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}
@@ -9816,6 +10014,7 @@ components:
             archivedProject, restoredProject, deletedProject, archivedLink, restoredLink, deletedLink,
             archivedAgent, restoredAgent, deletedAgent,
             enabledTwoFactor, removedTwoFactor, replacedRecoveryCodes, usedRecoveryCode, changedTwoFactorPolicy,
+            changedPushDevices,
             createdBroadcast, changedBroadcast, removedBroadcast, startedBroadcast, pausedBroadcast, resumedBroadcast,
             cancelledBroadcast, sentBroadcastTrial,
             createdSegment, changedSegment, removedSegment, exportedCustomers, exportedConversions,

@@ -164,6 +164,11 @@ import Testing
         #expect(kinds.isSuperset(of: [.started, .reachedPerson, .outcome]))
     }
 
+    @Test func `An absent agent's devices are notified, and end only for a reason`() throws {
+        let runs = try (0..<3).map { try Run.run(seed: $0, faults: .webPush(seed: $0)) }
+        #expect(Set(runs.flatMap(\.pushes)).isSuperset(of: [.assigned, .message, .test]))
+    }
+
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
         let causes = Set(runs.flatMap(\.causes))

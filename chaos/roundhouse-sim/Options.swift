@@ -43,7 +43,8 @@ struct Options {
                            release, and the level is raised; slow: slow disks and long links;
                            disks: data directories that are lost, return or are restored;
                            program: a bot program shares the chats with the agents;
-                           menus: customers go through a menu; broadcasts: they get broadcasts
+                           menus: customers go through a menu; broadcasts: they get broadcasts;
+                           push: agents get push notifications
           --brief          denser faults in shorter storms
           --trace          with --seed or --scenario: tell everything
           --until-found    stop at the first seed that breaks a promise

@@ -156,6 +156,13 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while agents receive push notifications.
+    public static func webPush(seed: UInt64) -> Faults {
+        var faults = swarm(seed: seed)
+        faults.push = 150
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

@@ -38,6 +38,8 @@ public struct Run {
         public var broadcasts = BroadcastCounts()
         /// The kinds of conversions that were queued.
         public var conversions: Set<Conversion.Kind> = []
+        /// The kinds of push notifications that were queued.
+        public var pushes: Set<PushNotice.Kind> = []
         /// Nodes that stopped because their state was wrong.
         public var stopped = 0
         /// Whether all nodes raised the alarm, because no majority agreed, and took nothing more.
@@ -118,6 +120,7 @@ public struct Run {
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []
+        report.pushes = cluster.oracle.push?.kinds ?? []
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed
         report.entries = cluster.oracle.highestApplied.rawValue

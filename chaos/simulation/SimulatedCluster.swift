@@ -157,6 +157,7 @@ public final class SimulatedCluster {
         if scenario.rounds.contains(where: { $0.conversions > 0 }) {
             oracle.conversions = ConversionWatch()
         }
+        if scenario.rounds.contains(where: { $0.push > 0 }) { oracle.push = PushWatch() }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

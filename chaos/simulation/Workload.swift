@@ -84,6 +84,8 @@ final class Workload {
         if conversions > 0, cluster.chance.happens(permille: conversions) {
             return try actForConversions(project)
         }
+        let push = cluster.faults.push
+        if push > 0, cluster.chance.happens(permille: push) { return try actForPush(project) }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {

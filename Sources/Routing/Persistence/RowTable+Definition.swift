@@ -329,7 +329,7 @@ extension RowTable {
             }
         case .pushKey:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.push.sealedKey = row.value
+                state.push.sealedKey = try Text(alone: row.value).utf8
             }
         case .pushDevice:
             .owned(.major, journal: .redact(JournalBase.pushDevice), customerData: false) {

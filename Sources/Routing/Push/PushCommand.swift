@@ -56,6 +56,11 @@ public enum PushCommand: Hashable, Sendable {
 extension Command {
     /// A command for Web Push.
     public static func push(_ command: PushCommand) -> Command { Command(command) }
+
+    /// The command, if it is of that family.
+    public var asPush: PushCommand? {
+        if case .family(let command) = self { command.base as? PushCommand } else { nil }
+    }
 }
 
 extension PushCommand: CommandFamily {

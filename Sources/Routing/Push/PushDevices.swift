@@ -45,7 +45,7 @@ extension RoutingState {
         }
         guard push.sealedKey == old else { return .done(id: 0) }
         push.sealedKey = sealed
-        draft.applied.write(.pushKey, 0, as: sealed)
+        draft.applied.write(.pushKey, 0, as: Text(sealed).encodedAlone())
         return .done(id: 0)
     }
 

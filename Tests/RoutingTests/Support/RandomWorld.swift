@@ -22,12 +22,15 @@ struct RandomWorld {
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
     let hasRatings: Bool
     let hasBroadcasts: Bool
+    /// Whether most projects send push notifications.
+    let hasPush: Bool
 
     /// Every other world is at the newest level, the others at the first.
     init(seed: UInt64, hasBots: Bool = false) {
         self.hasBots = hasBots && seed.isMultiple(of: 2)
         hasRatings = seed % 6 == 4
         hasBroadcasts = seed % 10 == 8
+        hasPush = seed % 10 == 6
         dice = Dice(seed: seed)
         if seed.isMultiple(of: 2) { commit(.raiseLevel(to: .newest)) }
         for number in 0..<dice.roll(1...6) {
@@ -93,6 +96,7 @@ struct RandomWorld {
         if hasRatings, dice.once(in: 4) { return rating() }
         if hasBots, dice.once(in: 8) { return profiling() }
         if hasBroadcasts, dice.once(in: 4) { return broadcasting() }
+        if hasPush, dice.once(in: 6) { return pushing() }
         if hasBots || hasRatings, world.index % 8 == 3 { return selling() }
         return switch dice.roll(1...56) {
         case 1...14: inbound()
@@ -176,6 +180,7 @@ struct RandomWorld {
         }
         if hasBots { settings.botProgram = randomBotProgram() }
         if hasRatings { settings.ratings = randomRatings() }
+        if hasPush { settings.pushNotifications = !dice.once(in: 6) }
         if hasBots { settings.preferPreviousAgent = dice.once(in: 2) }
         settings.reopenMilliseconds = dice.pick([0, 100_000, 86_400_000])
         return settings

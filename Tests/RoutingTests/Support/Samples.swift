@@ -115,7 +115,7 @@ enum Samples {
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,
             snoozesAndMentions,
-            segments, conversions, broadcasts,
+            segments, conversions, broadcasts, push,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
             clickIDs,
             sends,

@@ -114,6 +114,8 @@ import Wire
 
     @Test func `the date of HTTP`() {
         #expect(HTTPDate.text(milliseconds: 784_111_777_000) == "Sun, 06 Nov 1994 08:49:37 GMT")
+        #expect(HTTPDate.milliseconds("Sun, 06 Nov 1994 08:49:37 GMT") == 784_111_777_000)
+        #expect(HTTPDate.milliseconds("Sun, 06 Nov 1994 08:49 GMT") == nil)
     }
 }
 

@@ -1,0 +1,90 @@
+import Raft
+import Replica
+import Routing
+import Wire
+
+/// Checks after every committed command that a customer's message reaches each device of an agent
+/// without a console, that a notification waits until it has a reason to go and never returns, and
+/// that a device ends only by a command for devices, with a sign-in, or at its time.
+///
+/// It applies the log to a state of its own.
+struct PushWatch {
+    private var state = ReplicatedState()
+    private var time = LogTime(milliseconds: 0)
+    /// The highest sequence number that each device has had.
+    private var newest: [PushDeviceID: Int64] = [:]
+    /// The kinds that were queued, so that tests can tell that a run exercised them.
+    private(set) var kinds: Set<PushNotice.Kind> = []
+
+    /// Takes the next committed command.
+    mutating func commits(_ entry: Entry) throws(Violation) {
+        let before = state.routing.pushDevices.map { ($0, state.routing.pushQueue(of: $0.id)) }
+        var applied = Applied()
+        let command: Command
+        do {
+            command = try state.replay(entry, time: &time, into: &applied).command
+        } catch {
+            throw Violation("entry \(entry.index) is unreadable: \(error)")
+        }
+        let signedOut = applied.events.compactMap {
+            if case .signedOut(let agent, _) = $0 { agent } else { nil }
+        }
+        for (device, old) in before {
+            guard state.routing.pushDevice(device.id) != nil else {
+                if command.asPush != nil || signedOut.contains(device.agent) { continue }
+                if device.expiresAt <= time { continue }
+                throw Violation("at \(entry.index) device \(device.id) ends without a reason")
+            }
+            try compare(old.notices, of: device.id, after: command, at: entry.index)
+        }
+        try checkMessage(command, applied, at: entry.index)
+    }
+
+    private mutating func compare(
+        _ old: [PushNotice], of id: PushDeviceID, after command: Command, at index: LogIndex
+    ) throws(Violation) {
+        let waiting = state.routing.pushQueue(of: id).notices
+        for notice in waiting where !old.contains(where: { $0.sequence == notice.sequence }) {
+            guard notice.sequence > newest[id, default: 0] else {
+                throw Violation("at \(index) a finished notification of device \(id) returns")
+            }
+            newest[id] = notice.sequence
+            kinds.insert(notice.kind)
+        }
+        var reported: Int64 = 0
+        if case .finish(let reports)? = command.asPush {
+            reported = reports.first { $0.device == id }?.attempt.sequence ?? 0
+        }
+        guard waiting.count < PushQueue.Limits.notices else { return }
+        for notice in old where notice.sequence > reported && time < notice.expiresAt {
+            guard waiting.contains(where: { $0.session == notice.session }) else {
+                throw Violation("at \(index) device \(id) loses a notification")
+            }
+        }
+    }
+
+    private func checkMessage(
+        _ command: Command, _ applied: Applied, at index: LogIndex
+    ) throws(Violation) {
+        guard case .update(let update) = command, case .message(let message) = update.content,
+            state.routing.project(update.project)?.settings.pushNotifications == true,
+            let id = state.routing.latestSession(project: update.project, user: message.user),
+            let owner = state.routing.session(id)?.owner,
+            state.routing.connections(of: owner).isEmpty,
+            applied.rows.contains(where: { Self.isCustomerMessage($0, in: id) })
+        else { return }
+        for device in state.routing.pushDevices(of: owner) {
+            let waiting = state.routing.pushQueue(of: device.id).notices
+            guard waiting.contains(where: { $0.session == id && $0.at == time }) else {
+                throw Violation("at \(index) device \(device.id) misses a message in \(id)")
+            }
+        }
+    }
+
+    private static func isCustomerMessage(_ row: RowChange, in id: SessionID) -> Bool {
+        guard row.table == .history, row.major == id.rawValue, let value = row.value,
+            case .inbound? = try? HistoryItem(value: value).what
+        else { return false }
+        return true
+    }
+}
