@@ -89,11 +89,13 @@ let package = Package(
         room(
             "Deliveries",
             ["APIModels", "Base", "HTTP", "HTTPService", "Jobs", "Routing", "Transport", "Wire"]),
+        room("Translators", ["Base", "HTTP", "HTTPService", "Routing", "Transport", "Wire"]),
         room(
             "NodeRuntime",
             [
                 "APIModels", "Base", "Bots", "Crypto", "Deliveries", "HTTP", "HTTPService", "Jobs",
-                "Peers", "Raft", "Replica", "Routing", "Storage", "Transport", "Wire",
+                "Peers", "Raft", "Replica", "Routing", "Storage", "Translators", "Transport",
+                "Wire",
             ]),
         room(
             "Server",

@@ -1,5 +1,6 @@
 import APIModels
 import Base
+import HTTPService
 import Jobs
 import Routing
 
@@ -7,10 +8,10 @@ import Routing
 package final class DeliveryJob: Job {
     private unowned let node: any JobContext
     private let destination: any Destination
-    private let network: DeliveryNetwork
+    private let network: OutgoingNetwork
     private var queue: DeliveryQueue?
 
-    package init(_ destination: any Destination, network: DeliveryNetwork, node: any JobContext) {
+    package init(_ destination: any Destination, network: OutgoingNetwork, node: any JobContext) {
         self.destination = destination
         self.network = network
         self.node = node

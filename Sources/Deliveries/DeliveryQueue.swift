@@ -5,24 +5,6 @@ import Routing
 import Transport
 import Wire
 
-/// How deliveries reach their servers.
-package struct DeliveryNetwork {
-    let tls: TLSClientContext?
-    let resolver: Resolver
-    let proxy: ProxyURL?
-    /// Whether servers may have loopback and private addresses.
-    let allowsPrivate: Bool
-
-    package init(
-        tls: TLSClientContext?, resolver: Resolver, proxy: ProxyURL?, allowsPrivate: Bool
-    ) {
-        self.tls = tls
-        self.resolver = resolver
-        self.proxy = proxy
-        self.allowsPrivate = allowsPrivate
-    }
-}
-
 /// Carries out the `DeliverySchedule` of one destination during one leader's term. Loop's thread
 /// only.
 final class DeliveryQueue {
@@ -36,7 +18,7 @@ final class DeliveryQueue {
     /// Called for each attempt that ends, before it is committed.
     var onAttempt: ((FinishedAttempt) -> Void)?
     private let destination: any Destination
-    private let network: DeliveryNetwork
+    private let network: OutgoingNetwork
     private let loop: EventLoop
     private let now: () -> LogTime
     private let isLeading: () -> Bool
@@ -47,7 +29,7 @@ final class DeliveryQueue {
 
     /// Starts with the pending deliveries. Nothing is sent or committed once `isLeading` is false.
     init(
-        _ destination: any Destination, network: DeliveryNetwork, loop: EventLoop,
+        _ destination: any Destination, network: OutgoingNetwork, loop: EventLoop,
         now: @escaping () -> LogTime, isLeading: @escaping () -> Bool
     ) {
         self.destination = destination
@@ -137,11 +119,7 @@ final class DeliveryQueue {
         limits.idle = Limits.idle
         limits.answerBytes = traits.maxBodyBytes ?? traits.optionalBodyBytes
         limits.isHeadEnough = traits.maxBodyBytes == nil
-        let isPublic: (SocketAddress) -> Bool = { $0.isPublic }
-        let client = ServiceClient(
-            loop: loop, url: server, name: "the receiver", tls: network.tls, proxy: network.proxy,
-            resolver: network.resolver, limits: limits,
-            permits: network.allowsPrivate ? nil : isPublic)
+        let client = network.client(of: server, name: "the receiver", limits: limits, loop: loop)
         clients[endpoint] = client
         return client
     }

@@ -9,6 +9,7 @@ import Raft
 import Replica
 import Routing
 import Storage
+import Translators
 import Transport
 import Wire
 
@@ -52,6 +53,7 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     private(set) var repair: Repair!
     private(set) var disk: DiskWatch!
     private(set) lazy var audiences = Audiences(node: self)
+    private(set) lazy var translator = makeTranslator()
     private(set) lazy var backlog = BacklogWatch(node: self)
     private(set) lazy var clusterWatch = ClusterWatch(node: self)
     private(set) lazy var processMetrics = ProcessMetrics(node: self, pool: workers.disk)

@@ -241,10 +241,14 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
     }
 
     func makeSender(to destination: any Destination, of node: Node) -> DeliveryJob {
-        let network = DeliveryNetwork(
+        DeliveryJob(destination, network: outgoingNetwork, node: node)
+    }
+
+    /// The trust, proxy and address checks of the `hooks` settings.
+    var outgoingNetwork: OutgoingNetwork {
+        OutgoingNetwork(
             tls: hookTrust, resolver: hookNames, proxy: configuration.hooks.proxy,
             allowsPrivate: configuration.hooks.allowsPrivate)
-        return DeliveryJob(destination, network: network, node: node)
     }
 
     // MARK: In place of a node

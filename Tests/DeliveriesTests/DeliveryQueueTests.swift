@@ -74,7 +74,7 @@ private struct ChatDestination: ImmediateDestination {
                 loop: loop, server: try #require(ServiceURL("http://\(front.address)")),
                 store: store)
             for key in keys { store.add(to: key, at: destination.now) }
-            let network = DeliveryNetwork(
+            let network = OutgoingNetwork(
                 tls: nil, resolver: try Resolver(loop: loop), proxy: nil,
                 allowsPrivate: allowsPrivate)
             queues.append(

@@ -11,7 +11,7 @@ import Testing
         ["Replica", "Storage", "Base"],
         ["HTTPService", "Peers", "AdminCLI", "APIModels"],
         ["Jobs"],
-        ["Bots", "Deliveries"],
+        ["Bots", "Deliveries", "Translators"],
         ["NodeRuntime", "Reports"],
         ["Server"],
         ["roundhouse", "telegram-standin"],

@@ -15,7 +15,13 @@ package struct DeliveryMetrics {
     package static let conversions = "conversion"
     /// The label of push notifications, which can be skipped.
     package static let push = "push"
-    private var destinations: [String: Attempts] = [:]
+    /// The label of translation requests, which are skipped while a service is busy or paused.
+    private static let translation = "translation"
+    private var destinations = [translation: Attempts()]
+
+    package enum Result {
+        case delivered, failed, skipped
+    }
 
     /// Starts a destination's series at zero, because `rate` misses a series' first increase.
     package mutating func add(destination: String) {
@@ -23,15 +29,23 @@ package struct DeliveryMetrics {
     }
 
     package mutating func count(_ report: AttemptReport, destination: String) {
+        let result: Result =
+            report.result == .delivered ? .delivered : report.isSkipped ? .skipped : .failed
+        count(result, milliseconds: report.milliseconds.map(Int64.init), destination: destination)
+    }
+
+    package mutating func countTranslation(_ result: Result, milliseconds: Int64?) {
+        count(result, milliseconds: milliseconds, destination: Self.translation)
+    }
+
+    private mutating func count(_ result: Result, milliseconds: Int64?, destination: String) {
         var attempts = destinations[destination] ?? Attempts()
-        if report.result == .delivered {
-            attempts.delivered += 1
-        } else if report.isSkipped {
-            attempts.skipped += 1
-        } else {
-            attempts.failed += 1
+        switch result {
+        case .delivered: attempts.delivered += 1
+        case .failed: attempts.failed += 1
+        case .skipped: attempts.skipped += 1
         }
-        if let duration = report.milliseconds { attempts.seconds.observe(Double(duration) / 1000) }
+        if let milliseconds { attempts.seconds.observe(Double(milliseconds) / 1000) }
         destinations[destination] = attempts
     }
 
@@ -41,7 +55,7 @@ package struct DeliveryMetrics {
         for (label, attempts) in sorted {
             counts.append((["destination": label, "result": "delivered"], attempts.delivered))
             counts.append((["destination": label, "result": "failed"], attempts.failed))
-            if label == Self.conversions || label == Self.push {
+            if [Self.conversions, Self.push, Self.translation].contains(label) {
                 counts.append((["destination": label, "result": "skipped"], attempts.skipped))
             }
         }

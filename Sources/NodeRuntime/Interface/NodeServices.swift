@@ -1,5 +1,6 @@
 import Base
 import Bots
+import Translators
 import Transport
 
 /// The parts of a node, other than its replicated state, that HTTP handlers use.
@@ -32,6 +33,8 @@ package struct NodeServices {
     package let hours: HoursResolver
     /// Counts the recipients of broadcasts.
     package let audiences: Audiences
+    /// Calls translation services.
+    package let translator: Translator
     /// Moves a bot's webhook to a live node.
     package let frontDoor: FrontDoorWatch
     /// Polls bots and keeps their webhooks in line with the settings.
@@ -67,6 +70,7 @@ package struct NodeServices {
         clicks = node.clicks
         hours = node.hours
         audiences = node.audiences
+        translator = node.translator
         frontDoor = bots.frontDoor
         intake = bots.intake
         webhooks = bots.webhooks

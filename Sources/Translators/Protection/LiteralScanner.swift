@@ -1,0 +1,252 @@
+import Base
+import Wire
+
+/// Finds the literals of a text. Every look-ahead either consumes its input or has a fixed bound,
+/// so the time is proportional to the text's length.
+struct LiteralScanner {
+    private static let maxLabels = 8
+    private static let maxLabelLength = 63
+    private static let maxMailboxLength = 64
+    private static let maxSchemeLength = 16
+    private static let maxPrefixLength = 12
+    private static let maxPlaceholderDigits = 5
+    /// TON addresses contain punctuation. The other kinds are single words.
+    private static let tonAddressLengths = [48, 66, 67]
+    private static let wordAddressLengths = 26...62
+    private static let currencyCodes: Set<String> = Set(
+        """
+        AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR JPY \
+        KES KRW KZT MXN MYR NGN NOK NZD PHP PKR PLN RMB RON RUB SAR SEK SGD SOL THB TON TRX TRY TWD \
+        UAH USD USDC USDT UZS VND XTR ZAR
+        """.split(separator: " ").map(String.init))
+
+    private let text: [Unicode.Scalar]
+
+    static func literals(in text: [Unicode.Scalar]) -> [Literal] {
+        let scanner = LiteralScanner(text: text)
+        var (found, index) = ([Literal](), 0)
+        while index < text.count {
+            guard let (kind, end) = scanner.literal(at: index) else {
+                index = max(index + 1, scanner.end(from: index, while: \.isWordPart))
+                continue
+            }
+            found.append(Literal(kind: kind, range: index..<end, text: scanner.string(index..<end)))
+            index = end
+        }
+        return found
+    }
+
+    /// The placeholders in a service's output.
+    static func placeholders(in text: [Unicode.Scalar]) -> [Literal] {
+        let scanner = LiteralScanner(text: text)
+        return text.indices.compactMap { start in
+            scanner.placeholder(at: start).map {
+                Literal(kind: .placeholder, range: start..<$0, text: scanner.string(start..<$0))
+            }
+        }
+    }
+
+    private func literal(at start: Int) -> (Literal.Kind, end: Int)? {
+        if text[start] == " " || text[start].isUnspaced && text[start] != "【" { return nil }
+        if let end = placeholder(at: start) { return (.placeholder, end) }
+        let address =
+            url(at: start) ?? mailAddress(at: start) ?? bareLink(at: start) ?? wallet(at: start)
+            ?? name(at: start)
+        return address.map { (.address, $0) } ?? number(at: start)
+    }
+
+    // MARK: Reading
+
+    /// NUL outside the text.
+    private subscript(index: Int) -> Unicode.Scalar {
+        index >= 0 && index < text.count ? text[index] : "\0"
+    }
+
+    private func end(
+        from start: Int, limit: Int = .max, while matches: (Unicode.Scalar) -> Bool
+    ) -> Int {
+        var index = start
+        while index < text.count, index - start < limit, matches(text[index]) { index += 1 }
+        return index
+    }
+
+    private func string(_ range: Range<Int>) -> String { String(scalars: text[range]) }
+
+    // MARK: Placeholders and addresses
+
+    /// `[1]`, also with the spaces, brackets and digits that services turn it into.
+    private func placeholder(at start: Int) -> Int? {
+        guard text[start].isOne(of: "[［【") else { return nil }
+        let first = end(from: start + 1, limit: 1) { $0 == " " }
+        let last = end(from: first, limit: Self.maxPlaceholderDigits, while: \.isDigit)
+        let close = end(from: last, limit: 1) { $0 == " " }
+        return last > first && self[close].isOne(of: "]］】") ? close + 1 : nil
+    }
+
+    private func url(at start: Int) -> Int? {
+        let colon = end(from: start, limit: Self.maxSchemeLength) { $0.isASCII && $0.isWordPart }
+        guard colon > start, self[colon] == ":", self[colon + 1] == "/", self[colon + 2] == "/"
+        else { return nil }
+        return endOfLink(from: colon + 3)
+    }
+
+    private func mailAddress(at start: Int) -> Int? {
+        guard text[start].isWordPart else { return nil }
+        let sign = end(from: start, limit: Self.maxMailboxLength) {
+            $0.isWordPart || $0.isOne(of: "._+-")
+        }
+        return self[sign] == "@" ? host(at: sign + 1) : nil
+    }
+
+    private func bareLink(at start: Int) -> Int? {
+        guard let end = host(at: start) else { return nil }
+        let continues =
+            self[end] == "/" || (self[end].isOne(of: ":?#") && self[end + 1].isWordPart)
+        return continues ? endOfLink(from: end) : end
+    }
+
+    /// A domain name or an IPv4 address. A capitalised last label is a sentence without a space
+    /// before it, unless a path follows.
+    private func host(at start: Int) -> Int? {
+        guard self[start].isWordPart else { return nil }
+        var (index, found) = (start, Int?.none)
+        for labels in 1...Self.maxLabels {
+            let stop = end(from: index, limit: Self.maxLabelLength) { $0.isWordPart || $0 == "-" }
+            guard stop > index else { break }
+            if labels > 1 {
+                let letters = text[index..<end(from: index, limit: stop - index, while: \.isLetter)]
+                let isDomain =
+                    letters.count >= 2 && (letters.allSatisfy(\.isASCII) || letters == ["р", "ф"])
+                let isCapitalised =
+                    self[index].properties.isUppercase && self[index + 1].properties.isLowercase
+                let isAddress =
+                    labels == 4 && self[stop].isOne(of: ":/")
+                    && text[start..<stop].allSatisfy { $0.isDigit || $0 == "." }
+                if isAddress || (isDomain && (!isCapitalised || self[stop] == "/")) { found = stop }
+            }
+            guard self[stop] == "." else { break }
+            index = stop + 1
+        }
+        return found
+    }
+
+    /// The end of a link's remainder, without the punctuation of the surrounding sentence.
+    private func endOfLink(from start: Int) -> Int {
+        var (index, open, last) = (start, 0, start)
+        while index < text.count {
+            let scalar = text[index]
+            if scalar.isASCII {
+                if scalar.value <= 0x20 || scalar.isOne(of: "<>\"") { break }
+                if scalar.isOne(of: "([") { open += 1 }
+                if scalar.isOne(of: ")]") { open -= 1 }
+                if open < 0 { break }
+            } else if !scalar.isWordPart {
+                // Chinese belongs to a link only as a whole path segment or parameter.
+                let before = self[index - 1]
+                guard scalar.isLetter, before.isUnspaced || before.isOne(of: "/=#_") else { break }
+            }
+            index += 1
+            if !scalar.isOne(of: ".,;:!?'*") { last = index }
+        }
+        return last
+    }
+
+    private func wallet(at start: Int) -> Int? {
+        guard text[start].isOne(of: "013TbBEUk") || (text[start] == "-" && self[start + 2] == ":")
+        else { return nil }
+        let run = end(from: start, limit: Self.tonAddressLengths.max() ?? 0) {
+            $0.isASCII && ($0.isWordPart || $0.isOne(of: "+/-_:"))
+        }
+        guard run - start >= Self.wordAddressLengths.lowerBound else { return nil }
+        let word = end(from: start, limit: run - start, while: \.isWordPart) - start
+        let lengths = Self.tonAddressLengths + (Self.wordAddressLengths ~= word ? [word] : [])
+        return lengths.map { start + $0 }.first {
+            $0 <= run && !self[$0].isWordPart && WalletAddress(Text(string(start..<$0))) != nil
+        }
+    }
+
+    /// `@name`, `/command`, `/command@bot` or `#tag`.
+    private func name(at start: Int) -> Int? {
+        let (before, first) = (self[start - 1], self[start + 1])
+        guard text[start].isOne(of: "@/#"), !before.isWordPart, before != "<",
+            first.isASCII, first.isLetter
+        else { return nil }
+        let isName = { (scalar: Unicode.Scalar) in scalar.isWordPart || scalar == "_" }
+        var stop = end(from: start + 1, while: isName)
+        if self[stop] == "@", isName(self[stop + 1]) { stop = end(from: stop + 1, while: isName) }
+        // A code such as #AB-1234.
+        return self[stop] == "-" ? code(at: start + 1) ?? stop : stop
+    }
+
+    // MARK: Numbers
+
+    /// A code with its sign, currency and multiplier.
+    private func number(at start: Int) -> (Literal.Kind, end: Int)? {
+        var first = start
+        if let end = currency(at: start) {
+            first = self[end].isOne(of: " \u{a0}") ? end + 1 : end
+            if !self[first].isDigit { first = start }
+        } else if text[start].isOne(of: "#№+") {
+            first += 1
+        } else if text[start].isOne(of: "-−"), self[start - 1].isOne(of: " \n\0("),
+            self[start + 1].isDigit
+        {
+            first += 1
+        }
+        guard let last = code(at: first) else { return nil }
+        var stop = end(from: last, limit: 2) { $0.isOne(of: "十百千万萬亿億천만억") }
+        let unit = self[stop].isOne(of: " \u{a0}\u{202f}") ? stop + 1 : stop
+        // In "2 $50 vouchers", the currency belongs to the next number.
+        if let end = self[unit] == "%" ? unit + 1 : currency(at: unit), !self[end].isDigit {
+            stop = end
+        }
+        // "2nd" and "5pm" are words; "5k" and "B7" are not.
+        let digits = end(from: start, limit: 3, while: \.isDigit)
+        let suffix = text[digits..<stop]
+        let isSmall =
+            (1...2).contains(digits - start) && suffix.count <= 4
+            && suffix.allSatisfy(\.properties.isLowercase)
+            && !(suffix.count == 1 && self[digits].isOne(of: "kmwк"))
+        return (isSmall ? .small : .number, stop)
+    }
+
+    /// A currency's symbol or code, or both, as in `US$`.
+    private func currency(at start: Int) -> Int? {
+        let letters = end(from: start, limit: 5) { $0.isASCII && $0.properties.isUppercase }
+        if letters - start <= 2, self[letters].properties.generalCategory == .currencySymbol {
+            return letters + 1
+        }
+        guard letters - start >= 3, !self[letters].isLetter || self[letters].isUnspaced else {
+            return nil
+        }
+        return Self.currencyCodes.contains(string(start..<letters)) ? letters : nil
+    }
+
+    /// Words joined by punctuation, one of which has a digit: `1,299.00`, `ORD-2024/17`, `B7`.
+    /// An ordinary word at the end, as in `100-day`, is left out.
+    private func code(at start: Int) -> Int? {
+        var (index, found) = (start, Int?.none)
+        while self[index].isWordPart {
+            let stop = end(from: index, while: \.isWordPart)
+            let word = text[index..<stop]
+            if word.contains(where: \.isDigit) {
+                found = stop
+            } else if found != nil {
+                if word.count < 3 || !word.contains(where: \.properties.isLowercase) {
+                    found = stop
+                }
+            } else if stop - start > Self.maxPrefixLength {
+                return nil
+            }
+            let digits = end(from: stop + 1, limit: 4, while: \.isDigit) - stop - 1
+            let isBetweenDigits = self[stop - 1].isDigit && digits > 0
+            let joins =
+                self[stop].isOne(of: "-_/")
+                || (isBetweenDigits && self[stop].isOne(of: ".,:'’٫٬．"))
+                || (isBetweenDigits && digits == 3 && self[stop].isOne(of: " \u{a0}\u{202f}"))
+            guard joins else { break }
+            index = stop + 1
+        }
+        return found
+    }
+}

@@ -1,0 +1,108 @@
+import Base
+import Wire
+
+/// A text whose literals are replaced by the placeholders `[1]`, `[2]` and so on.
+///
+/// A placeholder has no letters, because LibreTranslate changes their case. Text that looks like a
+/// placeholder is a literal itself, so every placeholder in a request is a real one.
+struct MaskedText {
+    static let maxChanges = 20
+    static let maxChangeBytes = 200
+
+    /// All literals of the original.
+    private let literals: [Literal]
+    /// The literal of each placeholder.
+    private let hidden: [Literal]
+    /// The text before each placeholder and after the last one.
+    private let words: [String]
+
+    init(_ text: Text) {
+        let scalars = Self.safeScalars(of: text.string)
+        literals = LiteralScanner.literals(in: scalars)
+        hidden = literals.filter { $0.kind != .small }
+        let starts = [0] + hidden.map(\.range.upperBound)
+        let ends = hidden.map(\.range.lowerBound) + [scalars.count]
+        words = zip(starts, ends).map { String(scalars: scalars[$0..<$1]) }
+    }
+
+    var hasWords: Bool { words.contains { $0.unicodeScalars.contains(where: \.isLetter) } }
+
+    /// The text with its placeholders.
+    var plain: String { rendered(placeholder: { $0 }, words: { $0 }) }
+
+    /// The text in a service's markup.
+    func rendered(placeholder: (String) -> String, words escape: (String) -> String) -> String {
+        words.enumerated().map { number, words in
+            (number == 0 ? "" : placeholder("[\(number)]")) + escape(words)
+        }.joined()
+    }
+
+    /// Puts the literals into the service's output, and lists those that differ from the original.
+    func restore(_ output: String) throws(TranslationFailure) -> TranslatedText {
+        let tooLong = TranslationFailure(.tooLong, "the translation exceeds the size limit")
+        guard output.utf8.count <= TranslatedText.maxBytes else { throw tooLong }
+        let scalars = Self.safeScalars(of: output.unpadded)
+        var restored: [Unicode.Scalar] = []
+        var uses = [Int](repeating: 0, count: hidden.count)
+        var index = 0
+        for placeholder in LiteralScanner.placeholders(in: scalars) {
+            // An unknown placeholder stays in the text, where it counts as an invented number.
+            guard let number = Int(placeholder.identity), uses.indices.contains(number - 1) else {
+                continue
+            }
+            uses[number - 1] += 1
+            restored += scalars[index..<placeholder.range.lowerBound]
+            index = placeholder.range.upperBound
+            Self.append(hidden[number - 1], to: &restored, before: scalars[index...])
+            guard restored.count <= TranslatedText.maxBytes else { throw tooLong }
+        }
+        restored += scalars[index...]
+        let text = Text(String(scalars: restored).unpadded)
+        guard text.utf8.count <= TranslatedText.maxBytes else { throw tooLong }
+        guard !text.isEmpty else { throw TranslationFailure(.invalidResponse, "it is empty") }
+        let misplaced = zip(hidden, uses).filter { $1 != 1 }.map(\.0)
+        var seen: Set<String> = []
+        let changed = (misplaced + differences(from: LiteralScanner.literals(in: restored)))
+            .filter { seen.insert($0.text).inserted }.prefix(Self.maxChanges)
+        return TranslatedText(
+            text: text, sourceLanguage: nil,
+            changed: changed.map { Text($0.text).shortened(toBytes: Self.maxChangeBytes) })
+    }
+
+    /// Separates an address from words that Telegram would otherwise read as part of it.
+    private static func append(
+        _ literal: Literal, to text: inout [Unicode.Scalar], before rest: ArraySlice<Unicode.Scalar>
+    ) {
+        let touches = { (scalar: Unicode.Scalar?) in
+            literal.kind == .address && scalar.map { $0.isLetter || $0.isDigit } == true
+        }
+        if touches(text.last) { text.append(" ") }
+        text += literal.text.unicodeScalars
+        if touches(rest.first) { text.append(" ") }
+    }
+
+    /// The literals that only one of the two texts has.
+    private func differences(from translated: [Literal]) -> [Literal] {
+        let lost = Self.surplus(of: literals, over: translated)
+        let invented = Self.surplus(of: translated, over: literals)
+        // "2" may become "two" and "March" may become "3月", but one number must not become another.
+        let isReplaced = [lost, invented].allSatisfy { $0.contains { $0.kind == .small } }
+        return lost.filter { $0.kind != .small || isReplaced || $0.identity.count > 1 }
+            + invented.filter { $0.kind != .small || isReplaced || (Int($0.identity) ?? 0) > 12 }
+    }
+
+    private static func surplus(of literals: [Literal], over others: [Literal]) -> [Literal] {
+        var available: [String: Int] = [:]
+        for literal in others { available[literal.identity, default: 0] += 1 }
+        // Small numbers are matched last, so that a missing "5" is not blamed on "$5".
+        let ordered = literals.filter { $0.kind != .small } + literals.filter { $0.kind == .small }
+        return ordered.filter {
+            available[$0.identity, default: 0] -= 1
+            return available[$0.identity, default: 0] < 0
+        }
+    }
+
+    private static func safeScalars(of text: String) -> [Unicode.Scalar] {
+        text.unicodeScalars.filter { !$0.isUnsafe }
+    }
+}

@@ -1,0 +1,79 @@
+import Base
+import Foundation
+import Wire
+
+/// DeepL's `POST /v2/translate`. Texts are sent as XML, so that it can skip the placeholders.
+struct DeepL: ServiceProtocol {
+    private static let maxTexts = 50
+    /// DeepL's limit is 128 KiB for the whole request.
+    private static let maxTextBytes = 120 << 10
+
+    let endpoint: ServiceURL
+    let key: String
+
+    static func baseURL(forKey key: String) -> String {
+        key.hasSuffix(":fx") ? "https://api-free.deepl.com" : "https://api.deepl.com"
+    }
+
+    var authorization: String? { "DeepL-Auth-Key \(key)" }
+
+    func batchSize(of texts: [MaskedText]) -> Int {
+        var bytes = 0
+        let fitting = texts.prefix(Self.maxTexts).prefix {
+            bytes += Self.xml($0).serialized().count + 1
+            return bytes <= Self.maxTextBytes
+        }
+        return max(1, fitting.count)
+    }
+
+    func body(for texts: [MaskedText], to language: LanguageTag) -> JSONValue {
+        [
+            "text": .array(texts.map(Self.xml)), "target_lang": .text(Text(Self.code(language))),
+            "tag_handling": "xml", "ignore_tags": ["x"],
+        ]
+    }
+
+    func translations(in body: JSONValue) -> [RawTranslation] {
+        (body["translations"]?.elements ?? []).map {
+            RawTranslation(
+                text: Self.plainText(fromXML: $0["text"]?.string ?? ""),
+                language: $0["detected_source_language"]?.string)
+        }
+    }
+
+    func failureKind(status: Int, body: JSONValue) -> TranslationFailure.Kind? {
+        if status == 456 { return .quotaSpent }
+        let namesTarget = body["message"]?.string?.contains("target_lang") == true
+        return status == 400 && namesTarget ? .unsupportedLanguage : nil
+    }
+
+    /// English, Portuguese and Chinese need a variant. Most other languages must not have one.
+    private static func code(_ language: LanguageTag) -> String {
+        switch language.primary {
+        case "en": language.variants.contains("gb") ? "EN-GB" : "EN-US"
+        case "pt": language.variants.contains("pt") ? "PT-PT" : "PT-BR"
+        case "zh": language.isTraditionalChinese ? "ZH-HANT" : "ZH-HANS"
+        case "no": "NB"
+        default: language.primary.uppercased()
+        }
+    }
+
+    private static func xml(_ text: MaskedText) -> JSONValue {
+        let xml = text.rendered(placeholder: { "<x>\($0)</x>" }) { words in
+            entities.reduce(words) {
+                $0.replacingOccurrences(of: $1.0, with: $1.1, options: .literal)
+            }
+        }
+        return .text(Text(xml))
+    }
+
+    private static func plainText(fromXML xml: String) -> String {
+        let markup = [("", "<x>"), ("", "</x>"), ("\"", "&quot;"), ("'", "&apos;")]
+        return (markup + entities.reversed()).reduce(xml) {
+            $0.replacingOccurrences(of: $1.1, with: $1.0, options: .literal)
+        }
+    }
+
+    /// The ampersand is escaped first and unescaped last.
+    private static let entities = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;")]
+}

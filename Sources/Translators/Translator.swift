@@ -1,0 +1,255 @@
+import Base
+import HTTP
+import HTTPService
+import Transport
+import Wire
+
+/// Calls translation services for one node. It never repeats a request. Loop's thread only.
+package final class Translator {
+    package typealias Outcome = Result<TranslatedText, TranslationFailure>
+
+    package enum Purpose {
+        case messages
+        /// An agent is waiting to send, so the text goes to the front of the queue.
+        case reply
+        /// Like `reply`, and is also sent while the service is paused.
+        case test
+    }
+
+    /// What happened to a request, for metrics and the log.
+    package enum Attempt {
+        /// The request failed in this node's queue.
+        case skipped
+        case ended(milliseconds: Int64, failure: TranslationFailure?)
+    }
+
+    struct Limits {
+        /// Requests in flight to all services, and to one.
+        var inFlight = 32
+        var inFlightPerService = 8
+        var waitingPerService = 100
+        var wait: Duration = .seconds(10)
+        var connect: Duration = .seconds(5)
+        var response: Duration = .seconds(30)
+        var responseBytes = 1 << 20
+        /// Shorter than servers keep their idle connections.
+        var idle: Duration = .seconds(3)
+        /// An unused service's failures and key are dropped after this time.
+        var memory: Duration = .seconds(300)
+    }
+
+    /// The longest time until `translate` completes.
+    package static let longestCall = Limits().wait + Limits().connect + Limits().response
+
+    /// One HTTP request, for one or more texts.
+    private final class Request {
+        let http: HTTPRequest
+        let texts: [MaskedText]
+        let purpose: Purpose
+        let completion: ([Outcome]) -> Void
+        var expiry: LoopTimer?
+
+        init(
+            _ http: HTTPRequest, texts: [MaskedText], purpose: Purpose,
+            completion: @escaping ([Outcome]) -> Void
+        ) {
+            (self.http, self.texts, self.purpose) = (http, texts, purpose)
+            self.completion = completion
+        }
+
+        func fail(_ failure: TranslationFailure) {
+            completion(texts.map { _ in .failure(failure) })
+        }
+    }
+
+    /// The connections and the queue of one `TranslationAccess`.
+    private final class Lane {
+        let dialect: any ServiceProtocol
+        let client: ServiceClient
+        var health = ServiceHealth()
+        var waiting: [Request] = []
+        var inFlight = 0
+        var expiry: LoopTimer?
+
+        init(_ dialect: any ServiceProtocol, client: ServiceClient) {
+            (self.dialect, self.client) = (dialect, client)
+        }
+    }
+
+    private let loop: EventLoop
+    private let network: OutgoingNetwork
+    private let limits: Limits
+    private let observe: (Attempt) -> Void
+    private var lanes: [TranslationAccess: Lane] = [:]
+    private var inFlight = 0
+
+    package convenience init(
+        loop: EventLoop, network: OutgoingNetwork, observe: @escaping (Attempt) -> Void
+    ) {
+        self.init(loop: loop, network: network, limits: Limits(), observe: observe)
+    }
+
+    init(
+        loop: EventLoop, network: OutgoingNetwork, limits: Limits,
+        observe: @escaping (Attempt) -> Void
+    ) {
+        (self.loop, self.network, self.limits, self.observe) = (loop, network, limits, observe)
+    }
+
+    /// Whether a text has letters outside its links, numbers and addresses.
+    package static func needsTranslation(_ text: Text) -> Bool { MaskedText(text).hasWords }
+
+    /// Completes once, in a later iteration of the loop, with one outcome per text. A text that
+    /// needs no translation comes back as it is.
+    package func translate(
+        _ texts: [Text], to language: String, using access: TranslationAccess,
+        for purpose: Purpose, completion: @escaping ([Outcome]) -> Void
+    ) {
+        var outcomes = texts.map {
+            Outcome.success(TranslatedText(text: $0, sourceLanguage: nil, changed: []))
+        }
+        let masked = texts.map(MaskedText.init)
+        var places = masked.indices.filter { masked[$0].hasWords }[...]
+        var missing = places.count
+        let finish = { [loop] in loop.later { completion(outcomes) } }
+        guard missing > 0 else { return finish() }
+        let lane: Lane
+        do {
+            lane = try self.lane(for: access)
+        } catch {
+            for place in places { outcomes[place] = .failure(error) }
+            return finish()
+        }
+        while !places.isEmpty {
+            let batch = places.prefix(lane.dialect.batchSize(of: places.map { masked[$0] }))
+            places = places.dropFirst(batch.count)
+            let texts = batch.map { masked[$0] }
+            let http = lane.dialect.request(for: texts, to: LanguageTag(language))
+            let request = Request(http, texts: texts, purpose: purpose) { results in
+                for (place, result) in zip(batch, results) { outcomes[place] = result }
+                missing -= batch.count
+                if missing == 0 { finish() }
+            }
+            enqueue(request, in: lane)
+        }
+    }
+
+    private func lane(for access: TranslationAccess) throws(TranslationFailure) -> Lane {
+        let lane = if let known = lanes[access] { known } else { try makeLane(for: access) }
+        lanes[access] = lane
+        lane.expiry?.cancel()
+        lane.expiry = loop.schedule(after: limits.memory) { [weak self] in
+            self?.lanes[access] = nil
+        }
+        return lane
+    }
+
+    private func makeLane(for access: TranslationAccess) throws(TranslationFailure) -> Lane {
+        let dialect = try access.makeProtocol()
+        var bounds = ServiceClient.Limits(connections: limits.inFlightPerService)
+        (bounds.connect, bounds.answer) = (limits.connect, limits.response)
+        (bounds.idle, bounds.answerBytes) = (limits.idle, limits.responseBytes)
+        let client = network.client(
+            of: dialect.endpoint, name: "the service", limits: bounds, loop: loop)
+        return Lane(dialect, client: client)
+    }
+
+    private func enqueue(_ request: Request, in lane: Lane) {
+        if request.purpose != .test, let failure = lane.health.refusal(at: loop.now) {
+            return skip(request, failure)
+        }
+        let firstMessage = lane.waiting.firstIndex { $0.purpose == .messages }
+        let place = request.purpose == .messages ? nil : firstMessage
+        lane.waiting.insert(request, at: place ?? lane.waiting.count)
+        request.expiry = loop.schedule(after: limits.wait) { [weak self, weak lane, weak request] in
+            guard let lane, let request else { return }
+            lane.waiting.removeAll { $0 === request }
+            self?.skip(request, TranslationFailure(.busy))
+        }
+        startRequests()
+        if lane.waiting.count > limits.waitingPerService {
+            skip(lane.waiting.removeLast(), TranslationFailure(.busy))
+        }
+    }
+
+    private func skip(_ request: Request, _ failure: TranslationFailure) {
+        request.expiry?.cancel()
+        observe(.skipped)
+        request.fail(failure)
+    }
+
+    /// The service with the fewest requests in flight goes first, so a slow one starves no other.
+    private func startRequests() {
+        while inFlight < limits.inFlight,
+            let lane = lanes.values.filter(canStart).min(by: { $0.inFlight < $1.inFlight })
+        {
+            start(lane.waiting.removeFirst(), in: lane)
+        }
+    }
+
+    private func canStart(_ lane: Lane) -> Bool {
+        guard let next = lane.waiting.first else { return false }
+        let isAlone = lane.health.isProbing && next.purpose != .test
+        return lane.inFlight < (isAlone ? 1 : limits.inFlightPerService)
+    }
+
+    private func start(_ request: Request, in lane: Lane) {
+        request.expiry?.cancel()
+        inFlight += 1
+        lane.inFlight += 1
+        let (round, started) = (lane.health.round, loop.now)
+        lane.client.send(request.http) { [weak self, weak lane] result in
+            guard let self, let lane else { return }
+            inFlight -= 1
+            lane.inFlight -= 1
+            let outcomes = Self.outcomes(of: result, for: request.texts, lane.dialect)
+            let failure = outcomes.lazy.compactMap(\.failure).first
+            observe(.ended(milliseconds: (loop.now - started) / 1_000_000, failure: failure))
+            if let failure, failure.affectsService {
+                // Without a response there is no Retry-After.
+                let retryAfter = (try? result.get())?.header("Retry-After")
+                lane.health.failed(
+                    failure, startedIn: round, retryAfter: retryAfter.flatMap { Int64($0.string) },
+                    at: loop.now)
+                failWaitingIfPaused(lane)
+            } else {
+                lane.health.succeeded(startedIn: round)
+            }
+            request.completion(outcomes)
+            // By then the client has released this request's connection for the next one.
+            loop.later { [weak self] in self?.startRequests() }
+        }
+    }
+
+    private func failWaitingIfPaused(_ lane: Lane) {
+        guard let failure = lane.health.refusal(at: loop.now) else { return }
+        let refused = lane.waiting.filter { $0.purpose != .test }
+        lane.waiting.removeAll { $0.purpose != .test }
+        for request in refused { skip(request, failure) }
+    }
+
+    private static func outcomes(
+        of result: Result<HTTPResponse, ServiceClient.Failure>, for texts: [MaskedText],
+        _ dialect: any ServiceProtocol
+    ) -> [Outcome] {
+        do throws(TranslationFailure) {
+            switch result {
+            case .success(let response): return try dialect.outcomes(of: response, for: texts)
+            case .failure(.notSent(let reason)), .failure(.lost(let reason)):
+                let privateHost = TransportError.notPermitted(host: dialect.endpoint.host)
+                let advice = "; a private address needs the node setting hooks.allowPrivate"
+                throw TranslationFailure(
+                    .unreachable, reason + (reason.hasSuffix("\(privateHost)") ? advice : ""))
+            }
+        } catch {
+            return texts.map { _ in .failure(error) }
+        }
+    }
+}
+
+extension Translator.Outcome {
+    /// The failure, if there is one.
+    var failure: TranslationFailure? {
+        if case .failure(let failure) = self { failure } else { nil }
+    }
+}
