@@ -15,8 +15,10 @@ extension Connection {
             switch phase {
             case .open, .handshaking:
                 // An error or hang-up while nothing is read has no other way to be noticed.
-                if isReadingPaused || hasPeerFinished {
+                if isReadingPaused || hasPeerFinished || isHandshakePostponed {
                     failed(pendingError(of: fd))
+                } else if phase == .handshaking, !loop.hasTimeLeft {
+                    postponeHandshake()
                 } else {
                     readAvailable()
                 }
@@ -32,7 +34,7 @@ extension Connection {
     func updateInterest() {
         var wanted: UInt32 = isBlocked ? writable : 0
         switch phase {
-        case .handshaking: wanted |= readable
+        case .handshaking: if !isHandshakePostponed { wanted |= readable }
         case .open: if !isReadingPaused && !hasPeerFinished { wanted |= readable }
         case .lingering: wanted = readable
         case .connecting, .flushing: break
@@ -44,6 +46,19 @@ extension Connection {
     }
 
     // MARK: In
+
+    /// A handshake step takes about a millisecond, so hundreds of clients that reconnect at once
+    /// would otherwise delay heartbeats.
+    private func postponeHandshake() {
+        isHandshakePostponed = true
+        updateInterest()
+        loop.paced { [weak self] in
+            guard let self, phase == .handshaking else { return }
+            isHandshakePostponed = false
+            updateInterest()
+            readAvailable()
+        }
+    }
 
     private func readAvailable() {
         for _ in 0..<Self.readsPerTurn {

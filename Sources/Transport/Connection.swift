@@ -64,6 +64,8 @@ public final class Connection {
     /// Sending failed; only what the peer sent before is still read.
     var isOutputBroken = false
     var isReadingPaused = false
+    /// The next handshake step waits in the loop's paced work, and nothing is read until then.
+    var isHandshakePostponed = false
     var closeReason = CloseReason.closedHere
     /// Times in nanoseconds of the loop's clock; timeouts in nanoseconds, 0 is none.
     var lastActivity: Int64

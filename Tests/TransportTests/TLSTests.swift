@@ -45,6 +45,26 @@ import Testing
         return (failure, server.listener)
     }
 
+    @Test func `many handshakes at once are spread over several turns`() throws {
+        let (loop, client, clients) = (try EventLoop(), try clientContext(), 30)
+        var (inTurn, most) = (0, 0)
+        let server = try TestServer(loop, tls: try serverContext("good")) { _ in
+            inTurn += 1
+            usleep(5_000)
+        }
+        loop.onTurnEnd = { (most, inTurn) = (max(most, inTurn), 0) }
+        var open: [Connection?] = []
+        for _ in 0..<clients {
+            loop.connect(to: server.address, tls: client, serverName: "node.test") {
+                open.append(try? $0.get())
+            }
+        }
+        run(loop) { server.listener.accepted == clients }
+        loop.shutDown()
+        // A turn has 10 ms for ready sockets and 10 ms for paced work.
+        #expect((1...4).contains(most) && open.count(where: { $0 != nil }) == clients)
+    }
+
     @Test(arguments: ["node.test", "127.0.0.1", nil])
     func `a certificate of a trusted authority for the wanted name is accepted`(
         host: String?

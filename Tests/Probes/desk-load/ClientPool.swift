@@ -20,6 +20,8 @@ final class ClientPool {
     private let host: String
     private let tls: TLSClientContext
     private var idle: [Client] = []
+    /// Connections that ended and are not replaced yet.
+    private var missing = 0
     private var waiting: ArraySlice<(request: HTTPRequest, completion: Completion)> = []
 
     init(loop: EventLoop, address: SocketAddress, tls: TLSClientContext) {
@@ -67,7 +69,16 @@ final class ClientPool {
         client.connection.onClosed = { [self] _ in
             idle.removeAll { $0 === client }
             client.completion.take()?(nil)
-            open(1) {}
+            missing += 1
+            if missing == 1 { reopen() }
+        }
+    }
+
+    /// A node closes all idle connections at the same moment, so they are replaced one by one.
+    private func reopen() {
+        open(1) { [self] in
+            missing -= 1
+            if missing > 0 { reopen() }
         }
     }
 
