@@ -30,7 +30,7 @@ struct ConversionWatch {
         } catch {
             throw Violation("entry \(entry.index) is unreadable: \(error)")
         }
-        // Once retention has deleted its session, a start link counts anew.
+        // Once retention has deleted its session, a start link counts again.
         for case .sessionDeleted in applied.events { reported = [:] }
         for case .conversionDue(let id, let lane) in applied.events {
             var last: Int64 = 0

@@ -33,6 +33,10 @@ extension RoutingState {
             guard let known else { return .refused(.notFound) }
             guard !known.isOutOfReach else { return .refused(.wrongState) }
         }
+        // A new session would get the ID of the holder that this entry has created.
+        if let known, known.isHolder, known.id.rawValue == now.index {
+            return .refused(.wrongState)
+        }
         var session: Session
         if let known, known.state == .bot {
             session = known

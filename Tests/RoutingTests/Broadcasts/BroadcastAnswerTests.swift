@@ -135,6 +135,16 @@ import Wire
         #expect(!m.world.rows.keys.contains { $0.table == RowTable.unsubscribed.rawValue })
     }
 
+    @Test func `An entry that creates a holder opens no second session`() {
+        var m = Mailing { $0.botProgram.enabled = true }
+        let leave = SubscriptionPress(m.id, unsubscribes: true, language: "en").data
+        let update = InboundUpdate(
+            project: m.project, updateID: 900, content: .callback(user: TelegramID(9), data: leave))
+        m.world.apply(.bot(.receive(update, asks: .button)))
+        #expect(m.session(9).isHolder && m.session(9).state == .completed)
+        m.world.state.checkInvariants()
+    }
+
     @Test func `Many unsubscribed customers take a few bytes each, and survive a restart`() throws {
         var m = Mailing()
         let leave = SubscriptionPress(m.id, unsubscribes: true, language: "").data

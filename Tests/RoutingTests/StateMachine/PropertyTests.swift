@@ -9,7 +9,7 @@ import Wire
     private static let batches: Range<UInt64> = 0..<100
     private static let worldsPerBatch: UInt64 = isLongRun ? 100 : 20
 
-    /// A tenth of the worlds live long enough for deep queues and timers that run anew.
+    /// A tenth of the worlds live long enough for deep queues and timers that restart.
     private static func commands(inWorld seed: UInt64) -> Int {
         seed < 10 * worldsPerBatch ? 200 : 50
     }

@@ -39,9 +39,11 @@ extension RandomWorld {
             key, amount: .usd(Int64(dice.roll(1...2))),
             transactionID: dice.pick(["", Text("order-\(user)"), "shared"]))
         let chat = Chat(project: project, user: TelegramID(user))
-        guard let id = world.state.latestSession(project: project, user: chat.user),
-            !dice.once(in: 3)
-        else { return .outcomes(.recordForCustomer(chat, by: agents[0], entry)) }
+        guard let id = world.state.latestSession(project: project, user: chat.user) else {
+            // A what-if assumes that an unknown customer's outcome was accepted, so this one is.
+            return .outcomes(.recordForCustomer(chat, by: agents[0], OutcomeEntry("sale")))
+        }
+        if dice.once(in: 3) { return .outcomes(.recordForCustomer(chat, by: agents[0], entry)) }
         guard let outcome = world.state.session(id)?.outcomes.last, dice.once(in: 2) else {
             return .outcomes(.record(id, by: dice.pick(agents), entry))
         }
