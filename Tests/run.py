@@ -44,8 +44,11 @@ ENGINES = "Tests/Console/engines"
 # The Swift tests that only compute: they pass however long they wait for a processor.
 UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
 SHOWN_FAILURE_LINES = 60
+# `make test-long` adds the tests marked `long`, and more random cases.
+IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
+SHARED, ALONE = (each if IS_LONG else f"{each} and not long" for each in ("not alone", "alone"))
 # Short seeded runs. Long runs belong to `make sim` and `make chaos`.
-SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if os.environ.get("ROUNDHOUSE_LONG") == "1" else 30, 30
+SIMULATED_SEEDS, SIMULATED_SECONDS = 100 if IS_LONG else 30, 30
 CHAOS_SEED, CHAOS_MINUTES = 1, 1
 # What is fair on a busy machine; safety knows no such bound.
 CHAOS_RESUME_SECONDS = 45
@@ -93,7 +96,13 @@ class Stage:
     def _count(self):
         if not self.report.exists():
             return
-        for case in ElementTree.parse(self.report).iter("testcase"):
+        try:
+            cases = ElementTree.parse(self.report).iter("testcase")
+        except ElementTree.ParseError:
+            self.failed += 1
+            self.failures.append("the report is incomplete: the tests crashed")
+            return
+        for case in cases:
             if case.find("failure") is not None or case.find("error") is not None:
                 self.failed += 1
                 self.failures.append(f"{case.get('classname')}: {case.get('name')}")
@@ -126,7 +135,7 @@ class Stage:
 
     def _reasons(self):
         lines = self.output.splitlines()
-        telling = re.compile(r"error:|warning:|✘|^E  |^FAILED|^ERROR|Fatal error")
+        telling = re.compile(r"error:|warning:|✘|^E  |^FAILED|^ERROR|Fatal error|crashed")
         return [line for line in lines if telling.search(line)] or lines
 
 
@@ -168,7 +177,7 @@ def collection_stage():
     """Lists the tests marked `alone`. It also fills the bytecode cache, which the workers of the
     later stages would otherwise all do at the same time."""
     return Stage("collection", [
-        *IDLE, PYTHON, "-m", "pytest", "-q", "--collect-only", "-m", "alone",
+        *IDLE, PYTHON, "-m", "pytest", "-q", "--collect-only", "-m", ALONE,
         *CONFORMANCE, *OTHER_FOLDERS, *END_TO_END, *CONSOLE])
 
 
@@ -190,14 +199,14 @@ def rounds_after_build(timed_files):
          "--resume", str(CHAOS_RESUME_SECONDS), "--junit", chaos_report],
         chaos_report)
     end_to_end = pytest_stage(
-        "end to end", ["-m", "not alone", "-n", "6", "--dist", "loadfile"], END_TO_END)
+        "end to end", ["-m", SHARED, "-n", "6", "--dist", "loadfile"], END_TO_END)
     console = pytest_stage(
-        "console", ["-m", "not alone", "-n", "3", "--dist", "worksteal", "--ignore", ENGINES],
+        "console", ["-m", SHARED, "-n", "3", "--dist", "worksteal", "--ignore", ENGINES],
         CONSOLE)
     engines = pytest_stage("firefox and webkit", ["-n", "2", "--dist", "loadgroup"], [ENGINES])
-    conformance = pytest_stage("conformance", ["-m", "not alone"], CONFORMANCE)
-    others = pytest_stage("checkers and packaging", ["-m", "not alone"], OTHER_FOLDERS)
-    alone = pytest_stage("one by one", ["-m", "alone"], timed_files)
+    conformance = pytest_stage("conformance", ["-m", SHARED], CONFORMANCE)
+    others = pytest_stage("checkers and packaging", ["-m", SHARED], OTHER_FOLDERS)
+    alone = pytest_stage("one by one", ["-m", ALONE], timed_files)
     simulation = Stage(
         "simulation",
         [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",

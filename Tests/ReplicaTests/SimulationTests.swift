@@ -105,10 +105,9 @@ import Testing
     }
 
     /// 11 in brief: a node that stood still while another one started anew never heard its level.
-    @Test(arguments: 0..<2)
-    func `Nodes get a new release and the level is raised, under every fault`(batch: UInt64) {
+    @Test func `Nodes get a new release and the level is raised, under every fault`() {
         var raised = 0
-        for seed in batch * 15..<batch * 15 + 15 {
+        for seed in 0..<30 as Range<UInt64> {
             do {
                 _ = try Run.run(seed: seed, faults: Faults.upgrade(seed: seed).brief)
                 let report = try Run.run(seed: seed, faults: .upgrade(seed: seed))

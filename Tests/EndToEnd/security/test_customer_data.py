@@ -349,8 +349,8 @@ def test_only_data_without_a_session_shortens_the_log(new_cluster):
     cluster = new_cluster(nodes=1, changes=AT_ONCE)
     desk, marker = make_desk(cluster), new_marker()
     gone, staying, node = Customer(desk), Customer(desk), cluster[1]
-    gone.sends(text=marker)
     first = int(node.status()["last"])
+    gone.sends(text=marker)
     gone.complete()
     staying.sends(text="Still open")
     last = int(node.status()["last"])
@@ -365,7 +365,7 @@ def test_only_data_without_a_session_shortens_the_log(new_cluster):
     node.stop()
     node.start()
     assert_removed(cluster, {"message": marker})
-    assert first <= node.status()["base"] < last
+    assert first < node.status()["base"] < last
 
 
 def test_old_clicks_and_the_journals_user_ids_leave_every_file(new_cluster, tmp_path):
