@@ -168,6 +168,12 @@ import Testing
         #expect(Set(runs.flatMap(\.pushes)).isSuperset(of: [.assigned, .message, .test]))
     }
 
+    @Test func `A phone comes after consoles, and loses only what it did not open`() throws {
+        let runs = try (0..<3).map { try Run.run(seed: $0, faults: .phone(seed: $0)).phones }
+        #expect(runs.contains { $0.assigned > 0 && $0.opened > 0 })
+        #expect(runs.contains { $0.missed > 0 })
+    }
+
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
         let causes = Set(runs.flatMap(\.causes))

@@ -163,6 +163,13 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while agents move between their consoles and their phones.
+    public static func phone(seed: UInt64) -> Faults {
+        var faults = swarm(seed: seed)
+        faults.phones = 200
+        return faults
+    }
+
     /// Faults drawn for a seed: a few kinds, weak or strong, so that every seed is another storm.
     public static func swarm(seed: UInt64) -> Faults {
         var chance = Generator(seed: seed ^ 0x5EED)

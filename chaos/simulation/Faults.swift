@@ -84,6 +84,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var broadcasts = 0
     /// Chance that a command concerns a conversion destination.
     public var conversions = 0
+    /// Chance that a command concerns an agent's phone.
+    public var phones = 0
     /// Chance that a command concerns a device for push notifications.
     public var push = 0
     /// Mean time between two cuts of some node's log, to what its rows hold durably; 0 is never.

@@ -64,6 +64,8 @@ struct Oracle {
     var broadcasts: BroadcastWatch?
     /// Nil unless the project may report conversions.
     var conversions: ConversionWatch?
+    /// Nil unless agents may use their phones.
+    var phones: PhoneWatch?
     /// Nil unless agents may have devices for push notifications.
     var push: PushWatch?
     /// The queue was judged up to here, and so often.
@@ -244,6 +246,7 @@ struct Oracle {
             try menu?.commits(entry)
             try broadcasts?.commits(entry)
             try conversions?.commits(entry)
+            try phones?.commits(entry)
             try push?.commits(entry)
         }
     }

@@ -36,6 +36,8 @@ public struct Run {
         public var menu = MenuCounts()
         /// What the broadcasts did.
         public var broadcasts = BroadcastCounts()
+        /// What happened on phones.
+        public var phones = PhoneCounts()
         /// The kinds of conversions that were queued.
         public var conversions: Set<Conversion.Kind> = []
         /// The kinds of push notifications that were queued.
@@ -119,6 +121,7 @@ public struct Run {
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
+        report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []
         report.pushes = cluster.oracle.push?.kinds ?? []
         report.stopped = cluster.stopped.count

@@ -21,7 +21,7 @@ public struct Scenario: Sendable, Codable, Hashable {
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
         /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
-        /// `broadcasts`, `conversions` and `push`.
+        /// `broadcasts`, `conversions`, `phones` and `push`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -43,14 +43,18 @@ public struct Scenario: Sendable, Codable, Hashable {
         case broadcasts
         /// Any mix of faults in a project that reports conversions.
         case conversions
+        /// Any mix of faults in a project whose agents use their phones.
+        case phones
         /// Any mix of faults in a project that sends push notifications.
         case push
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
-            return [7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 5: .push][
-                seed % 10]
-                ?? self
+            let kinds: [UInt64: Kind] = [
+                7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 8: .phones,
+                5: .push,
+            ]
+            return kinds[seed % 10] ?? self
         }
     }
 
@@ -75,6 +79,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .broadcasts: Faults.broadcast(seed: seed &+ round)
                 case .conversions: Faults.conversion(seed: seed &+ round)
                 case .push: Faults.webPush(seed: seed &+ round)
+                case .phones: Faults.phone(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

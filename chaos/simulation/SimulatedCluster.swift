@@ -154,6 +154,7 @@ public final class SimulatedCluster {
         if scenario.rounds.contains(where: { $0.broadcasts > 0 }) {
             oracle.broadcasts = BroadcastWatch()
         }
+        if scenario.rounds.contains(where: { $0.phones > 0 }) { oracle.phones = PhoneWatch() }
         if scenario.rounds.contains(where: { $0.conversions > 0 }) {
             oracle.conversions = ConversionWatch()
         }

@@ -86,6 +86,8 @@ final class Workload {
         }
         let push = cluster.faults.push
         if push > 0, cluster.chance.happens(permille: push) { return try actForPush(project) }
+        let phones = cluster.faults.phones
+        if phones > 0, cluster.chance.happens(permille: phones) { return try actOnPhone(project) }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {
@@ -317,7 +319,7 @@ final class Workload {
         let levels = cluster.ids.compactMap {
             cluster.members[$0]?.process?.replica.state.routing.level
         }
-        let leases = agents.map { agent in
+        let leases = agentsAtConsoles.map { agent in
             var lease = Lease(
                 connection: UInt64(agent.rawValue), agent: agent,
                 isVisible: !cluster.chance.happens(permille: 100))

@@ -58,6 +58,7 @@ def _alone(decision):
     way, chosen = decision["way"], decision["chosen"]
     before, after = decision["cursorBefore"], decision["cursorAfter"]
     candidates, roster = decision["candidates"], decision["roster"]
+    phones = decision.get("onPhone", [])
     where = f"index {decision['index']}, session {decision['session']}"
     if before is not None and before not in roster:
         yield f"{where}: the cursor was at {before}, who is not in the list any more"
@@ -67,10 +68,17 @@ def _alone(decision):
             yield f"{where}: given to {chosen}, it was the turn of {expected}"
         if after != chosen:
             yield f"{where}: the cursor went to {after}, not to {chosen}"
+    elif way == "phone":
+        if after != before:
+            yield f"{where}: a phone moved the cursor from {before} to {after}"
+        if candidates:
+            yield f"{where}: given to a phone although {candidates[0]} is at a console"
+        if chosen not in phones:
+            yield f"{where}: given to {chosen}, who is not free on their phone"
     elif way in STAYS:
         if after != before:
             yield f"{where}: {way} moved the cursor from {before} to {after}"
-        if way == "lastOwner" and chosen not in candidates:
+        if way == "lastOwner" and chosen not in (candidates or phones):
             yield f"{where}: back to {chosen}, who is no candidate"
         if way in ("none", "behindQueue") and chosen is not None:
             yield f"{where}: {way}, and yet {chosen} was chosen"

@@ -19,11 +19,13 @@ extension Command {
     /// A command for an agent's availability on their phone.
     public static func phone(_ command: PhoneCommand) -> Command { Command(command) }
 
-    /// Whether it reports that an agent opened a session.
-    var isOpened: Bool {
-        guard case .family(let command) = self else { return false }
-        return if case .opened? = command.base as? PhoneCommand { true } else { false }
+    /// The phone command in it, if it is one.
+    public var asPhone: PhoneCommand? {
+        if case .family(let command) = unconditional { command.base as? PhoneCommand } else { nil }
     }
+
+    /// Whether it reports that an agent opened a session.
+    var isOpened: Bool { if case .opened? = asPhone { true } else { false } }
 }
 
 extension PhoneCommand: CommandFamily {

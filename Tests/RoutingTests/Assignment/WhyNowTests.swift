@@ -237,6 +237,7 @@ import Wire
         seed: UInt64
     ) {
         var random = RandomWorld(seed: 2 * seed)
+        if seed % 4 == 0 { random.allowPhones() }
         for _ in 0..<80 {
             random.step()
             let world = random.world

@@ -69,6 +69,7 @@ import Wire
     @Test(arguments: [UInt64](1...12))
     func `Rows come back from their bytes, and from no part of them`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700 + seed, hasBots: seed > 8)
+        if seed == 2 { random.allowPhones() }
         for _ in 0..<60 { random.step() }
         for (key, value) in random.world.rows {
             let table = RowTable(rawValue: key.table)!

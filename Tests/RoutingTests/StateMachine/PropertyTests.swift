@@ -26,9 +26,14 @@ import Wire
         #expect((1...5).reduce(0) { $0 + play($1).laws.tierTurns } > 10)
     }
 
+    @Test func `The worlds have turns of phones, too`() {
+        #expect([7, 17, 27, 37].reduce(0) { $0 + play($1).laws.phoneTurns } > 10)
+    }
+
     private func play(_ seed: UInt64) -> (laws: Laws, index: Int64) {
         var random = RandomWorld(seed: 90_000 + 2 * seed, hasBots: seed % 10 == 9)
         random.hasMenus = seed % 20 == 8
+        if seed % 10 == 7 { random.allowPhones() }
         var laws = Laws()
         for _ in 0..<Self.commands(inWorld: seed) {
             random.step { world, command in laws.check(world, after: command) }
@@ -66,6 +71,8 @@ private struct Laws {
         var tier: Int64?
         var pool: PoolID?
         var roster: UInt64
+        /// Agents on phones take turns among themselves.
+        var isOnPhone = false
     }
     var broken: [String] = []
     private var owners: [SessionID: AgentID] = [:]
@@ -74,6 +81,7 @@ private struct Laws {
     private var seen = 0
     /// Choices within a tier that were looked at.
     private(set) var tierTurns = 0
+    private(set) var phoneTurns = 0
 
     mutating func check(_ world: World, after command: Command) {
         var taken = checkOwners(world, areRulesSteady: !command.changesRules)
@@ -82,7 +90,7 @@ private struct Laws {
             let decision = world.decisions[index]
             let session = world.sessionsOfDecisions[index]
             note(decision, of: session, in: world)
-            guard [.mode, .offline, .lastOwner].contains(decision.way) else { continue }
+            guard [.mode, .phone, .offline, .lastOwner].contains(decision.way) else { continue }
             guard let chosen = checkReasons(decision) else { continue }
             given[chosen, default: []].insert(session)
             taken[chosen]?.remove(session)
@@ -135,6 +143,12 @@ private struct Laws {
         }.prefix(seats).contains { $0.agent == agent }
     }
 
+    private static let phone: Reasons = [.onPhone, .notReceiving, .offline]
+
+    private static func isFreeOnPhone(_ candidate: Candidate) -> Bool {
+        candidate.reasons.contains(.onPhone) && candidate.reasons.isSubset(of: phone)
+    }
+
     /// An automatic choice had nothing against the chosen one but, when nobody was receiving, that
     /// they are not either. Gives who it was.
     private mutating func checkReasons(_ decision: Decision) -> AgentID? {
@@ -143,7 +157,16 @@ private struct Laws {
             return nil
         }
         let reasons = decision.candidates.first { $0.agent == chosen }!.reasons
-        let allowed: Reasons = decision.way == .offline ? [.away, .notReceiving, .offline] : []
+        var allowed: Reasons = decision.way == .offline ? [.away, .notReceiving, .offline] : []
+        if decision.way != .mode, decision.way != .offline, reasons.contains(.onPhone) {
+            allowed = Self.phone
+            if decision.candidates.contains(where: \.reasons.isEmpty) {
+                broken.append("the phone of \(chosen) came before a console")
+            }
+        }
+        if decision.way == .offline, decision.candidates.contains(where: Self.isFreeOnPhone) {
+            broken.append("\(chosen) is offline and came before a phone")
+        }
         if !reasons.subtracting(allowed).isEmpty {
             broken.append("\(chosen) in spite of \(reasons)")
         }
@@ -168,7 +191,7 @@ private struct Laws {
 
     private mutating func note(_ decision: Decision, of session: SessionID, in world: World) {
         guard decision.mode == .roundRobin, let chosen = decision.chosen,
-            [.mode, .offline].contains(decision.way)
+            [.mode, .phone, .offline].contains(decision.way)
         else { return }
         let project = world.state.session(session)!.project
         var cursor = Cursor(
@@ -186,7 +209,11 @@ private struct Laws {
         }
         // Nobody receives where it goes to somebody offline: who could have had it so are in turn.
         let barring: Reasons = decision.way == .offline ? [.rules, .load, .neverSignedIn] : .all
-        let free = decision.candidates.filter { $0.reasons.isDisjoint(with: barring) }.map(\.agent)
+        var free = decision.candidates.filter { $0.reasons.isDisjoint(with: barring) }.map(\.agent)
+        if decision.way == .phone {
+            (cursor.isOnPhone, phoneTurns) = (true, phoneTurns + 1)
+            free = decision.candidates.filter(Self.isFreeOnPhone).map(\.agent)
+        }
         turns[cursor, default: []].append(
             Turn(chosen: chosen, candidates: members.intersection(free)))
     }

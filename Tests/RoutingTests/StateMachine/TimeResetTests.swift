@@ -80,6 +80,7 @@ import Wire
             var random = RandomWorld(seed: 70_000 + seed, hasBots: batch == 0)
             random.hasMenus = batch == 1 && random.isNewest
             random.commit(.raiseLevel(to: .newest))
+            if batch == 2 { random.allowPhones() }
             random.world.time = random.world.time.adding(milliseconds: Self.ahead)
             for _ in 0..<120 { random.step() }
             try reset(&random.world)

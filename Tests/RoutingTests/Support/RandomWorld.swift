@@ -19,6 +19,8 @@ struct RandomWorld {
     let hasBots: Bool
     /// Whether projects get menus. It needs the newest level.
     var hasMenus = false
+    /// Whether agents use their phones; see `allowPhones`.
+    var hasPhones = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
     let hasRatings: Bool
     let hasBroadcasts: Bool
@@ -91,6 +93,7 @@ struct RandomWorld {
     }
 
     private mutating func randomCommand() -> Command {
+        if hasPhones, dice.once(in: 3) { return usingPhone() }
         if hasMenus, dice.once(in: 2) { return usingMenu() }
         if hasBots, dice.once(in: 6) { return handingOver() }
         if hasRatings, dice.once(in: 4) { return rating() }
@@ -179,6 +182,7 @@ struct RandomWorld {
             if dice.once(in: 3) { settings.messagesPerMinute = UInt32(dice.roll(1...3)) }
         }
         if hasBots { settings.botProgram = randomBotProgram() }
+        if hasPhones { randomizePhones(&settings) }
         if hasRatings { settings.ratings = randomRatings() }
         if hasPush { settings.pushNotifications = !dice.once(in: 6) }
         if hasBots { settings.preferPreviousAgent = dice.once(in: 2) }

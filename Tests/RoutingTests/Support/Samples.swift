@@ -114,7 +114,7 @@ enum Samples {
             albumsAndStoredFiles, eviction,
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,
-            snoozesAndMentions,
+            phones, snoozesAndMentions,
             segments, conversions, broadcasts, push,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
             clickIDs,

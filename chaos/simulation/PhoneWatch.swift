@@ -1,0 +1,122 @@
+import Raft
+import Replica
+import Routing
+import Wire
+
+/// What happened on phones in a run, so that tests can tell that it exercised them.
+public struct PhoneCounts: Equatable, Sendable {
+    /// Sessions that were assigned to an agent on their phone.
+    public var assigned = 0
+    /// Those that the agent opened.
+    public var opened = 0
+    /// Those that were routed again because the agent did not.
+    public var missed = 0
+}
+
+/// Checks after every committed command that a phone gets a session only within the chosen period
+/// and after all consoles, and loses it only at its deadline and only if it was not opened.
+///
+/// It applies the log to a state of its own.
+struct PhoneWatch {
+    /// The time to open a session in every simulated project.
+    static let openMilliseconds: Int64 = 1_000
+
+    private struct Tenure {
+        let agent: AgentID
+        let since: LogTime
+        var isOpened = false
+    }
+
+    private var state = ReplicatedState()
+    private var time = LogTime(milliseconds: 0)
+    /// When the present leader took office, or log time was set back.
+    private var restartedAt = LogTime(milliseconds: 0)
+    /// The end of the period that each agent last chose.
+    private var chosenEnds: [AgentID: LogTime] = [:]
+    /// The last assignment of each session.
+    private var tenures: [SessionID: Tenure] = [:]
+    private(set) var counts = PhoneCounts()
+
+    /// Takes the next committed command.
+    mutating func commits(_ entry: Entry) throws(Violation) {
+        var applied = Applied()
+        let epoch = state.routing.epoch
+        let (command, outcome): (Command, Outcome)
+        do {
+            (command, outcome) = try state.replay(entry, time: &time, into: &applied)
+        } catch {
+            throw Violation("entry \(entry.index) is unreadable: \(error)")
+        }
+        if state.routing.epoch != epoch { restartedAt = time }
+        var phone: PhoneCommand?
+        if case .done = outcome { phone = command.asPhone }
+        // Deadlines fire before the command, when the earlier period still holds.
+        let earlierEnds = chosenEnds
+        if case .setAvailable(let agent, let seconds)? = phone {
+            chosenEnds[agent] = time.adding(milliseconds: Int64(seconds) * 1000)
+        }
+        for (session, item) in newDecisions(in: applied, at: entry.index) {
+            try check(item, of: session, earlierEnds)
+        }
+        if case .opened(let id, let agent)? = phone, tenures[id]?.agent == agent,
+            tenures[id]?.since ?? time < time
+        {
+            tenures[id]!.isOpened = true
+            counts.opened += 1
+        }
+        if command == .resetTime { (restartedAt, tenures) = (time, [:]) }
+        for agent in chosenEnds.keys.sorted() { try checkUnopened(of: agent, at: entry.index) }
+    }
+
+    /// The history items with a decision of this entry, in the order of each session's history.
+    private func newDecisions(in applied: Applied, at index: LogIndex) -> [(SessionID, HistoryItem)]
+    {
+        var items: [SimulatedDisk.RowKey: HistoryItem] = [:]
+        for row in applied.rows where row.table == .history {
+            guard let item = row.value.flatMap({ try? HistoryItem(value: $0) }),
+                item.index == Int64(index.rawValue), item.decision != nil
+            else { continue }
+            items[.init(table: row.table.rawValue, major: row.major, minor: row.minor)] = item
+        }
+        return items.keys.sorted().map { (SessionID($0.major), items[$0]!) }
+    }
+
+    private mutating func check(
+        _ item: HistoryItem, of session: SessionID, _ earlierEnds: [AgentID: LogTime]
+    ) throws(Violation) {
+        let decision = item.decision!
+        if case .rerouted(let agent, .unopened) = item.what, let tenure = tenures[session] {
+            let due = max(tenure.since, restartedAt).adding(milliseconds: Self.openMilliseconds)
+            guard !tenure.isOpened, due <= time, decision.chosen != agent else {
+                throw Violation("at \(item.index) session \(session) is wrongly taken as unopened")
+            }
+            counts.missed += 1
+        }
+        tenures[session] = decision.chosen.map { Tenure(agent: $0, since: time) }
+        guard let agent = decision.chosen, decision.way != .named,
+            decision.candidates.contains(where: {
+                $0.agent == agent && $0.reasons.contains(.onPhone)
+            })
+        else { return }
+        counts.assigned += 1
+        guard [earlierEnds[agent], chosenEnds[agent]].contains(where: { time < $0 ?? time }) else {
+            throw Violation("at \(item.index) \(agent) gets a session after their phone's period")
+        }
+        if let free = decision.candidates.first(where: \.reasons.isEmpty) {
+            throw Violation("at \(item.index) a phone comes before \(free.agent) at a console")
+        }
+    }
+
+    private func checkUnopened(of agent: AgentID, at index: LogIndex) throws(Violation) {
+        let routing = state.routing
+        let unopened = routing.openSessions(of: agent)
+            .map { routing.opening(of: routing.session($0)!) }.filter(\.isAwaited)
+        guard unopened.count <= 2 else {
+            throw Violation("at \(index) \(agent) has \(unopened.count) unopened sessions")
+        }
+        let latest = time.adding(milliseconds: Self.openMilliseconds)
+        guard unopened.allSatisfy({ $0.due.map { $0 <= latest } ?? false }) else {
+            throw Violation("at \(index) \(agent) has too long to open a session")
+        }
+    }
+}
