@@ -39,7 +39,7 @@ struct Options {
 
     static let usage = """
         usage: telegram-standin [options]
-        A fake Telegram Bot API server for tests and demos.
+        A fake Telegram Bot API server and translation service for tests and demos.
           --listen HOST:PORT        listen address (default 127.0.0.1:8443; port 0 picks a free one)
           --listen-plain HOST:PORT  additional listen address, without TLS
           --tls-cert FILE           PEM certificate chain; enables HTTPS on --listen

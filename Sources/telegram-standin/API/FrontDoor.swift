@@ -103,6 +103,10 @@ final class FrontConnection {
             api.handle(request, path: Array(path.dropFirst(4)), answer: answer)
         } else if path.starts(with: Array("/file/bot".utf8)), world.options.servesFiles {
             answer(api.download(path: Array(path.dropFirst(9))))
+        } else if path.starts(with: Array("/translation/".utf8)) {
+            let parts = request.pathSegments.dropFirst().map(\.string)
+            world.translator(named: parts.first ?? "")
+                .handle(request, path: Array(parts.dropFirst()), answer: answer)
         } else if path.starts(with: Array("/standin/".utf8)) {
             ControlAPI(world: world).handle(request, answer: answer)
         } else {

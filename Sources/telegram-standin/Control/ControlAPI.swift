@@ -19,6 +19,7 @@ import Wire
 ///     POST   /standin/customers/C/send|edit|press|block|unblock|deactivate|click
 ///     POST   /standin/customers/C/react|create_topic|delete_topic|pay|inline_query
 ///     GET    /standin/chats/B/C                         the chat as the customer sees it
+///     GET    /standin/translation/NAME                  POST {fault}: see `FakeTranslator`
 ///
 /// B is a bot's username, number or token, C a customer's number. With `group`, a negative chat
 /// ID, the customer acts in that group.
@@ -68,6 +69,10 @@ struct ControlAPI {
                 throw ControlError(404, "no such chat")
             }
             return Self.json(chat)
+        case (.get, "translation", 2): return .array(world.translator(named: path[1]).requests)
+        case (.post, "translation", 2):
+            world.translator(named: path[1]).fault = body
+            return body
         default: throw ControlError(404, "no such endpoint under /standin")
         }
     }

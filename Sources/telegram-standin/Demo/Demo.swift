@@ -108,11 +108,13 @@ final class Visitor {
         "Good morning, do you ship to Portugal?",
         "The app logs me out every time I open it :(",
         "I would like to return a pair of shoes, size 42.",
-        "Is there a discount for schools?", "我想退货，请问怎么操作？",
-        "¿Tienen este modelo en azul?", "Wie lange dauert die Reparatur ungefähr?",
+        "Is there a discount for schools?", "I would like to return an item. How do I do that?",
+        "Do you have this model in blue?", "About how long does the repair take?",
     ]
+    private static let orderNumber = "4711-22"
     private static let answers: [Text] = [
-        "Thanks. The number is 4711-22.", "Yes, that is the one.", "Ok, how long will it take?",
+        Text("Thanks. The number is \(orderNumber)."), "Yes, that is the one.",
+        "Ok, how long will it take?",
         "Perfect, that helps.", "Hm, I have tried that already.", "Can I get this in writing?",
         "One more thing: may I pay by card?",
     ]
@@ -124,7 +126,9 @@ final class Visitor {
     private static let pressesPerText = 6
     /// The ratings to choose from; 0 is none.
     private static let scores = [5, 5, 5, 5, 4, 4, 4, 3, 2, 1, 0, 0]
-    private static let praise: [Text] = ["Quick and friendly.", "Solved at once!", "回复很快，谢谢！"]
+    private static let praise: [Text] = [
+        "Quick and friendly.", "Solved at once!", "Quick reply, thank you!",
+    ]
     private static let complaints: [Text] = ["It took too long.", "My question is still open."]
 
     init(conversation: Conversation, world: World, onLeave: @escaping () -> Void) {
@@ -196,11 +200,8 @@ final class Visitor {
 
     private func commentIfAsked(in message: Int64) {
         guard conversation.forcedReply == message else { return }
-        if let text = (score > 3 ? Self.praise : Self.complaints).randomElement(
-            using: &world.random)
-        {
-            _ = conversation.customerSends(.text, text: text, replyTo: message)
-        }
+        let text = choose(from: score > 3 ? Self.praise : Self.complaints)
+        _ = conversation.customerSends(.text, text: text, replyTo: message)
         forget()
     }
 
@@ -217,10 +218,24 @@ final class Visitor {
     private func send(oneOf phrases: [Text]) {
         isWriting = false
         turns += 1
-        let phrase = phrases.randomElement(using: &world.random) ?? "Hello"
+        let phrase = choose(from: phrases)
         let hasPhoto = Int.random(in: 0..<Self.textsPerPhoto, using: &world.random) == 0
         _ = conversation.customerSends(hasPhoto ? photo() : .text, text: phrase)
         if turns > length { leave() }
+    }
+
+    /// Every second customer writes in their app's language, if `Phrases` has it.
+    private func choose(from phrases: [Text]) -> Text {
+        let customer = conversation.customer
+        let language = String(customer.languageCode.string.prefix(2))
+        let writesEnglish =
+            customer.id % 2 == 0 || language == "en"
+            || Phrases.lookUp(Self.questions[0].string, in: language) == nil
+        let own = phrases.compactMap { phrase in
+            Phrases.lookUp(phrase.string.replacing(Self.orderNumber, with: "[1]"), in: language)
+                .map { Text($0.replacing("[1]", with: Self.orderNumber)) }
+        }
+        return (writesEnglish ? phrases : own).randomElement(using: &world.random) ?? "👍"
     }
 
     private func after(_ seconds: ClosedRange<Double>, _ act: @escaping (Visitor) -> Void) {

@@ -15,6 +15,7 @@ final class World {
     private var botsByToken: [Text: Bot] = [:]
     private var customers: [Int64: Customer] = [:]
     private var demo: Demo?
+    private var translators: [String: FakeTranslator] = [:]
     /// Calls of the Bot API by method in lower case, unknown ones under "unknown".
     var calls: [String: Int] = [:]
 
@@ -36,6 +37,13 @@ final class World {
         let demo = Demo(options: options, world: self)
         self.demo = demo
         demo.start()
+    }
+
+    /// The fake translation service with this name, created on first use.
+    func translator(named name: String) -> FakeTranslator {
+        let translator = translators[name] ?? FakeTranslator(loop: loop)
+        translators[name] = translator
+        return translator
     }
 
     // MARK: Bots
