@@ -24,7 +24,7 @@ ADMIN = pathlib.Path(__file__).resolve().parents[2] / "Sources/Console/Assets/ad
 PARTS = re.findall(r"^    (\w+): \{$", (ADMIN / "pages.js").read_text(), re.MULTILINE)
 PROJECT_TABS = ["general", "routing", "team", "pools", "hours", "automation", "messages",
                 "customers", "moderation", "telegram", "bot", "webhooks", "privacy", "checkup",
-                "ratings", "outcomes", "conversions"]
+                "ratings", "outcomes", "conversions", "translation"]
 CHATS = [
     ("Daniel Osei", ["Which child seat fits the Trail 3?"], "/shop"),
     ("Elif Demir", ["The gear lever is stuck again.", "Can I bring the bike in today?"], None),

@@ -147,6 +147,9 @@ export function absorbAgent(agent) {
     changed();
 }
 
+/** Whether translation is on in a session's project. */
+export const translates = (id) => Boolean(session(id) && project(session(id).project).translation);
+
 /** Whether a session's customer was erased: a pseudonym is a negative number. */
 export function isErased(session) {
     return session.customer.id.startsWith('-');

@@ -16,9 +16,9 @@ import { replyBar } from './quotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
 import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
-    changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk,
+    changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk, translates,
 } from '../../state/store.js';
-import { loadTranslation, translates, translation } from '../translation/feature.js';
+import { loadTranslation, translation } from '../translation/feature.js';
 import { presenceName, reachOf } from '../../lib/words.js';
 
 /** Telegram's limit for one message; longer answers are split. */

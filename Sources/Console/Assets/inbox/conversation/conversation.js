@@ -16,11 +16,11 @@ import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
     changed, hasBot, isAlerted, isMine, isProfileOnly, isWritable, newsOf, project, session, state,
-    talk,
+    talk, translates,
 } from '../../state/store.js';
 import { targetMark } from '../target.js';
 import { loadBotMessages, timelineRow, timelineRows } from './timeline.js';
-import { loadTranslation, translates, translation } from '../translation/feature.js';
+import { loadTranslation, translation } from '../translation/feature.js';
 import { fitAboveKeyboard } from './viewport.js';
 
 /** Further from the end than this many pixels, a button leads there. */

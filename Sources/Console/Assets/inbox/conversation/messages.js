@@ -8,8 +8,8 @@ import { paragraph } from './format.js';
 import { alertNotLoaded, alertOf } from '../../lib/notice.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
-import { isWritable, state } from '../../state/store.js';
-import { loadTranslation, translates, translation } from '../translation/feature.js';
+import { isWritable, state, translates } from '../../state/store.js';
+import { loadTranslation, translation } from '../translation/feature.js';
 
 /** What became of messages: by their ordinal, { shown, isDeleted, items }. */
 export function revisionsOf(items) {

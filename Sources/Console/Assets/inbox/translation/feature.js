@@ -2,7 +2,7 @@
 
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded } from '../../lib/notice.js';
-import { changed, project, session } from '../../state/store.js';
+import { changed } from '../../state/store.js';
 
 let loading = null;
 
@@ -17,6 +17,3 @@ export function loadTranslation() {
     }, alertNotLoaded);
     return loading;
 }
-
-/** Whether translation is on in a session's project. */
-export const translates = (id) => Boolean(session(id) && project(session(id).project).translation);

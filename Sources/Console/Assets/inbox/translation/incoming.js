@@ -2,8 +2,7 @@
 
 import { call } from '../../lib/api.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
-import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
-import { translates } from './feature.js';
+import { changed, isWritable, itemsOf, state, talk, translates } from '../../state/store.js';
 
 /** The API's limit of messages per request. */
 const BATCH = 20;
@@ -72,8 +71,10 @@ export function withTranslations(history, items) {
         // An erasure removes the text, and the translation must not outlast it in this page.
         if (!isShown || !customerText(item) || result.text === customerText(item)) return item;
         const { text, language, sourceLanguage, changed: altered, problem } = result;
-        const retry = () => retryFailed(history);
-        return { ...item, translated: { text, language, sourceLanguage, altered, problem, retry } };
+        const translated = result.state === 'failed'
+            ? { problem, retry: () => retryFailed(history) }
+            : { text, language, sourceLanguage, altered };
+        return { ...item, translated };
     });
 }
 
@@ -85,6 +86,13 @@ export function detectedLanguage(one) {
     const reliable = detected.findLast(
         (item) => new TextEncoder().encode(customerText(item)).length >= RELIABLE_BYTES);
     return languageOf(reliable ?? detected.at(-1)) ?? null;
+}
+
+/** Whether the customer's newest text may be in any language, because it has no result yet. */
+export function isUndetected(one) {
+    const newest = itemsOf(one).findLast(customerText);
+    if (!newest) return !one.hasHistory;
+    return !['translated', 'readable'].includes(resultsOf(one).get(newest.ordinal)?.state);
 }
 
 /** Whether a conversation waits for translations. */
@@ -138,7 +146,8 @@ function missingInView(history) {
 /** Requests translations. `open` is the session through which the agent sees an earlier one. */
 async function request(history, ordinals, open) {
     const record = recordOf(history);
-    const path = `/sessions/${history.id}/translations${history.id === open ? '' : `?from=${open}`}`;
+    const query = history.id === open ? '' : `?from=${open}`;
+    const path = `/sessions/${history.id}/translations${query}`;
     let results = [];
     let fallback = { state: 'failed', problem: 'translation_failed' };
     record.isRequesting = true;
@@ -147,8 +156,9 @@ async function request(history, ordinals, open) {
         const body = { languages: record.languages, ordinals };
         results = (await call('POST', path, body, { timeout: TIMEOUT })).data.translations;
     } catch ({ status, code }) {
-        // The cluster's own trouble, such as an election, passes without the agent's help.
-        const isTemporary = (status === 0 || status >= 500) && !code?.startsWith('translation_');
+        // An election passes without the agent's help, and translation may be turned on again.
+        const isTemporary = code === 'translation_off'
+            || ((status === 0 || status >= 500) && !code?.startsWith('translation_'));
         fallback = { state: isTemporary ? 'pending' : 'failed', problem: code };
     }
     for (const ordinal of ordinals) {

@@ -4,10 +4,9 @@ import { h, icon, reconcile, setText } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { languageOptions } from '../../lib/languages.js';
-import { changed } from '../../state/store.js';
+import { changed, translates } from '../../state/store.js';
 import { trimmed } from '../conversation/entities.js';
-import { translates } from './feature.js';
-import { isTranslating } from './incoming.js';
+import { isTranslating, isUndetected } from './incoming.js';
 import { hasLetters, openPreview, reviewedMessage, sourceOf } from './preview.js';
 import { OFF, chooseLanguage, chosenLanguage, replyLanguage } from './replylanguage.js';
 
@@ -63,23 +62,28 @@ export function openReplyTranslation({ submit, sendUntranslated }) {
     const status = h('span.status');
     const bar = h('div.translation-bar', menu, status,
         h('a', { href: '#/admin/account/translation' }, t('translation.reply.myLanguages')));
-    let isReviewDue = false;
+    let verb = null;
 
     return {
         bar, preview: preview.node,
         draw(one) {
             const language = settleLanguage(one);
             const chosen = chosenLanguage(one.id);
-            const words = wordsOf(one);
-            isReviewDue = Boolean(language) && hasLetters(words) && one.preview?.state !== 'ready';
+            const isUnsure = !language && !chosen && translates(one.id) && isUndetected(one);
+            verb = null;
+            if (hasLetters(wordsOf(one)) && one.preview?.state !== 'ready') {
+                if (language) verb = t('translation.translate');
+                else if (isUnsure) verb = t('translation.reply.untranslated');
+            }
             bar.hidden = !language && !translates(one.id);
             const stamp = `${one.id} ${chosen} ${language}`;
             reconcile(menu, [{ key: 'menu', stamp, one, chosen, language }], languageMenu);
-            setText(status, isTranslating(one) ? t('translation.reply.reading') : '');
+            if (isTranslating(one)) setText(status, t('translation.reply.reading'));
+            else setText(status, isUnsure && verb ? t('translation.reply.unknown') : '');
             preview.draw(one);
         },
-        /** The label of the Send button while it translates instead; otherwise null. */
-        verb: () => (isReviewDue ? t('translation.translate') : null),
+        /** The label of the Send button if its usual one would mislead; otherwise null. */
+        verb: () => verb,
         /** The message to send for the draft `words`, or null if it must be reviewed first. */
         message(one, words) {
             const language = settleLanguage(one);

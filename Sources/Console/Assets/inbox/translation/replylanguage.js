@@ -2,8 +2,7 @@
 
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { choice, store } from '../../lib/theme.js';
-import { session, state } from '../../state/store.js';
-import { translates } from './feature.js';
+import { session, state, translates } from '../../state/store.js';
 import { detectedLanguage } from './incoming.js';
 
 /** The choice that turns translation off in a session. An empty choice follows the customer. */
