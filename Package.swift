@@ -102,7 +102,7 @@ let package = Package(
             [
                 "APIModels", "Base", "Bots", "Console", "Crypto", "HTTP", "HTTPService", "Jobs",
                 "NodeRuntime", "Raft", "Replica", "Reports", "Routing", "Storage", "Telegram",
-                "Transport", "Wire",
+                "Translators", "Transport", "Wire",
             ]),
         // The programs.
         .executableTarget(

@@ -1167,6 +1167,84 @@ paths:
         - {$ref: '#/components/parameters/Key'}
       responses: *revised
 
+  /api/v1/sessions/{id}/translations:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: translateMessages
+      tags: [sessions]
+      summary: Translate a customer's messages
+      description: |
+        Translates messages, captions, edits and rating comments, for anyone who can read the session's history. The
+        request can take 45 seconds. Each new result is added to the history as a `translation` item, so a message is
+        translated and charged once per language, and repeating the request needs no idempotency key.
+
+        The budget is spent in the order of `ordinals`, and a failed call is refunded. If a node fails during a call, its
+        messages stay charged and are `pending` for 90 seconds. Fails with 409 `translation_off` unless the project has
+        `translation`.
+      parameters:
+        - name: from
+          in: query
+          description: The ID of a later session of the same customer, as for the history.
+          schema: {$ref: '#/components/schemas/ID'}
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TranslationsRequest'}}}
+      responses:
+        '200':
+          description: One result for each distinct ordinal, in the order of the request.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Translations'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '500': {$ref: '#/components/responses/Storage'}
+        '502': {$ref: '#/components/responses/TranslationFailed'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/sessions/{id}/translations/draft:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: translateDraft
+      tags: [sessions]
+      summary: Translate a draft
+      description: >-
+        Translates an agent's text without storing or sending it. Send the result as a reply, with the draft in
+        `original`. Every successful request is charged, unless the text has no words and is returned as it is. Requires
+        the `reply` or `manage` permission. Fails with 409 `translation_off` unless the project has `translation`.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Draft'}}}
+      responses:
+        '200':
+          description: The translation.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DraftTranslation'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '429': {$ref: '#/components/responses/TranslationBudget'}
+        '502': {$ref: '#/components/responses/TranslationFailed'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/sessions/{id}/typing:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -1322,6 +1400,10 @@ paths:
           in: query
           description: The ordinal of the message to quote.
           schema: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}
+        - name: original
+          in: query
+          description: A JSON object like a reply's `original`, if `caption` is a translation.
+          schema: {type: string}
         - name: duration
           in: query
           description: The length of a video or voice message in seconds.
@@ -2379,6 +2461,93 @@ paths:
         '422': {$ref: '#/components/responses/Invalid'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/translation:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    get:
+      operationId: getTranslation
+      tags: [administration]
+      summary: Retrieve translation settings
+      description: Requires the `manage` permission.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/IfNoneMatch'}
+      responses:
+        '200':
+          description: The settings, and today's use of the budget.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TranslationSettings'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: updateTranslation
+      tags: [administration]
+      summary: Update translation settings
+      description: >-
+        An absent field stays as it is, except that the stored key is removed when `service` or the scheme, host or port
+        of `url` changes. Enabling requires `url` and `model` for `openai`, a key for `deepl`, and `url` for
+        `libretranslate`. Stored translations remain when translation is turned off. Requires an administrator and
+        feature level 4.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+        - {$ref: '#/components/parameters/IfUnchanged'}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TranslationSettingsChange'}}}
+      responses:
+        '200':
+          description: The updated settings.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}, ETag: {$ref: '#/components/headers/SettingETag'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/TranslationSettings'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/projects/{id}/translation/test:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: testTranslation
+      tags: [administration]
+      summary: Test the translation service
+      description: >-
+        Translates a fixed English sentence into German with the saved settings, also while translation is off. The
+        budget is not charged. Fails with 422 if a setting that the service needs is missing. Requires an administrator.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      responses:
+        '200':
+          description: The service's translation.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DraftTranslation'}}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '502': {$ref: '#/components/responses/TranslationFailed'}
+        '503': {$ref: '#/components/responses/Unavailable'}
 
   /api/v1/projects/{id}/outcome-types:
     parameters:
@@ -4852,7 +5021,7 @@ paths:
       summary: Check a change without making it
       description: >-
         Validates a request that creates or changes an agent, project, member list, desk, moderation rule list, pool,
-        menu draft, segment, outcome type list,
+        menu draft, segment, outcome type list, translation setting,
         outgoing webhook, conversion destination
         or link, and fails as that request would. A segment's tags, fields and link
         are not looked up. The request may refer to planned objects that do not exist yet. The IDs of each kind of planned
@@ -6339,11 +6508,20 @@ components:
     Telegram:
       description: The Telegram Bot API rejected the call or could not be reached (`telegram`).
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    TranslationBudget:
+      description: The rest of today's budget does not cover the text (`translation_budget`).
+      headers: {Retry-After: {schema: {type: string}}}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    TranslationFailed:
+      description: >-
+        The translation service failed, or its key cannot be decrypted (`translation_failed`). Only administrators get
+        the details.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Unavailable:
       description: >-
         The node cannot serve the request now, and nothing was changed (`no_quorum`, `overloaded`, `not_ready`,
-        `joining`, `behind`, `repairing`, `search_fails`, `reports_building`, `disk_full`, `disks_full`). Retry later or
-        on another node.
+        `joining`, `behind`, `repairing`, `search_fails`, `reports_building`, `disk_full`, `disks_full`,
+        `translation_busy`). Retry later or on another node.
       headers: {Retry-After: {schema: {type: string}}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     JournalBeginsLater:
@@ -6442,6 +6620,10 @@ components:
             - too_many_codes
             - too_many_sign_ins
             - transaction_conflict
+            - translation_budget
+            - translation_busy
+            - translation_failed
+            - translation_off
             - two_factor_required
             - unknown_outcome
             - upgrade_required
@@ -6785,6 +6967,124 @@ components:
             editing a message.
           type: string
           pattern: '^[0-9]+$'
+        original: {$ref: '#/components/schemas/Original'}
+    TranslationLanguage:
+      description: A language tag such as `de`, `pt-BR` or `zh-Hant`. Responses have it in lower case.
+      type: string
+      pattern: '^[A-Za-z]{2,3}(-[A-Za-z0-9]{2,4}){0,2}$'
+    SourceLanguage:
+      description: The language that the service detected, without a script or region. Null if it is unknown.
+      type: [string, 'null']
+    ChangedParts:
+      description: The links, amounts, order numbers and addresses that the service lost, repeated or invented.
+      type: array
+      maxItems: 20
+      items: {type: string}
+    TranslationSettings:
+      type: object
+      required: [enabled, service, url, model, hasApiKey, dailyCharacters, usedCharacters, resetsAt]
+      properties:
+        enabled: {type: boolean}
+        service: {type: string, enum: [openai, deepl, libretranslate]}
+        url: {type: string, description: Empty if it is not set.}
+        model: {type: string, description: Empty if it is not set.}
+        hasApiKey: {type: boolean}
+        dailyCharacters: {type: integer}
+        usedCharacters: {type: integer, description: 'The characters charged on this UTC day, including calls in progress.'}
+        resetsAt: {type: string, format: date-time, description: The end of this UTC day.}
+        etag: {type: string, description: The version for `If-Match`.}
+    TranslationSettingsChange:
+      type: object
+      properties:
+        enabled: {type: boolean, description: Initially false.}
+        service: {type: string, enum: [openai, deepl, libretranslate], description: Initially `openai`.}
+        url:
+          type: string
+          maxLength: 1024
+          description: >-
+            The service's base URL. With an empty one, a DeepL key selects its own host. A loopback or private address
+            fails with 422 `private_address` unless the node sets `hooks.allowPrivate`.
+        model: {type: string, maxLength: 200, description: Only used for `openai`.}
+        apiKey:
+          type: string
+          maxLength: 1024
+          description: Stored encrypted and never returned. An empty string removes the key.
+        dailyCharacters:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          description: The most Unicode code points that all nodes translate in one UTC day. Initially 100,000.
+    TranslationsRequest:
+      type: object
+      required: [languages, ordinals]
+      properties:
+        languages:
+          description: The languages that the caller reads. Messages are translated into the first.
+          type: array
+          minItems: 1
+          maxItems: 8
+          items: {$ref: '#/components/schemas/TranslationLanguage'}
+        ordinals: {type: array, minItems: 1, maxItems: 20, items: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}}
+    Translations:
+      type: object
+      required: [translations]
+      properties:
+        translations:
+          type: array
+          items:
+            type: object
+            required: [ordinal, state, language, sourceLanguage, text, changed, problem]
+            properties:
+              ordinal: {type: string}
+              state:
+                description: |
+                  - `translated`: `text` is in `language`. That can be any of `languages`, if it was already stored.
+                  - `readable`: The item has no words of the customer, or they are in one of `languages`.
+                  - `pending`: Another request is translating it. Wait for the history item, or ask again.
+                  - `failed`: See `problem`.
+                type: string
+                enum: [translated, readable, pending, failed]
+              language: {$ref: '#/components/schemas/TranslationLanguage'}
+              sourceLanguage: {$ref: '#/components/schemas/SourceLanguage'}
+              text: {type: [string, 'null'], description: Plain text.}
+              changed: {$ref: '#/components/schemas/ChangedParts'}
+              problem: {type: [string, 'null'], enum: [translation_budget, translation_busy, translation_failed, null]}
+    TranslationDetails:
+      description: >-
+        The translation of a customer's text. In search results, the customer's own item has it if the words were found
+        in the translation.
+      type: object
+      required: [of, language, sourceLanguage, changed]
+      properties:
+        of: {type: string, description: The ordinal of the customer's item.}
+        language: {$ref: '#/components/schemas/TranslationLanguage'}
+        sourceLanguage: {$ref: '#/components/schemas/SourceLanguage'}
+        text: {type: string, description: 'Plain text. Absent if the customer wrote in `language`, and after an erasure.'}
+        changed: {$ref: '#/components/schemas/ChangedParts'}
+    Draft:
+      type: object
+      required: [text, language]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 16384, description: 'Plain text of up to 16,384 bytes.'}
+        language: {$ref: '#/components/schemas/TranslationLanguage'}
+    DraftTranslation:
+      type: object
+      required: [text, language, sourceLanguage, changed]
+      properties:
+        text: {type: string, description: Plain text.}
+        language: {$ref: '#/components/schemas/TranslationLanguage'}
+        sourceLanguage: {$ref: '#/components/schemas/SourceLanguage'}
+        changed: {$ref: '#/components/schemas/ChangedParts'}
+    Original:
+      description: >-
+        The agent's own words, if `text` is their translation. They are stored and searchable, but neither moderated nor
+        sent to the customer. A reply of several messages has them on the first. An edit has only the original that is
+        sent with it. Requires feature level 4, but not that translation is on.
+      type: object
+      required: [text, language]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 65536}
+        language: {$ref: '#/components/schemas/TranslationLanguage'}
     Versioned:
       description: Send either the `version` field or an `If-Match` header.
       type: object
@@ -7008,6 +7308,7 @@ components:
         tags: {type: array, items: {type: string}, description: The tags available for the project's sessions.}
         hasBot: {type: boolean, description: Present and true while `botProgram` is enabled.}
         hasRatings: {type: boolean, description: Present and true while `ratings` is enabled.}
+        translation: {type: boolean, description: Present and true while translation is enabled and the project is active.}
         customerSchemaRevision:
           type: string
           description: Present if the project has customer fields or tags. Reload them when the value changes.
@@ -7432,13 +7733,14 @@ components:
             - `menu`: The customer came to a step of the menu. See `menu`.
             - `rating`: The customer was asked to rate `agent`, gave a score or commented.
             - `outcome`: An outcome was recorded or corrected, by `agent` unless it came from Telegram. See `outcome`.
+            - `translation`: A customer's text was translated. See `translation`.
             - `tagged`: `agent` changed the session's tags.
             - `moderated`: A moderation rule matched a message.
           type: string
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            broadcast, menu, outcome, rating]
+            broadcast, menu, outcome, translation, rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -7632,6 +7934,8 @@ components:
               enum: [sent, trial, answered, unsubscribed, resubscribed]
               description: '`answered` precedes an answer to a message in another session, and has a copy in `text`.'
         outcome: {$ref: '#/components/schemas/OutcomeDetails'}
+        translation: {$ref: '#/components/schemas/TranslationDetails'}
+        original: {$ref: '#/components/schemas/Original'}
         added: {type: array, items: {type: string}, description: The tags that were added.}
         removed: {type: array, items: {type: string}, description: The tags that were removed.}
         moderation:
@@ -10021,7 +10325,7 @@ components:
             endedSignIns, storedFile, deletedFile, changedMenuDraft, publishedMenu, unpublishedMenu,
             changedDesk, createdPool, changedPool, removedPool, createdLink, changedLink, createdToken,
             revokedToken, raisedLevel, rotatedKey, changedWebhook, changedCustomerSchema,
-            changedOutcomeTypes, correctedOutcome,
+            changedOutcomeTypes, correctedOutcome, changedTranslation,
             changedModeration, createdHook, changedHook, removedHook,
             createdDestination, changedDestination, removedDestination,
             erasedCustomer]

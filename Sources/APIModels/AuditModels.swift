@@ -92,7 +92,7 @@ extension API.AuditView.Subject {
         case .changedTwoFactorPolicy: kind = "cluster"
         case .createdProject, .changedProject, .changedMembers, .changedDesk, .changedWebhook,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,
-            .changedCustomerSchema, .changedOutcomeTypes,
+            .changedCustomerSchema, .changedOutcomeTypes, .changedTranslation,
             .createdSegment, .changedSegment, .removedSegment, .exportedCustomers,
             .changedModeration, .storedFile, .deletedFile, .archivedProject, .restoredProject,
             .deletedProject:
@@ -196,6 +196,7 @@ extension AuditLine.Act {
         case .changedModeration: "changedModeration"
         case .changedCustomerSchema: "changedCustomerSchema"
         case .changedOutcomeTypes: "changedOutcomeTypes"
+        case .changedTranslation: "changedTranslation"
         case .correctedOutcome: "correctedOutcome"
         case .createdHook: "createdHook"
         case .changedHook: "changedHook"

@@ -99,6 +99,8 @@ package enum API {
             var hasBot: Bool?
             /// True while customers are asked for ratings.
             var hasRatings: Bool?
+            /// True while messages can be translated.
+            var translation: Bool?
         }
     }
     /// A customer.
@@ -425,6 +427,9 @@ package enum API {
         var rating: RatingDetails?
         var broadcast: BroadcastDetails?
         var outcome: OutcomeDetails?
+        package var translation: TranslationDetails?
+        /// The agent's own words, if `text` is their translation.
+        var original: Original?
         var bot: BotDetails?
         /// The buttons of an automatic message, row by row.
         var buttons: [[BotDetails.Button]]?
@@ -479,6 +484,8 @@ package enum API {
             json.field("rating", encoding: rating)
             json.field("broadcast", encoding: broadcast)
             json.field("outcome", encoding: outcome)
+            json.field("translation", encoding: translation)
+            json.field("original", encoding: original)
             json.field("bot", encoding: bot)
             json.field("buttons", encoding: buttons)
             json.field("added", texts: added)
@@ -529,6 +536,8 @@ package enum API {
         package var confirm: Bool?
         /// Of a reply alone: the ordinal of the message that it answers.
         package var replyTo: String?
+        /// Of a reply or an edit: the agent's own words, if `text` is their translation.
+        package var original: Original?
     }
     /// A change that carries the version it saw.
     package struct Versioned: Decodable { package var version: Int64? }

@@ -69,6 +69,8 @@ extension APIServer {
         addTokenRoutes(&routes)
         addHookRoutes(&routes)
         addConversionRoutes(&routes)
+        addTranslationSettingsRoutes(&routes)
+        addTranslationRoutes(&routes)
         routes.add(.get, "/healthz") { [unowned self] exchange, _ in respondHealth(exchange) }
         routes.add(.get, "/readyz") { [unowned self] exchange, _ in respondReady(exchange) }
         addAssetRoutes(&routes)

@@ -90,6 +90,7 @@ extension RoutingState {
         view.messageKind = message.file?.kind.word.string ?? "text"
         view.file = message.file.map { API.File($0) }
         view.entities = Array(shown: message.entities)
+        view.original = message.original.map(API.Original.init)
         if message.changedAt != nil { view.changed = true }
         view.replyTo = message.replyTo.map { "\($0)" }
         view.album = message.album.map { "\($0)" }

@@ -80,7 +80,8 @@ extension RoutingState {
             customerSchemaRevision: customerSchemaRevision(of: project.id),
             outcomeTypesRevision: outcomeTypesRevision(of: project.id),
             hasBot: hasBot(project.id) ? true : nil,
-            hasRatings: project.settings.ratings.enabled ? true : nil)
+            hasRatings: project.settings.ratings.enabled ? true : nil,
+            translation: translates(project.id) ? true : nil)
     }
 
     /// A session as lists show it to an agent.
@@ -171,10 +172,11 @@ extension RoutingState {
             view.of = "\(ordinal)"
             view.messageKind = nil
             if isDeletion { view.text = nil }
-        case .rewritten(let agent, let ordinal, let text, let entities):
+        case .rewritten(let agent, let ordinal, let text, let entities, let original):
             (view.kind, view.from, view.agent) = ("revised", "agent", named(agent))
             (view.text, view.of) = (text.string, "\(ordinal)")
             view.entities = Array(shown: entities)
+            view.original = original.map(API.Original.init)
         case .edited(let edited): show(edited, in: &view)
         case .bot(let message): show(message, in: &view)
         case .callback(let data):
@@ -249,6 +251,8 @@ extension RoutingState {
             let agent = outcome.correctedBy ?? outcome.outcome.recordedBy
             (view.kind, view.agent) = ("outcome", agent.map { named($0) })
             view.outcome = API.OutcomeDetails(outcome)
+        case .translation(let translation):
+            (view.kind, view.translation) = ("translation", API.TranslationDetails(translation))
         case .tagged(let agent, let added, let removed):
             (view.kind, view.agent) = ("tagged", named(agent))
             (view.added, view.removed) = (added.map(\.string), removed.map(\.string))

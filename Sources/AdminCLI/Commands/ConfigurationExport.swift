@@ -124,6 +124,9 @@ struct ConfigurationExport {
         if let list = destinations[bot]?.document {
             members.append(.init(Text(DestinationExport.part), list))
         }
+        if let translation = try TranslationExport.document(of: id, client) {
+            members.append(.init(Text(TranslationExport.part), translation))
+        }
         members.append(.init("hooks", .array(try exportedHooks(of: id, bot, client))))
         return .object(members)
     }

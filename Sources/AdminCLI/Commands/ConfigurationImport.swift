@@ -84,6 +84,7 @@ final class ConfigurationImport {
             for destination in project.list(DestinationExport.part) {
                 try applyDestination(destination, of: project)
             }
+            try applyTranslation(of: project)
         }
         for project in document.root.list("projects") {
             let bot = project.text("botUsername")

@@ -31,7 +31,7 @@ struct ImportDocument {
     /// The fields of a project that have operations of their own.
     static let parts = [
         "members", "pools", "desk", "moderation", "customerSchema", "menu", "segments", "hooks",
-        DestinationExport.part, "outcomeTypes", "archived",
+        DestinationExport.part, "outcomeTypes", TranslationExport.part, "archived",
     ]
 
     private let file: JSONFile
@@ -109,6 +109,9 @@ struct ImportDocument {
         }
         if let outcomes = project["outcomeTypes"] {
             try checkFields(of: outcomes, among: ConfigurationExport.outcomeFields)
+        }
+        if let translation = project[TranslationExport.part] {
+            try checkFields(of: translation, among: TranslationExport.fields + ["apiKey"])
         }
         if let schema = project["customerSchema"] {
             try checkFields(of: schema, among: ["fields", "tags"])

@@ -57,6 +57,7 @@ package struct Secrets: Sendable {
         case conversionSecret = "conversion secret"
         case programWebhook = "bot program webhook"
         case twoFactorSecret = "two-factor secret"
+        case translationKey = "translation API key"
         case pushKey = "push key"
         case pushSubscription = "push subscription"
     }

@@ -20,7 +20,7 @@ package struct SealedSecret {
     var name: String {
         owner == .cluster
             ? "\(purpose.rawValue) (in each agent's notification settings)"
-            : "\(purpose.rawValue) of \(owner) \(id)"
+            : "\(purpose.rawValue) of \(owner == .translation ? .project : owner) \(id)"
     }
 
     /// The secret encrypted with `key`; nil if it already is, or if it cannot be decrypted.
@@ -37,7 +37,7 @@ package struct SealedSecret {
         try? DirectoryInspection.visitRows(
             of: [
                 .project, .hook, .program, .twoFactor, .keyRotation, .conversionDestination,
-                .pushKey,
+                .translationSettings, .pushKey,
             ],
             in: file
         ) {
@@ -63,7 +63,13 @@ package struct SealedSecret {
                 owner: .destination, id: $0.id.rawValue, purpose: .conversionSecret,
                 bytes: $0.sealedSecret)
         }
-        return factors + webhooks + ofPush(in: state) + destinations.filter { !$0.bytes.isEmpty }
+        let translations = state.projects.map {
+            SealedSecret(
+                owner: .translation, id: $0.id.rawValue, purpose: .translationKey,
+                bytes: state.translation(of: $0.id).sealedKey)
+        }
+        let optional = (destinations + translations).filter { !$0.bytes.isEmpty }
+        return factors + webhooks + ofPush(in: state) + optional
             + state.projects.flatMap { project in
                 all(
                     in: project.settings, replaced: project.intake.oldSecrets,

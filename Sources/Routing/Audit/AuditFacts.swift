@@ -76,6 +76,8 @@ extension RoutingState {
             }
         case .project(let id?) where act == .changedOutcomeTypes:
             add(outcomeTypes(of: id), to: &facts)
+        case .project(let id?) where act == .changedTranslation:
+            facts.list = translation(of: id).auditFacts
         case .outcome(let id, let sessionID):
             guard let session = sessions[sessionID], let outcome = session.outcome(id) else {
                 break

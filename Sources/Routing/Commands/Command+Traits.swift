@@ -38,9 +38,10 @@ extension Command {
         case .signOut(let by, _), .setAway(let by, _), .resend(_, let by): Traits(.first, by: by)
         case .signIn(let by, _, _, _, let details): Traits(details == nil ? .first : .third, by: by)
         case .bar(_, _, let by, _, _), .addNote(_, let by, _), .addRemark(_, let by, _),
-            .setTags(_, let by, _, _), .revise(_, let by, _, _, _), .reviseQueued(_, let by, _, _),
-            .refuseReply(_, let by, _):
+            .setTags(_, let by, _, _), .refuseReply(_, let by, _):
             Traits(.second, by: by)
+        case .revise(_, let by, _, let revision, _), .reviseQueued(_, let by, let revision, _):
+            Traits(revision.original == nil ? .second : .fourth, by: by)
 
         case .bootstrap: Traits(.first, audit: (.createdAgent, .agent(nil)))
         case .createAgent(let by, _, _, _, _, let key):

@@ -55,6 +55,7 @@ public struct FamilyCommand: Hashable, Sendable {
         SegmentCommand.self,
         SnoozeCommand.self,
         TotalsCommand.self,
+        TranslationCommand.self,
     ]
 
     let base: any CommandFamily

@@ -47,6 +47,8 @@ public struct Resealing: Hashable, Sendable {
         case program = 3
         /// A conversion destination's URL template or access token.
         case destination = 4
+        /// The API key of a project's translation service.
+        case translation = 5
         /// The cluster's VAPID key.
         case cluster = 6
         /// A device's push subscription.
@@ -112,6 +114,7 @@ extension RoutingState {
             guard conversions.destinations[id]?.sealedSecret == secret.old else { return }
             conversions.destinations[id]?.sealedSecret = secret.new
             writeDestination(id)
+        case .translation: resealTranslationKey(secret)
         case .cluster: _ = setPushKey(secret.new, replacing: secret.old)
         case .device:
             guard var device = pushDevice(PushDeviceID(secret.id)),

@@ -80,6 +80,7 @@ extension RoutingState {
             removeMenus(of: project.id)
             removeFiles(of: project.id)
             removeProgram(of: project.id)
+            removeTranslation(of: project.id)
             if frontDoor.points.removeValue(forKey: project.id) != nil {
                 draft.applied.write(.webhookPoint, project.id.rawValue, as: nil)
             }

@@ -6,7 +6,7 @@ extension HistoryItem {
         case .claimed(let agent, _), .reopened(let agent), .tookOver(_, let agent),
             .handedOver(_, let agent), .transferred(_, let agent, _, _):
             agent
-        case .rating, .outcome: nil
+        case .rating, .outcome, .translation: nil
         case .snoozed, .woke, .returnedToBot, .botEnded: nil
         case .bot, .menu, .broadcast: nil
         case .outbound, .revised, .rewritten, .edited, .callback, .alerted, .replyTarget, .barred,

@@ -75,6 +75,9 @@ private enum HistoryTag: UInt8 {
     case broadcast = 143
     case rating = 134
     case outcome = 138
+    case translation = 148
+    /// An agent's edit with their own words. A flag tells `rewritten` from `revised`.
+    case editWithOriginal = 149
 }
 
 extension ByteWriter {
@@ -108,9 +111,14 @@ extension HistoryItem.What: Coded {
         case .outbound(let message) where message.hasMore:
             writer.put(.outboundWithMore, message, message.entities, message.changedAt)
         case .outbound(let message): writer.put(.outbound, message)
+        case .revised(let message, let ordinal, false) where message.original != nil:
+            writer.put(
+                .editWithOriginal, message.original!, false, message, message.entities, ordinal)
         case .revised(let message, let ordinal, let isDeletion):
             writer.put(.revised, message, message.entities, ordinal, isDeletion)
-        case .rewritten(let agent, let ordinal, let text, let entities):
+        case .rewritten(let agent, let ordinal, let text, let entities, let original?):
+            writer.put(.editWithOriginal, original, true, agent, ordinal, text, entities)
+        case .rewritten(let agent, let ordinal, let text, let entities, nil):
             writer.put(.rewritten, agent, ordinal, text, entities)
         case .edited(let edited) where edited.extras.context != nil:
             writer.put(
@@ -159,6 +167,7 @@ extension HistoryItem.What: Coded {
         case .botEnded(let agent): writer.put(.botEnded, agent)
         case .rating(let rating): writer.put(.rating, rating)
         case .outcome(let outcome): writer.put(.outcome, outcome)
+        case .translation(let item): writer.put(.translation, item)
         case .tagged(let agent, let added, let removed):
             writer.put(.tagged, agent, added, removed)
         case .moderated(let agent, let verdict): writer.put(.moderated, agent, verdict)
@@ -226,6 +235,17 @@ extension HistoryItem.What: Coded {
         case .rewritten:
             self = .rewritten(
                 by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take())
+        case .editWithOriginal:
+            let original: OriginalText = try r.take()
+            if try r.bool() {
+                self = .rewritten(
+                    by: try r.take(), of: try r.take(), text: try r.take(), entities: try r.take(),
+                    original: original)
+            } else {
+                var message: HistoryItem.Outbound = try r.take()
+                (message.entities, message.original) = (try r.take(), original)
+                self = .revised(message, of: try r.take(), isDeletion: false)
+            }
         case .bot: self = .bot(try r.take())
         case .menu: self = .menu(try r.take())
         case .broadcast: self = .broadcast(try r.take())
@@ -260,6 +280,7 @@ extension HistoryItem.What: Coded {
         case .botEnded: self = .botEnded(by: try r.take())
         case .rating: self = .rating(try r.take())
         case .outcome: self = .outcome(try r.take())
+        case .translation: self = .translation(try r.take())
         case .tagged:
             self = .tagged(by: try r.take(), added: try r.take(), removed: try r.take())
         case .moderated: self = .moderated(by: try r.take(), try r.take())
@@ -298,12 +319,14 @@ extension HistoryItem.Outbound {
     fileprivate var hasMore: Bool { !entities.isEmpty || changedAt != nil }
     /// Whether it has a combination that no form before level 4 can hold.
     fileprivate var needsFields: Bool {
-        album != nil || keyboard != nil || broadcast != nil || (file != nil && replyTo != nil)
+        album != nil || keyboard != nil || broadcast != nil || original != nil
+            || (file != nil && replyTo != nil)
     }
 
     fileprivate static let fields = ExtraFields<Self>([
         .init(1, \.entities, default: []), .init(2, \.changedAt), .init(3, \.file),
         .init(4, \.replyTo), .init(5, \.album), .init(6, \.keyboard), .init(7, \.broadcast),
+        .init(8, \.original),
     ])
 }
 

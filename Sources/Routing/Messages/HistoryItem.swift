@@ -11,7 +11,9 @@ public struct HistoryItem: Hashable, Sendable {
         /// An agent changed or deleted a message, the item `of`; with the new text.
         case revised(Outbound, of: Int64, isDeletion: Bool)
         /// An agent changed a message, the item `of`, before it went.
-        case rewritten(by: AgentID, of: Int64, text: Text, entities: [TextEntity])
+        case rewritten(
+            by: AgentID, of: Int64, text: Text, entities: [TextEntity],
+            original: OriginalText? = nil)
         /// The customer changed a message.
         case edited(Edited)
         /// The bot sent, edited or deleted a message (level 4). It is never an agent's reply.
@@ -81,6 +83,8 @@ public struct HistoryItem: Hashable, Sendable {
         case broadcast(BroadcastItem)
         /// An outcome was recorded or corrected (level 4).
         case outcome(OutcomeItem)
+        /// A customer's text was translated (level 4).
+        case translation(TranslationItem)
     }
     /// Why a session was taken from its agent.
     public enum Neglect: UInt8, Hashable, Sendable, CaseIterable {
@@ -164,6 +168,8 @@ public struct HistoryItem: Hashable, Sendable {
         public var keyboard: Keyboard?
         /// The broadcast that it is a message or a trial of.
         public var broadcast: BroadcastOrigin?
+        /// The agent's own words, if `text` is their translation.
+        public var original: OriginalText?
     }
     /// The log index at which it happened.
     public var index: Int64

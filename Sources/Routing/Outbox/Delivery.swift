@@ -227,6 +227,7 @@ extension OutboxMessage {
         outbound.album = album
         outbound.keyboard = keyboard
         outbound.broadcast = origin
+        outbound.original = original
         if picture != nil { outbound.file = sentPicture }
         guard let target = act.target else { return .outbound(outbound) }
         return .revised(

@@ -63,6 +63,7 @@ extension OutgoingMessage {
     func legacyCommand(at level: FeatureLevel) -> Command {
         // No older command has these, so the cluster refuses them for its level.
         if file != nil, quote != nil || !moreFiles.isEmpty { return .send(self) }
+        if original != nil { return .send(self) }
         var message = self
         if message.quote == nil || level < .third { message.topic = nil }
         let tag: LegacyReply.Tag? =

@@ -52,6 +52,8 @@ public struct OutboxMessage: Hashable, Sendable {
     public internal(set) var isDocument = false
     /// Whether it is kept back because its broadcast is paused.
     var isPaused = false
+    /// The agent's own words, if `text` is their translation. Only the history shows them.
+    var original: OriginalText?
 
     /// What is done at Telegram.
     public enum Act: Hashable, Sendable {

@@ -21,6 +21,8 @@ public struct OutgoingMessage: Hashable, Sendable {
     public var file: FileOffer?
     /// The other files of an album.
     public var moreFiles: [FileOffer] = []
+    /// The agent's own words, if `text` is their translation. The first part keeps them.
+    public var original: OriginalText?
 
     /// A message without a verdict, quote, topic or file.
     public init(
@@ -42,6 +44,7 @@ public struct OutgoingMessage: Hashable, Sendable {
         if let objection = file?.objection(to: text) ?? entities.objection(in: text) {
             return objection
         }
+        if let objection = original?.objection { return objection }
         if let quote, quote.messageID <= 0 { return "a message that it answers" }
         return moreFiles.isEmpty ? nil : Album.objection(to: file, moreFiles)
     }
@@ -67,6 +70,7 @@ extension OutgoingMessage: Coded {
     private static let extras = ExtraFields<OutgoingMessage>([
         .init(1, \.entities, default: []), .init(2, \.verdict), .init(3, \.quote),
         .init(4, \.topic), .init(5, \.file), .init(6, \.moreFiles, default: []),
+        .init(7, \.original),
     ])
 
     func encode(into writer: inout ByteWriter) {
@@ -97,15 +101,17 @@ extension RoutingState {
                 message.session, by: message.author, message.text, message.entities,
                 files: message.file.map { [$0] + message.moreFiles } ?? [])
             guard case .done(let first) = outcome else { return outcome }
-            if let quote = message.quote { state.setQuote(quote, of: OutboxID(first)) }
+            if message.quote != nil || message.original != nil {
+                state.completeFirstPart(OutboxID(first), from: message)
+            }
             if let topic = message.topic { state.move(partsFrom: first, to: topic) }
             return outcome
         }
     }
 
-    private mutating func setQuote(_ quote: SentMessage, of id: OutboxID) {
+    private mutating func completeFirstPart(_ id: OutboxID, from whole: OutgoingMessage) {
         guard var message = outgoing[id] else { return }
-        message.replyTo = quote
+        (message.replyTo, message.original) = (whole.quote, whole.original)
         keep(message)
         write(message.historyItem, message.session, ordinal: message.ordinal)
     }

@@ -3,14 +3,22 @@ import Wire
 /// What an agent makes of a message that they wrote.
 public enum Revision: Hashable, Sendable {
     /// Another text in place of the old one.
-    case text(Text, [TextEntity])
+    case text(Text, [TextEntity], original: OriginalText? = nil)
     /// Another caption in place of the old one.
-    case caption(Text, [TextEntity])
+    case caption(Text, [TextEntity], original: OriginalText? = nil)
     /// Nothing: it is deleted, or withdrawn before it goes.
     case deletion
 
     /// How long after it was sent Telegram lets a bot delete a message in a private chat.
     public static let deletableMilliseconds: Int64 = 48 * 3_600_000
+
+    /// The agent's own words, if the new text is their translation (level 4).
+    var original: OriginalText? {
+        switch self {
+        case .text(_, _, let original), .caption(_, _, let original): original
+        case .deletion: nil
+        }
+    }
 }
 
 /// A message that is at Telegram, as the history of its session tells it.
@@ -104,8 +112,8 @@ extension RoutingState {
     ) {
         let (text, entities, act): (Text, [TextEntity], OutboxMessage.Act) =
             switch revision {
-            case .text(let text, let entities): (text, entities, .edit(target))
-            case .caption(let text, let entities): (text, entities, .editCaption(target))
+            case .text(let text, let entities, _): (text, entities, .edit(target))
+            case .caption(let text, let entities, _): (text, entities, .editCaption(target))
             case .deletion: ("", [], .delete(target))
             }
         var message = OutboxMessage(
@@ -114,6 +122,7 @@ extension RoutingState {
             agent: agent, at: now.time, text: text)
         message.entities = entities
         message.act = act
+        message.original = revision.original
         keep(message)
         record(message.historyWhat, in: &session)
     }
@@ -129,11 +138,11 @@ extension RoutingState {
         guard message.agent == agent else { return .refused(.forbidden) }
         guard !isOnItsWay(message) else { return .refused(.wrongState) }
         switch (message.state, revision) {
-        case (.queued, .text(let text, let entities)) where message.act == .send,
-            (.queued, .caption(let text, let entities)) where message.file != nil:
+        case (.queued, .text(let text, let entities, _)) where message.act == .send,
+            (.queued, .caption(let text, let entities, _)) where message.file != nil:
             if let refusal = revision.refusal { return .refused(refusal) }
             return marked(by: agent, verdict, in: session.id) { state in
-                state.rewrite(message, in: session, text, entities)
+                state.rewrite(message, in: session, text, entities, revision.original)
                 return .done(id: id.rawValue)
             }
         case (.queued, .deletion), (.failed, .deletion):
@@ -147,16 +156,19 @@ extension RoutingState {
 
     /// Gives a message that waits other words, and tells so in the history.
     private mutating func rewrite(
-        _ old: OutboxMessage, in session: Session, _ text: Text, _ entities: [TextEntity]
+        _ old: OutboxMessage, in session: Session, _ text: Text, _ entities: [TextEntity],
+        _ original: OriginalText?
     ) {
         var (message, session) = (old, session)
         message.text = text
         message.entities = entities
+        message.original = original
         message.changedAt = now.index
         keep(message)
         write(message.historyItem, message.session, ordinal: message.ordinal)
         let change = HistoryItem.What.rewritten(
-            by: message.agent, of: message.ordinal, text: text, entities: entities)
+            by: message.agent, of: message.ordinal, text: text, entities: entities,
+            original: original)
         record(change, in: &session)
         showReply((message.ordinal, message.at), as: text, in: &session)
         store(session)
@@ -189,14 +201,15 @@ extension Revision {
 
     /// What speaks against its words; nil: nothing.
     fileprivate var refusal: Refusal? {
+        if let objection = original?.objection { return .invalid(objection) }
         switch self {
         case .deletion: return nil
-        case .text(let text, let entities):
+        case .text(let text, let entities, _):
             guard text.messageParts.count == 1 else {
                 return .invalid("text of one message, 1 to 4096 characters")
             }
             return entities.objection(in: text).map { .invalid($0) }
-        case .caption(let text, let entities):
+        case .caption(let text, let entities, _):
             return (text.captionObjection ?? entities.objection(in: text)).map { .invalid($0) }
         }
     }
@@ -205,25 +218,31 @@ extension Revision {
 extension Revision: Coded {
     func encode(into writer: inout ByteWriter) {
         switch self {
-        case .text(let text, let entities):
-            writer.u8(1)
+        case .text(let text, let entities, _):
+            writer.u8(1, isLonger: original != nil)
             writer.put(text)
             writer.put(entities)
         case .deletion: writer.u8(2)
-        case .caption(let text, let entities):
-            writer.u8(3)
+        case .caption(let text, let entities, _):
+            writer.u8(3, isLonger: original != nil)
             writer.put(text)
             writer.put(entities)
         }
+        if let original { writer.put(original) }
     }
 
     init(from reader: inout ByteReader) throws(WireError) {
         let start = reader.offset
-        let tag = try reader.u8()
+        let (tag, isLonger) = try reader.u8OrLonger()
         switch tag {
-        case 1: self = .text(try reader.take(), try reader.take())
-        case 2: self = .deletion
-        case 3: self = .caption(try reader.take(), try reader.take())
+        case 1, 3:
+            let (text, entities): (Text, [TextEntity]) = (try reader.take(), try reader.take())
+            let original = isLonger ? try OriginalText(from: &reader) : nil
+            self =
+                tag == 1
+                ? .text(text, entities, original: original)
+                : .caption(text, entities, original: original)
+        case 2 where !isLonger: self = .deletion
         default: throw reader.unknown(tag, at: start)
         }
     }

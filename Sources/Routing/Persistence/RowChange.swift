@@ -165,6 +165,12 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case broadcastProgress = 189
     /// Pages of the customers who unsubscribed from broadcasts: (project, first customer).
     case unsubscribed = 190
+    /// A project's translation service, key and budget: (project).
+    case translationSettings = 195
+    /// The characters that a project has had translated on its latest day: (project).
+    case translationUsage = 196
+    /// Translations that are being fetched: (project, claim).
+    case translationClaim = 197
     /// The cluster's VAPID key for Web Push: (0).
     case pushKey = 199
     /// Push subscriptions: (device).

@@ -327,6 +327,22 @@ extension RowTable {
                 state.menus[ProjectID(row.major), default: ProjectMenu()].versions[row.minor] =
                     try Menu(alone: row.value)
             }
+        case .translationSettings:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                try state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
+                    .load(configurationRow: row.value)
+            }
+        case .translationUsage:
+            .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
+                state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
+                    .usage = try TranslationUsage(alone: row.value)
+            }
+        case .translationClaim:
+            .loaded(.majorAndMinor, journal: .omit, customerData: false) {
+                state, row throws(WireError) in
+                state.records.translations[ProjectID(row.major), default: ProjectTranslation()]
+                    .claims.append(try TranslationClaim(id: row.minor, value: row.value))
+            }
         case .pushKey:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.push.sealedKey = try Text(alone: row.value).utf8

@@ -22,7 +22,7 @@ extension HistoryItem.What {
         case .outbound(let message): .outbound(message.withoutWords)
         case .revised(let message, let ordinal, let isDeletion):
             .revised(message.withoutWords, of: ordinal, isDeletion: isDeletion)
-        case .rewritten(let agent, let ordinal, _, _):
+        case .rewritten(let agent, let ordinal, _, _, _):
             .rewritten(by: agent, of: ordinal, text: "", entities: [])
         case .edited: .edited(HistoryItem.Edited(messageID: 0, text: ""))
         case .bot(let message): .bot(BotMessage(message.action, messageID: 0, kind: message.kind))
@@ -36,6 +36,7 @@ extension HistoryItem.What {
         case .handover(let handover): .handover(Handover(handover.cause, by: handover.by))
         case .rating(let rating): .rating(rating.withoutWords)
         case .outcome: self
+        case .translation(let item): .translation(item.withoutWords)
         case .snoozed, .woke, .returnedToBot, .botEnded: self
         case .tagged(let agent, _, _): .tagged(by: agent, added: [], removed: [])
         // A rule's text was in what was said.
@@ -57,6 +58,7 @@ extension HistoryItem.Outbound {
         message.text = ""
         message.entities = []
         message.keyboard = nil
+        message.original = nil
         message.file = file.map {
             OutboundFile(kind: $0.kind, fileID: "", attachment: Attachment())
         }

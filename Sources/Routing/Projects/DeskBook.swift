@@ -166,6 +166,8 @@ struct DeskRecords: Equatable, Sendable {
     /// Console preferences of the accounts that have some.
     var preferences: [AgentID: [AccountPreference]] = [:]
     var keyRotation: KeyRotation?
+    /// For the projects that ever saved translation settings.
+    var translations: [ProjectID: ProjectTranslation] = [:]
     /// The commands that are registered with Telegram, for the projects that have some.
     var commandLists: [ProjectID: CommandLists] = [:]
     var mentions = UnreadMentions()

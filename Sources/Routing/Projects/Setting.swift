@@ -33,6 +33,8 @@ public struct Setting: Hashable, Comparable, Sendable {
         case outcomeTypes = 18
         /// A platform that conversions are sent to.
         case conversionDestination = 21
+        /// A project's translation service and budget.
+        case translation = 23
     }
     /// Which sort.
     public let kind: Kind

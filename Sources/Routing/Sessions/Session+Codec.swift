@@ -98,6 +98,7 @@ extension Session {
         static let previousAgent = Extras(rawValue: 1 << 20)
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
+        static let translated = Extras(rawValue: 1 << 26)
     }
 
     private var extras: Extras {
@@ -120,6 +121,7 @@ extension Session {
         if hasBroadcastMark { extras.insert(.broadcast) }
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
+        if translatedThrough != 0 { extras.insert(.translated) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
         return extras
     }
@@ -144,6 +146,7 @@ extension Session {
         if let previousAgent { writer.put(previousAgent) }
         if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
+        if translatedThrough != 0 { writer.put(translatedThrough) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -167,6 +170,7 @@ extension Session {
         if found.contains(.previousAgent) { previousAgent = try AgentID(from: &reader) }
         if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
+        if found.contains(.translated) { translatedThrough = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

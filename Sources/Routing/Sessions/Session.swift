@@ -175,6 +175,8 @@ public struct Session: Hashable, Sendable {
     var previousAgent: AgentID?
     /// The time of the customer's latest click that was reported as having reached a person.
     var reportedClickAt: LogTime?
+    /// The length of the history just after its latest translation; 0 if it has none.
+    public internal(set) var translatedThrough: Int64 = 0
 
     /// The language to be spoken with the customer, in lower case; fixed when it opened.
     public var spokenLanguage: Text {

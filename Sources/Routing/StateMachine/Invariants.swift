@@ -8,6 +8,7 @@ extension RoutingState {
         checkPrograms()
         checkMenus()
         checkPush()
+        checkTranslations()
         checkStoredFiles()
         checkBroadcasts()
         checkLifecycles()

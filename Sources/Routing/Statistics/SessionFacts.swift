@@ -81,7 +81,7 @@ public struct SessionFacts: Sendable {
             complete(at, resolvedAt: at)
         case .botEnded: end(at)
         case .rating(let rating): ratings.take(rating, at: at, ordinal: ordinal)
-        case .outcome: return
+        case .outcome, .translation: return
         case .assigned: assign(item.decision, at)
         case .claimed(let agent, _): assign(to: agent, isReceiving: true, at)
         case .transferred(let from, let to, _, _): transfer(from, to, item)

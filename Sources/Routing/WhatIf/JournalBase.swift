@@ -111,6 +111,7 @@ extension Session {
         session.last?.text = ""
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
+        session.translatedThrough = 0
         session.menuProgress = menuProgress?.forJournal
         session.reportedClickAt = nil
         if hasBroadcastMark { session.broadcastMark.receipt = nil }

@@ -21,7 +21,7 @@ extension APIServer {
         "PUT /api/v1/projects/*/customer-schema",
         "POST /api/v1/projects/*/conversion-destinations",
         "PUT /api/v1/projects/*/conversion-destinations/*",
-        "PUT /api/v1/projects/*/outcome-types",
+        "PUT /api/v1/projects/*/outcome-types", "PUT /api/v1/projects/*/translation",
         "PUT /api/v1/projects/*/menu/draft", "POST /api/v1/projects/*/menu/check",
     ]
     /// The most placeholder projects, pools or outgoing webhooks.

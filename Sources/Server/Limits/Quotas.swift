@@ -18,6 +18,7 @@ final class Quotas {
     let scans = Quota("searches", each: 8)
     let whatIfs = Quota("what-if runs", each: 2)
     let botChecks = Quota("bot token checks", each: 2, total: 4)
+    let translations = Quota("translation requests", each: 16)
     let downloads = Quota("file downloads", each: 64)
     /// Bot programs' uploads, and the parts of their downloads that they have not read yet.
     let programBytes = Quota("bytes", each: 192 << 20, total: 256 << 20)

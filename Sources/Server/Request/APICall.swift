@@ -138,14 +138,25 @@ struct APICall {
                     return refuse(changed(setting))
                 }
                 refuse(refused(refusal) ?? problem(refusal, of: command))
-            case .refused(.overloaded): refuse(.overloaded)
-            case .refused(.noRoom): refuse(.disksFull)
-            case .refused(.tooLarge): refuse(.invalid("The request is too large.", .length))
-            case .refused(.needsLevel): refuse(.needsLevel)
-            // Each of these is certain: the request is in no log and never will be.
-            case .refused: refuse(.noQuorum)
-            case .unknown, .readable: respond(Problem.unknownOutcome)
+            // This is certain: the request is in no log and never will be.
+            case .refused: refuse(Problem(answer))
+            case .unknown, .readable: respond(Problem(answer))
             }
         }
+    }
+}
+
+extension Problem {
+    /// The response to a command that is not known to be applied.
+    init(_ answer: Answer) {
+        self =
+            switch answer {
+            case .refused(.overloaded): .overloaded
+            case .refused(.noRoom): .disksFull
+            case .refused(.tooLarge): .invalid("The request is too large.", .length)
+            case .refused(.needsLevel): .needsLevel
+            case .refused: .noQuorum
+            case .applied, .unknown, .readable: .unknownOutcome
+            }
     }
 }

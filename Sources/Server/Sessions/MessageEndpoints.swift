@@ -16,7 +16,8 @@ extension APIServer {
             let body = try call.body(API.Reply.self)
             let (text, entities) = try body.checked()
             let change = WantedRevision(
-                .text(text, entities), isConfirmed: body.confirm ?? false)
+                .text(text, entities, original: try body.original?.checked()),
+                isConfirmed: body.confirm ?? false)
             try server.revise(change, call)
         }
         api(.delete, "/api/v1/sessions/*/messages/*", &routes) { server, call throws(Problem) in
@@ -82,10 +83,12 @@ extension APIServer {
         guard case .outbound(let message) = item.what else { throw .notAMessage }
         guard message.agent == agent else { throw .notTheAuthor }
         var revision = wanted.revision
-        if message.file != nil, case .text(let caption, let entities) = revision {
-            revision = .caption(caption, entities)
+        if message.file != nil, case .text(let caption, let entities, let original) = revision {
+            revision = .caption(caption, entities, original: original)
         }
-        if case .text(let text, _) = revision { try TelegramText.checkVisible(text, field: "text") }
+        if case .text(let text, _, _) = revision {
+            try TelegramText.checkVisible(text, field: "text")
+        }
         // A repetition under a key is answered by the cluster as the first one was.
         let isKeyed = call.exchange.request.header(APICall.keyHeader) != nil
         let isGone = isDeleted || message.state == .withdrawn
@@ -104,7 +107,7 @@ extension APIServer {
         let refused: (Refusal) -> Problem? = {
             $0 == .wrongState || $0 == .notFound ? .notRevisable : nil
         }
-        guard case .text(let text, let entities) = wanted.revision else {
+        guard case .text(let text, let entities, _) = wanted.revision else {
             return call.queue(command(nil), in: session, refused: refused)
         }
         try moderate(text, entities, in: session, isConfirmed: wanted.isConfirmed, call) {

@@ -13,7 +13,8 @@ extension APIServer {
         let body = try call.body(API.Reply.self)
         let (text, entities) = try body.checked()
         try TelegramText.checkVisible(text, field: "text")
-        let message = OutgoingMessage(id, by: call.caller.agent, text: text, entities)
+        var message = OutgoingMessage(id, by: call.caller.agent, text: text, entities)
+        message.original = try body.original?.checked()
         let isConfirmed = body.confirm ?? false
         try quote(body.replyTo, in: message, call) { [self] message throws(Problem) in
             try send(message, isConfirmed: isConfirmed, call)

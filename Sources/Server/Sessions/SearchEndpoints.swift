@@ -274,7 +274,7 @@ extension APIServer {
     private func respond(_ search: TextSearch, next: Int64?) {
         let call = search.call
         read(call) { [hits = search.found] reader throws(StorageError) in
-            var read: [(hit: SearchHit, item: HistoryItem)] = []
+            var read: [FoundItem] = []
             var bytes = 0
             for hit in hits {
                 let row = try reader.row(
@@ -282,11 +282,21 @@ extension APIServer {
                 guard let row, let item = try? HistoryItem(value: row),
                     hit.isCustomer || hit.isOf(item), try reader.isCurrent(item, hit)
                 else { continue }
-                read.append((hit, item))
                 bytes += row.count
+                var found = FoundItem(hit: hit, ordinal: hit.ordinal, item: item)
+                if case .translation(let translation) = item.what {
+                    let row = try reader.row(
+                        .history, major: hit.session.rawValue, minor: translation.of)
+                    guard let row, let original = try? HistoryItem(value: row) else { continue }
+                    bytes += row.count
+                    found = FoundItem(
+                        hit: hit, ordinal: translation.of, item: original, translation: translation)
+                }
+                // An order number is in a message and in each of its translations.
+                if !read.contains(where: found.repeats) { read.append(found) }
             }
             return (read, bytes)
-        } completion: { [self] (rows: [(hit: SearchHit, item: HistoryItem)], bytes: Int) in
+        } completion: { [self] (rows: [FoundItem], bytes: Int) in
             // Who sees what may have changed while the rows were read.
             var found = rows.filter { isFound($0.hit, search) }.compactMap { row in
                 state.session(row.hit.session).map { (session: $0, row: Optional(row)) }
@@ -302,7 +312,7 @@ extension APIServer {
             call.respond(page, with: found, holding: bytes) { [self] found in
                 API.Found(
                     session: state.view(found.session, for: call.caller.agent, at: logTime),
-                    item: found.row.map { state.view($0.item, ordinal: $0.hit.ordinal) },
+                    item: found.row?.view(in: state),
                     match: found.row.map { $0.hit.isCustomer ? .customer : .text }
                         ?? (found.session.id == search.named ? .id : .profile))
             }
@@ -320,7 +330,7 @@ extension StateReader {
         switch item.what {
         case .outbound: message = hit.ordinal
         case .revised(_, let ordinal, _): message = ordinal
-        case .rewritten(_, let ordinal, _, _):
+        case .rewritten(_, let ordinal, _, _, _):
             message = ordinal
             guard let row = try row(.history, major: hit.session.rawValue, minor: ordinal),
                 case .outbound(let now)? = (try? HistoryItem(value: row))?.what,

@@ -1,6 +1,7 @@
 import APIModels
 import Base
 import Routing
+import Storage
 import Wire
 
 extension API {
@@ -22,6 +23,27 @@ extension API {
         @Null var next: String?
         /// Up to which log index texts are found; absent when none were looked for.
         var searchIndex: String?
+    }
+}
+
+/// The history item that a search returns for a hit.
+struct FoundItem: Sendable {
+    var hit: SearchHit
+    var ordinal: Int64
+    var item: HistoryItem
+    /// The item's translation, if the words are in that.
+    var translation: TranslationItem?
+
+    /// Whether both are hits on the same message, in whichever language.
+    func repeats(_ other: FoundItem) -> Bool {
+        hit.session == other.hit.session && ordinal == other.ordinal
+            && hit.isCustomer == other.hit.isCustomer
+    }
+
+    func view(in state: RoutingState) -> API.Item {
+        var view = state.view(item, ordinal: ordinal)
+        view.translation = translation.map(API.TranslationDetails.init)
+        return view
     }
 }
 

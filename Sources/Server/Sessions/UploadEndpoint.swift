@@ -105,8 +105,9 @@ extension APIServer {
             share = try room(for: wanted, bytes.count, call)
         }
         let files = try wanted.files(in: bytes)
-        let message = OutgoingMessage(
+        var message = OutgoingMessage(
             id, by: call.caller.agent, text: wanted.caption, wanted.entities)
+        message.original = wanted.original
         try quote(wanted.replyTo, in: message, call) { [self] message throws(Problem) in
             try moderate(
                 message.text, message.entities, fileNames: files.map(\.name), in: id,

@@ -11,6 +11,7 @@ struct WantedUpload {
     private var single: UploadedFile?
     var caption: Text
     var entities: [TextEntity] = []
+    var original: OriginalText?
     var replyTo: String?
     var isConfirmed: Bool
 
@@ -18,7 +19,9 @@ struct WantedUpload {
     private static let maxListBytes = 32 << 10
 
     /// The lowest feature level that can send it.
-    var level: FeatureLevel { replyTo == nil ? single?.kind.level ?? .fourth : .fourth }
+    var level: FeatureLevel {
+        replyTo == nil && original == nil ? single?.kind.level ?? .fourth : .fourth
+    }
 
     init(_ call: APICall) throws(Problem) {
         let request = call.exchange.request
@@ -49,6 +52,13 @@ struct WantedUpload {
                 hint: "Shorten the caption, or send it as a separate message.")
         }
         isConfirmed = request.queryItem("confirm") == "true"
+        if let json = request.queryItem("original") {
+            guard let decoded = try? JSON.decode(API.Original.self, from: json.utf8) else {
+                throw .invalidParameter(
+                    "original", .format, "must be a JSON object with text and language.")
+            }
+            original = try decoded.checked()
+        }
         guard let told = request.queryItem("entities") else { return }
         guard let all = try? JSON.decode([API.Entity].self, from: told.utf8) else {
             throw .invalidParameter(

@@ -85,6 +85,9 @@ class Office:
         if "conversion-destinations" in case.operation.path and isinstance(case.body, dict):
             if "://" in str(case.body.get("url")):
                 case.body["url"] = self.desk.standin.url
+        # Nor may a text go to one, or to DeepL's own host, which an empty URL selects.
+        if case.operation.path.endswith("/translation") and isinstance(case.body, dict):
+            case.body["url"] = self.desk.standin.url
         # A version that is ahead of the node is waited for elsewhere; there is a test of that.
         tag = (case.headers or {}).get("If-Match")
         if tag not in (None, "*") and "/sessions/" not in case.operation.path:
@@ -130,7 +133,7 @@ def test_no_server_error_and_no_undocumented_answer(office, operation):
             base_url=office.url, headers={"Cookie": office.browser(case).cookie})
         if response.status_code >= 500:
             # The fuzz sets bot tokens and addresses of its own, which the Bot API refuses.
-            assert response.json()["code"] == "telegram", response.text
+            assert response.json()["code"] in ("telegram", "translation_failed"), response.text
         case.validate_response(response, checks=CONFORMANCE)
 
     send()

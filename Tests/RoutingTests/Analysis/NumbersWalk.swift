@@ -69,7 +69,7 @@ struct NumbersWalk: Sendable {
             owning = Owning(agent: agent, since: at)
         case .handover: if !undone.contains(item.index) { open(at, item.decision, &numbers) }
         case .returnedToBot: if !undone.contains(item.index) { resolve(at, &numbers) }
-        case .rating, .outcome: return
+        case .rating, .outcome, .translation: return
         case .broadcast: return
         case .botEnded: end(at, &numbers)
         case .inbound(let inbound):

@@ -23,7 +23,10 @@ struct SearchItem: Hashable, Sendable {
         at = item.at.milliseconds
         self.text = text
         if case .revised(_, let ordinal, _) = item.what { edited = ordinal }
-        if case .rewritten(_, let ordinal, _, _) = item.what { edited = ordinal }
+        if case .rewritten(_, let ordinal, _, _, _) = item.what { edited = ordinal }
+        if case .translation(let translation) = item.what {
+            at = translation.writtenAt.milliseconds
+        }
     }
 }
 
@@ -61,7 +64,8 @@ extension HistoryItem.What {
         case .transferred(_, _, _, let remark): (2, remark)
         case .handover(let handover): handover.note.isEmpty ? nil : (2, handover.note)
         case .remarked(_, let text, _): (3, text)
-        case .rewritten(_, _, let text, _): (4, text)
+        case .rewritten(_, _, let text, _, let original): (4, text.joined(original?.text ?? ""))
+        case .translation(let item): (6, item.text)
         case .bot(let message): (5, message.text.joined(message.extras.enclosureWords))
         // A comment takes the place of the message that it arrived as.
         case .rating(let rating): (0, rating.comment)
@@ -73,6 +77,7 @@ extension HistoryItem.What {
                 OutboxMessage.partsPerReply
                     + message.outbox.rawValue % OutboxMessage.partsPerReply,
                 message.text.joined(message.file?.attachment.name ?? "")
+                    .joined(message.original?.text ?? "")
             )
         // No words of people are in these; of a private note the history has none.
         case .snoozed, .woke, .returnedToBot, .botEnded, .menu, .outcome: nil
