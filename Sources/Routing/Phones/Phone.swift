@@ -87,10 +87,12 @@ extension RoutingState {
     mutating func keep(_ phone: Phone, of agent: AgentID) {
         let kept = phone.isEmpty ? nil : phone
         guard kept != phones[agent] else { return }
+        let isAssignment = phone.unopened.count > phones[agent]?.unopened.count ?? 0
         phones[agent] = kept
         expiries.set(.phone(agent), kept?.nextChange)
         draft.applied.write(.phone, agent.rawValue, as: kept?.encodedAlone())
-        noteDrain(ofDesk: deskSlots[agent]!)
+        // An assignment frees nobody, and a running drain must not be given more projects.
+        if !isAssignment { noteDrain(ofDesk: deskSlots[agent]!) }
     }
 
     /// Loads a row of `RowTable.phone`.

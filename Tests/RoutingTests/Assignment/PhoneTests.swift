@@ -130,6 +130,17 @@ private struct Team {
         try team.check()
     }
 
+    @Test func `The two sessions count across projects`() throws {
+        var team = Team(1)
+        let other = team.world.project(team.agents) {
+            ($0.pushNotifications, $0.phoneAvailabilityMilliseconds) = (true, 3_600_000)
+        }
+        let sessions = [team.write(1), team.world.write(other, user: 2), team.write(3)]
+        team.world.takePhone(team[0])
+        #expect(sessions.map(team.world.owner) == [team[0], team[0], nil])
+        try team.check()
+    }
+
     @Test func `An unopened session moves on at its deadline, and an opened one stays`() throws {
         var team = Team(2)
         team.world.takePhone(team[0])
