@@ -72,7 +72,9 @@ def add_showcase(seeded: Seeded) -> None:
                 "since": str(datetime.date.today() - datetime.timedelta(30 + 11 * number))}})
     admin.post(f"{path}/segments", {
         "name": "Active VIPs", "filter": {"tags": ["VIP"], "activeWithinDays": 30}})
-    admin.put(path, {"ratings": {"enabled": True}, "pushNotifications": True})
+    admin.put(path, {
+        "ratings": {"enabled": True}, "pushNotifications": True,
+        "phoneAvailabilitySeconds": 8 * 3600})
     card = next(link["id"] for link in seeded.links if link["code"] == "card")
     picture = store_picture(admin, seeded.project, "welcome.png")
     publish(admin, seeded.project, demo_menu(picture, card))

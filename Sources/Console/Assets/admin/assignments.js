@@ -20,7 +20,7 @@ await Promise.all([
 ]);
 
 const CAUSES = ['new', 'reopen', 'drain', 'claim', 'transfer', 'giveBack', 'unanswered', 'gone',
-    'leaving', 'reopenByHand', 'handover'];
+    'unopened', 'leaving', 'reopenByHand', 'handover'];
 
 /** Shows the records, newest first. */
 export async function openAssignments(page) {
@@ -98,7 +98,8 @@ function row(record) {
         [labelled(agent),
             previous && h('p.hint', t('assignments.from', { name: labelled(previous) }))],
         causeText({ cause }),
-        [method(record), ' ', record.override && pill(t('assignments.override'), 'warn')],
+        [method(record), ' ', record.override && pill(t('assignments.override'), 'warn'),
+            ' ', record.onPhone && pill(t('status.onPhone'))],
         h('span.rowactions', h('button', {
             type: 'button', onclick: () => explain(record),
             'aria-label': t('assignments.detailsOf', { name: customerName(record) }),

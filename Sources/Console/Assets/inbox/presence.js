@@ -4,7 +4,8 @@ import { get, put } from '../lib/api.js';
 import { h, set, setText } from '../lib/dom.js';
 import { clock, full, isToday } from '../lib/format.js';
 import { has, t } from '../lib/i18n.js';
-import { alertOf } from '../lib/notice.js';
+import { queued } from '../lib/modules.js';
+import { alertNotLoaded, alertOf } from '../lib/notice.js';
 import { absorbAgent, isWritable, listed, project, state } from '../state/store.js';
 
 /** Changes of a project's settings are not pushed, so the status is also read at intervals. */
@@ -14,7 +15,7 @@ const READ_PAUSE = 300;
 
 /** The API's reasons, the most fundamental first. */
 const ORDER = ['cannotReply', 'overSeat', 'notInScope', 'linkRestricted', 'claimOnly',
-    'outsideHours', 'atCapacity', 'rateLimited', 'notReceiving'];
+    'outsideHours', 'atCapacity', 'rateLimited', 'unopened', 'notReceiving', 'onPhone'];
 
 const moment = (at) => at && (isToday(at) ? clock(at) : full(at));
 
@@ -36,6 +37,10 @@ function reasonsIn({ reasons }) {
         .sort((a, b) => rank(a) - rank(b));
 }
 
+/** The latest end of the agent's availability on their phone; undefined if there is none. */
+const phoneUntil = (status) => status?.projects.map((each) => each.phoneUntil)
+    .filter(Boolean).sort().at(-1);
+
 /** The one status to show, as { dot, name, why }. `status` is the response of /me/status. */
 function summary(seen, status) {
     if (seen === 'unknown') {
@@ -43,6 +48,7 @@ function summary(seen, status) {
     }
     if (state.isReadOnly) return { dot: 'offline', ...words('readOnly') };
     if (seen !== 'receiving') {
+        if (phoneUntil(status)) return { dot: 'hidden', ...words('onPhone') };
         const code = seen === 'hidden' ? 'notReceiving' : seen;
         return { dot: seen, ...words(code) };
     }
@@ -78,6 +84,8 @@ function projectRow(each, seen) {
         h('div', h('p.title', project(each.id).name),
             reasons.map((reason) => h('p.hint', t('presence.reason', reason))),
             !reasons.length && h('p.hint', t('presence.eligible')),
+            each.phoneUntil
+                && h('p.hint', t('presence.phoneUntil', { time: moment(each.phoneUntil) })),
             isOnlyAbsent && each.assignsOffline && h('p.hint', t('presence.assignsOffline'))));
 }
 
@@ -89,6 +97,7 @@ export function openStatus() {
     }, h('span.knob'));
     const belief = h('span.belief');
     const why = h('span.beliefwhy');
+    const [overview, phoneHost] = [h('div'), h('div.phonesection', { hidden: true })];
     const details = h('div.menu.statusmenu', {
         id: 'status-details', popover: true, role: 'group', 'aria-label': t('common.status'),
         onbeforetoggle: (event) => {
@@ -96,10 +105,11 @@ export function openStatus() {
             if (isOpen) read();
             draw();
         },
-    });
+    }, overview, phoneHost);
     const node = h('div.presence', h('div', { role: 'status' }, h('button.statusbutton', {
         type: 'button', popovertarget: 'status-details', title: t('presence.details'),
     }, belief, why)), toggle, details);
+    let [phoneLoading, drawPhone] = [null, null];
     let status = null;
     let inputs = [];
     let stamp = null;
@@ -109,7 +119,7 @@ export function openStatus() {
     async function switched() {
         try {
             const { data } = await put('/me/presence', { away: !state.me.agent.away });
-            if (!isClosed) absorbAgent(data.agent);
+            if (!isClosed) absorbAgent({ phoneUntil: undefined, ...data.agent });
         } catch (problem) {
             alertOf(problem, t('presence.notChanged'));
         }
@@ -139,11 +149,22 @@ export function openStatus() {
         return Math.max(READ_PAUSE, Math.min(READ_EVERY, ...waits));
     }
 
+    function showPhone() {
+        phoneHost.hidden = !status?.phone || !drawPhone;
+        if (!status?.phone) return;
+        drawPhone?.(status.phone, phoneUntil(status));
+        phoneLoading ??= queued(() => import('./phone.js')).then(({ phoneSection }) => {
+            drawPhone = phoneSection(phoneHost, read);
+            showPhone();
+        }, alertNotLoaded);
+    }
+
     function draw() {
         if (!state.me) return;
         const { away, presence } = state.me.agent;
         const seen = state.link === 'live' ? presence : 'unknown';
-        const now = [seen, state.me.projects, listed('mine', { everywhere: true }).length];
+        const now = [seen, state.me.projects, listed('mine', { everywhere: true }).length,
+            state.me.agent.phoneUntil];
         if (now.some((input, at) => input !== inputs[at])) read();
         inputs = now;
         const next = [seen, away, state.link, state.isReadOnly, status, isOpen];
@@ -155,9 +176,11 @@ export function openStatus() {
         if (belief.textContent !== shown.name || !belief.querySelector(`.dot.${shown.dot}`)) {
             belief.replaceChildren(h(`span.dot.${shown.dot}`), h('span', shown.name));
         }
-        setText(why, shown.why);
+        const until = shown.dot === 'receiving' && phoneUntil(status);
+        setText(why, until ? t('presence.phoneUntil', { time: moment(until) }) : shown.why);
+        showPhone();
         const projects = seen === 'unknown' ? [] : status?.projects ?? [];
-        details.replaceChildren(...(isOpen ? [
+        overview.replaceChildren(...(isOpen ? [
             h('p.title', shown.name), h('p.hint', shown.why),
             projects.length ? h('ul', projects.map((each) => projectRow(each, seen))) : '',
         ] : []));

@@ -1,7 +1,7 @@
 // The content of one row of the session list.
 
 import { face, h, icon, set } from '../lib/dom.js';
-import { dayAndTime, since } from '../lib/format.js';
+import { clock, dayAndTime, since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import {
@@ -101,6 +101,8 @@ function labels({ each, area, hasAlert, projectName }) {
         isEdited(each) && (isUnanswered(each) || each.lastOwner) && h('span', t('list.edited')),
         each.snoozedUntil && h('span', icon('snooze'),
             t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })),
+        each.isUnopened && h('span.alerted', each.openDueAt
+            ? t('list.unopenedUntil', { time: clock(each.openDueAt) }) : t('list.unopened')),
         each.wokeAt && h('span.woke', icon('snooze'), t('list.woke')),
         standing && h('span', standing),
         projectName && h('span', projectName),

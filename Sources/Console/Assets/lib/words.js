@@ -38,8 +38,13 @@ export function reasonTexts(reasons) {
 const PRESENCES = { receiving: 'online', hidden: 'hidden', away: 'away' };
 const statusOf = (presence) => PRESENCES[presence] ?? 'offline';
 
-/** "Online" for receiving. */
-export const presenceName = (presence) => t(`status.${statusOf(presence)}`);
+/** Whether an agent gets sessions only on their phone. */
+export const isOnPhone = (agent) => Boolean(agent.phoneUntil) && agent.presence !== 'receiving';
+
+/** An agent's status, such as "Online" for receiving. */
+export function presenceName(agent) {
+    return isOnPhone(agent) ? t('status.onPhone') : t(`status.${statusOf(agent.presence)}`);
+}
 
 /** The text of a message, or its kind. */
 export function said(message) {

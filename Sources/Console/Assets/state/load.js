@@ -220,7 +220,7 @@ function received(message) {
         break;
     case 'agent':
         // The field is absent once the last mention has been read.
-        absorbAgent({ mentions: undefined, ...message.agent });
+        absorbAgent({ mentions: undefined, phoneUntil: undefined, ...message.agent });
         if (state.talks.get(state.route.id)?.blockers) refreshBlockers();
         break;
     case 'refresh':

@@ -122,6 +122,7 @@ export function absorbMe(me) {
     state.seen.open(me.agent.id);
     // Permissions decide which sessions a list includes.
     orders.clear();
+    for (const agent of state.agents.values()) agent.phoneUntil = undefined;
     for (const project of me.projects) project.members?.forEach(absorbAgent);
     absorbAgent(me.agent);
     if (!projects.some((each) => each.id === state.project && isInUse(each))) state.project = '';

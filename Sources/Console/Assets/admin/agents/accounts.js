@@ -2,6 +2,7 @@
 
 import { call, get, post, put } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { isOnPhone } from '../../lib/words.js';
 
 await loadTexts('agents');
 
@@ -65,6 +66,7 @@ export async function setMember(projectID, agentID, permissions) {
 export function statusOf(agent) {
     if (agent.status === 'deleted') return [t('lifecycle.status.deleted'), 'plain'];
     if (!agent.isActive) return [t('agents.status.deactivated'), 'plain'];
+    if (isOnPhone(agent)) return [t('status.onPhone'), 'warn'];
     if (agent.presence === 'offline') {
         if (agent.hasChosenPassword !== false) return [t('status.offline'), 'plain'];
         const isNew = !agent.onlineSeconds;

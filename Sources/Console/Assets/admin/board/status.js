@@ -2,12 +2,14 @@
 
 import { duration } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { isOnPhone } from '../../lib/words.js';
 import { pill } from '../page.js';
 
 await loadTexts('board');
 
 /** The one status of a member. Absence takes precedence over capacity. */
 export function statusPill({ agent, reasons }) {
+    if (isOnPhone(agent)) return pill(t('status.onPhone'), 'warn');
     if (agent.presence === 'away') return pill(t('status.away'), 'warn');
     if (agent.presence === 'hidden') return pill(t('status.hidden'), 'warn');
     if (agent.presence !== 'receiving') return pill(t('status.offline'));

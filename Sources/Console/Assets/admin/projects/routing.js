@@ -11,6 +11,7 @@ function build(fields, project) {
     const delay = project.assignOffline?.afterSeconds;
     const offline = delay === undefined ? project.assignOffline ?? 'default' : 'after';
     const isAutomatic = () => !fields.value('claimOnly');
+    const hasPush = () => fields.value('pushNotifications');
     return [
         section(t('projects.section.assignment'), t('projects.section.assignmentText'),
             fields.row('claimOnly', toggle(project.claimOnly)),
@@ -27,7 +28,12 @@ function build(fields, project) {
             fields.row('claim', choice(options('claim', ['any', 'head']), project.claim)),
             fields.row('messagesPerMinute', count(project.messagesPerMinute, 10_000))),
         section(t('projects.section.phones'), null,
-            fields.row('pushNotifications', toggle(project.pushNotifications))),
+            fields.row('pushNotifications', toggle(project.pushNotifications)),
+            fields.row('phoneAvailabilitySeconds', period(project.phoneAvailabilitySeconds || null,
+                { max: DAY, off: [0, t('projects.notAllowed')] }), hasPush),
+            fields.row('phoneOpenSeconds', period(project.phoneOpenSeconds || null,
+                { max: 3600, off: [0, t('projects.never')] }),
+            () => hasPush() && fields.value('phoneAvailabilitySeconds') !== 0)),
     ];
 }
 

@@ -19,8 +19,8 @@ export function transferAll(sessions, onDone) {
         .map((each) => [each.id, { ...each, ...state.agents.get(each.id) }]));
     const to = select([
         ['any', t('transfer.anyone')],
-        ...[...members.values()].map(({ id, name, presence }) => (
-            [id, t('bulk.agent', { name, presence: presenceName(presence) })])),
+        ...[...members.values()].map((each) => (
+            [each.id, t('bulk.agent', { name: each.name, presence: presenceName(each) })])),
     ], 'any', { onchange: () => { override.hidden = to.value === 'any'; } });
     const confirm = h('input', { type: 'checkbox' });
     const override = h('label.check', { hidden: true }, confirm, t('bulk.override'));

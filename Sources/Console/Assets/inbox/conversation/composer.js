@@ -322,5 +322,5 @@ export function cannotTakeText(each) {
 function assignedText({ id, name: agent }) {
     const presence = state.agents.get(id)?.presence ?? 'receiving';
     return presence === 'receiving' ? t('composer.closed.assigned', { agent })
-        : t('composer.closed.absent', { agent, status: presenceName(presence) });
+        : t('composer.closed.absent', { agent, status: presenceName(state.agents.get(id)) });
 }

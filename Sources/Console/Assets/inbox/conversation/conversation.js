@@ -12,6 +12,7 @@ import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';
 import { mayRecord } from '../outcomes/permissions.js';
 import { startRecording } from '../outcomes/record.js';
+import { markOpened } from './opened.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
 import {
@@ -143,6 +144,7 @@ export function openConversation({ togglePanel }) {
         translation?.requestVisible(scroll, log);
         missed = position.missed(one);
         drawToEnd();
+        if (each?.isUnopened && one.isLoaded) markOpened(each);
         if (each && !document.hidden && !position.isOpening && !missed) {
             const at = newsOf(each);
             if (at && state.seen.get(id) !== at && one.isLoaded) {

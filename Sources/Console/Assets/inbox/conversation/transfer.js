@@ -15,7 +15,7 @@ export function openTransfer(session, verb, send) {
     const choices = h('div.choices', { role: 'radiogroup', 'aria-label': t('common.agent') },
         option('any', t('transfer.anyone'), t('transfer.anyoneHint'), 'any'),
         people.map((each) => option(
-            each.id, each.name, presenceName(each.presence), each.presence ?? 'offline')));
+            each.id, each.name, presenceName(each), each.presence ?? 'offline')));
     const note = h('textarea', { rows: 2, maxlength: 500, dir: 'auto' });
     let warning = null;
     const title = isWaiting ? t('transfer.assignTitle', { name }) : t('transfer.title', { name });

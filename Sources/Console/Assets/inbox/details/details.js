@@ -46,8 +46,10 @@ function decisionPart(each, decision, shown) {
         && (each.owner ?? chosen).id === chosen.id;
     const title = !isCurrent ? t('why.lastDecision') : chosen.id === state.me.agent.id
         ? t('why.titleYou') : t('why.title', { name: chosen.name });
-    const reason = { mode: modeName(decision.mode), previousAgent: t('why.previousAgent') }[
-        decision.method] ?? causeText(decision);
+    const reason = {
+        mode: modeName(decision.mode), previousAgent: t('why.previousAgent'),
+        phone: t('status.onPhone'),
+    }[decision.method] ?? causeText(decision);
     return h('section.card.why-card', h('details', {
         open: shown.isDecisionOpen,
         ontoggle: ({ target }) => { shown.isDecisionOpen = target.open; },

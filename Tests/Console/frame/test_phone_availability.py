@@ -1,0 +1,62 @@
+"""An agent becomes available on their phone, and opens the sessions that arrive there."""
+
+import pathlib
+import sys
+
+from accessibility import violations
+from driver.waiting import wait_until
+from playwright.sync_api import expect
+
+sys.path.append(str(pathlib.Path(__file__).parents[2] / "EndToEnd" / "support"))
+
+from push_service import SETTINGS, PushService  # noqa: E402
+
+
+def test_an_agent_takes_sessions_with_the_console_closed(new_office):
+    office = new_office(**SETTINGS)
+    ana = office.add_agent("Ana")
+    project = f"/api/v1/projects/{office.project}"
+    manager = office.desk_of_admin(at=f"#/admin/projects/{office.project}/routing")
+    longest = manager.get_by_role("textbox", name="Longest availability on a phone")
+    manager.get_by_label("Push notifications").check()
+    manager.locator("select:has(option[value=off]:text('Not allowed'))").select_option("hours")
+    longest.fill("2")
+    manager.get_by_role("button", name="Save").click()
+    wait_until("saved", lambda: office.admin.get(project)["phoneAvailabilitySeconds"] == 7200)
+
+    page = office.desk_of("Ana", width=390, height=800)
+    section = page.locator(".phonesection")
+    page.locator(".statusbutton").click()
+    expect(section.get_by_role("link")).to_have_attribute("href", "#/admin/account/push")
+    page.keyboard.press("Escape")
+    with PushService() as service:
+        subscription = service.subscribe()
+        office.api_of("Ana").post("/api/v1/me/push/devices", subscription.json)
+        page.locator(".statusbutton").click()
+        expect(section.get_by_role("button")).to_have_text(["For 30 min", "For 1 h", "For 2 h"])
+        section.get_by_role("button", name="For 1 h").click()
+        expect(section).to_contain_text("On until")
+        assert violations(page) == []
+
+        page.goto("about:blank")
+        wait_until("Ana's console is closed", lambda: office.admin.get(
+            f"/api/v1/agents/{ana}")["presence"] == "offline")
+        manager.goto(f"{office.url}/#/admin/board")
+        expect(manager.locator("main")).to_contain_text("On phone")
+        opened, other = (office.customer_writes(name, "Hello") for name in ("Olga", "Umar"))
+        session = office.session_of(opened)["id"]
+        subscription.wait(1)
+
+        page.goto(f"{office.url}/#/mine")
+        expect(page.get_by_text("Not opened; moves on at")).to_have_count(2)
+        page.goto(f"{office.url}/#/mine/{session}")
+        wait_until("opened", lambda: "isUnopened" not in office.session_of(opened))
+        assert office.session_of(other)["isUnopened"]
+        manager.goto(f"{office.url}/#/all/{session}")
+        expect(manager.locator(".why-card summary")).to_contain_text("On phone")
+
+        page.goto(f"{office.url}/#/mine")
+        page.locator(".statusbutton").click()
+        section.get_by_role("button", name="Stop").click()
+        expect(section).not_to_contain_text("On until")
+        assert "phoneUntil" not in office.admin.get(f"/api/v1/agents/{ana}")
