@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 sys.path.append(str(pathlib.Path(__file__).parents[2] / "EndToEnd" / "support"))
 
-from push_service import SETTINGS, PushService  # noqa: E402
+from push_service import SETTINGS, PushService
 
 
 def test_an_agent_takes_sessions_with_the_console_closed(new_office):

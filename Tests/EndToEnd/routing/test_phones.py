@@ -11,7 +11,7 @@ from push_service import SETTINGS, PushService
 
 sys.path.append(str(pathlib.Path(__file__).parents[3] / "chaos"))
 
-from storm import turn  # noqa: E402
+from storm import turn
 
 AVAILABILITY = "/api/v1/me/phone-availability"
 ALLOWED = {"pushNotifications": True, "phoneAvailabilitySeconds": 3600}
