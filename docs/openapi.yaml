@@ -8772,6 +8772,20 @@ components:
           description: >-
             If true, agents can register devices and receive Web Push notifications about the project's sessions. Defaults
             to false. Requires feature level 4.
+        phoneAvailabilitySeconds:
+          type: integer
+          minimum: 0
+          maximum: 86400
+          description: >-
+            The longest period for which an agent can be available on their phone. It has no effect without
+            `pushNotifications`. The default of 0 does not allow it. Requires feature level 4.
+        phoneOpenSeconds:
+          type: integer
+          minimum: 0
+          maximum: 3600
+          description: >-
+            How long an agent on their phone has to open an automatically assigned session before it is routed again.
+            0 disables the timer. Defaults to 120. Requires feature level 4.
         preferPreviousAgent:
           type: boolean
           description: >-
@@ -9385,6 +9399,8 @@ components:
         claimOnly: {type: boolean}
         preferPreviousAgent: {type: boolean}
         pushNotifications: {type: boolean}
+        phoneAvailabilitySeconds: {type: [integer, 'null']}
+        phoneOpenSeconds: {type: [integer, 'null']}
         openLimit: {type: integer}
         newPerMinute: {type: integer}
         hiddenGraceSeconds: {type: integer, description: Absent if hidden tabs always count as visible.}

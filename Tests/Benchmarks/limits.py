@@ -30,6 +30,7 @@ from limit_cases import (  # noqa: F401
     menus,
     operations,
     outcomes,
+    phones,
     profiles,
     program_calls,
     reports,
