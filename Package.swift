@@ -166,6 +166,9 @@ let package = Package(
         tests(
             "DeliveriesTests",
             ["Base", "Deliveries", "HTTP", "HTTPService", "Routing", "Transport", "Wire"]),
+        tests(
+            "TranslatorsTests",
+            ["Base", "HTTP", "HTTPService", "Routing", "Translators", "Transport", "Wire"]),
         tests("TidyTests", []),
     ]
 )

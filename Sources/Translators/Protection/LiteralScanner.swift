@@ -188,7 +188,7 @@ struct LiteralScanner {
             if !self[first].isDigit { first = start }
         } else if text[start].isOne(of: "#№+") {
             first += 1
-        } else if text[start].isOne(of: "-−"), self[start - 1].isOne(of: " \n\0("),
+        } else if text[start].isOne(of: "-−"), !self[start - 1].isWordPart,
             self[start + 1].isDigit
         {
             first += 1
