@@ -12,16 +12,19 @@ struct Literal {
     }
 
     let kind: Kind
-    /// In Unicode scalars.
-    let range: Range<Int>
-    let text: String
-
+    /// A slice of the whole text, with its indices.
+    let points: ArraySlice<CodePoint>
     /// What must be equal in the original and the translation. For a number that is its digits,
     /// because a translation may attach a currency or a suffix.
-    var identity: String {
-        guard kind != .address else { return text }
-        return String(
-            decoding: text.unicodeScalars.compactMap { $0.digit?.advanced(by: 0x30) }, as: UTF8.self
-        )
+    let identity: String
+
+    init(_ kind: Kind, _ points: ArraySlice<CodePoint>) {
+        (self.kind, self.points) = (kind, points)
+        identity =
+            kind == .address
+            ? String(points: points)
+            : String(decoding: points.compactMap { $0.digit.map { $0 + 0x30 } }, as: UTF8.self)
     }
+
+    var text: String { String(points: points) }
 }

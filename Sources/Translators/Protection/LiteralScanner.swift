@@ -10,9 +10,7 @@ struct LiteralScanner {
     private static let maxSchemeLength = 16
     private static let maxPrefixLength = 12
     private static let maxPlaceholderDigits = 5
-    /// TON addresses contain punctuation. The other kinds are single words.
-    private static let tonAddressLengths = [48, 66, 67]
-    private static let wordAddressLengths = 26...62
+    private static let minWalletLength = 26
     private static let currencyCodes: Set<String> = Set(
         """
         AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR JPY \
@@ -20,9 +18,9 @@ struct LiteralScanner {
         UAH USD USDC USDT UZS VND XTR ZAR
         """.split(separator: " ").map(String.init))
 
-    private let text: [Unicode.Scalar]
+    private let text: [CodePoint]
 
-    static func literals(in text: [Unicode.Scalar]) -> [Literal] {
+    static func literals(in text: [CodePoint]) -> [Literal] {
         let scanner = LiteralScanner(text: text)
         var (found, index) = ([Literal](), 0)
         while index < text.count {
@@ -30,24 +28,24 @@ struct LiteralScanner {
                 index = max(index + 1, scanner.end(from: index, while: \.isWordPart))
                 continue
             }
-            found.append(Literal(kind: kind, range: index..<end, text: scanner.string(index..<end)))
+            found.append(Literal(kind, text[index..<end]))
             index = end
         }
         return found
     }
 
     /// The placeholders in a service's output.
-    static func placeholders(in text: [Unicode.Scalar]) -> [Literal] {
+    static func placeholders(in text: [CodePoint]) -> [Literal] {
         let scanner = LiteralScanner(text: text)
         return text.indices.compactMap { start in
             scanner.placeholder(at: start).map {
-                Literal(kind: .placeholder, range: start..<$0, text: scanner.string(start..<$0))
+                Literal(.placeholder, text[start..<$0])
             }
         }
     }
 
     private func literal(at start: Int) -> (Literal.Kind, end: Int)? {
-        if text[start] == " " || text[start].isUnspaced && text[start] != "【" { return nil }
+        if text[start] == " " || text[start].isUnspaced { return nil }
         if let end = placeholder(at: start) { return (.placeholder, end) }
         let address =
             url(at: start) ?? mailAddress(at: start) ?? bareLink(at: start) ?? wallet(at: start)
@@ -58,19 +56,19 @@ struct LiteralScanner {
     // MARK: Reading
 
     /// NUL outside the text.
-    private subscript(index: Int) -> Unicode.Scalar {
+    private subscript(index: Int) -> CodePoint {
         index >= 0 && index < text.count ? text[index] : "\0"
     }
 
     private func end(
-        from start: Int, limit: Int = .max, while matches: (Unicode.Scalar) -> Bool
+        from start: Int, limit: Int = .max, while matches: (CodePoint) -> Bool
     ) -> Int {
         var index = start
         while index < text.count, index - start < limit, matches(text[index]) { index += 1 }
         return index
     }
 
-    private func string(_ range: Range<Int>) -> String { String(scalars: text[range]) }
+    private func string(_ range: Range<Int>) -> String { String(points: text[range]) }
 
     // MARK: Placeholders and addresses
 
@@ -118,7 +116,7 @@ struct LiteralScanner {
                 let isDomain =
                     letters.count >= 2 && (letters.allSatisfy(\.isASCII) || letters == ["р", "ф"])
                 let isCapitalised =
-                    self[index].properties.isUppercase && self[index + 1].properties.isLowercase
+                    self[index].isUppercase && self[index + 1].isLowercase
                 let isAddress =
                     labels == 4 && self[stop].isOne(of: ":/")
                     && text[start..<stop].allSatisfy { $0.isDigit || $0 == "." }
@@ -134,35 +132,41 @@ struct LiteralScanner {
     private func endOfLink(from start: Int) -> Int {
         var (index, open, last) = (start, 0, start)
         while index < text.count {
-            let scalar = text[index]
-            if scalar.isASCII {
-                if scalar.value <= 0x20 || scalar.isOne(of: "<>\"") { break }
-                if scalar.isOne(of: "([") { open += 1 }
-                if scalar.isOne(of: ")]") { open -= 1 }
+            let point = text[index]
+            if point.isASCII {
+                if point.scalar.value <= 0x20 || point.isOne(of: "<>\"") { break }
+                if point.isOne(of: "([") { open += 1 }
+                if point.isOne(of: ")]") { open -= 1 }
                 if open < 0 { break }
-            } else if !scalar.isWordPart {
+            } else if !point.isWordPart {
                 // Chinese belongs to a link only as a whole path segment or parameter.
                 let before = self[index - 1]
-                guard scalar.isLetter, before.isUnspaced || before.isOne(of: "/=#_") else { break }
+                guard point.isLetter, before.isUnspaced || before.isOne(of: "/=#_") else { break }
             }
             index += 1
-            if !scalar.isOne(of: ".,;:!?'*") { last = index }
+            if !point.isOne(of: ".,;:!?'*") { last = index }
         }
         return last
     }
 
+    /// TON addresses contain punctuation. The other kinds are single words.
     private func wallet(at start: Int) -> Int? {
-        guard text[start].isOne(of: "013TbBEUk") || (text[start] == "-" && self[start + 2] == ":")
-        else { return nil }
-        let run = end(from: start, limit: Self.tonAddressLengths.max() ?? 0) {
-            $0.isASCII && ($0.isWordPart || $0.isOne(of: "+/-_:"))
+        let word = end(from: start, while: \.isWordPart) - start
+        let length =
+            if self[start] == "0", self[start + 1] == ":" {
+                66
+            } else if self[start] == "-", self[start + 2] == ":" {
+                67
+            } else if self[start].isOne(of: "EUk0"), self[start + 1].isOne(of: "Qf") {
+                48
+            } else {
+                word
+            }
+        let stop = start + length
+        guard length >= Self.minWalletLength, stop <= text.count, !self[stop].isWordPart else {
+            return nil
         }
-        guard run - start >= Self.wordAddressLengths.lowerBound else { return nil }
-        let word = end(from: start, limit: run - start, while: \.isWordPart) - start
-        let lengths = Self.tonAddressLengths + (Self.wordAddressLengths ~= word ? [word] : [])
-        return lengths.map { start + $0 }.first {
-            $0 <= run && !self[$0].isWordPart && WalletAddress(Text(string(start..<$0))) != nil
-        }
+        return WalletAddress(Text(string(start..<stop))) == nil ? nil : stop
     }
 
     /// `@name`, `/command`, `/command@bot` or `#tag`.
@@ -171,7 +175,7 @@ struct LiteralScanner {
         guard text[start].isOne(of: "@/#"), !before.isWordPart, before != "<",
             first.isASCII, first.isLetter
         else { return nil }
-        let isName = { (scalar: Unicode.Scalar) in scalar.isWordPart || scalar == "_" }
+        let isName = { (point: CodePoint) in point.isWordPart || point == "_" }
         var stop = end(from: start + 1, while: isName)
         if self[stop] == "@", isName(self[stop + 1]) { stop = end(from: stop + 1, while: isName) }
         // A code such as #AB-1234.
@@ -205,15 +209,15 @@ struct LiteralScanner {
         let suffix = text[digits..<stop]
         let isSmall =
             (1...2).contains(digits - start) && suffix.count <= 4
-            && suffix.allSatisfy(\.properties.isLowercase)
+            && suffix.allSatisfy(\.isLowercase)
             && !(suffix.count == 1 && self[digits].isOne(of: "kmwк"))
         return (isSmall ? .small : .number, stop)
     }
 
     /// A currency's symbol or code, or both, as in `US$`.
     private func currency(at start: Int) -> Int? {
-        let letters = end(from: start, limit: 5) { $0.isASCII && $0.properties.isUppercase }
-        if letters - start <= 2, self[letters].properties.generalCategory == .currencySymbol {
+        let letters = end(from: start, limit: 5) { $0.isASCII && $0.isUppercase }
+        if letters - start <= 2, self[letters].isCurrencySymbol {
             return letters + 1
         }
         guard letters - start >= 3, !self[letters].isLetter || self[letters].isUnspaced else {
@@ -232,7 +236,7 @@ struct LiteralScanner {
             if word.contains(where: \.isDigit) {
                 found = stop
             } else if found != nil {
-                if word.count < 3 || !word.contains(where: \.properties.isLowercase) {
+                if word.count < 3 || !word.contains(where: \.isLowercase) {
                     found = stop
                 }
             } else if stop - start > Self.maxPrefixLength {

@@ -15,17 +15,18 @@ struct MaskedText {
     private let hidden: [Literal]
     /// The text before each placeholder and after the last one.
     private let words: [String]
+    /// Whether there are letters outside the placeholders.
+    let hasWords: Bool
 
     init(_ text: Text) {
-        let scalars = Self.safeScalars(of: text.string)
-        literals = LiteralScanner.literals(in: scalars)
+        let points = CodePoint.safe(text.string)
+        literals = LiteralScanner.literals(in: points)
         hidden = literals.filter { $0.kind != .small }
-        let starts = [0] + hidden.map(\.range.upperBound)
-        let ends = hidden.map(\.range.lowerBound) + [scalars.count]
-        words = zip(starts, ends).map { String(scalars: scalars[$0..<$1]) }
+        let starts = [0] + hidden.map(\.points.endIndex)
+        let ends = hidden.map(\.points.startIndex) + [points.count]
+        words = zip(starts, ends).map { String(points: points[$0..<$1]) }
+        hasWords = zip(starts, ends).contains { points[$0..<$1].contains(where: \.isLetter) }
     }
-
-    var hasWords: Bool { words.contains { $0.unicodeScalars.contains(where: \.isLetter) } }
 
     /// The text with its placeholders.
     var plain: String { rendered(placeholder: { $0 }, words: { $0 }) }
@@ -41,23 +42,23 @@ struct MaskedText {
     func restore(_ output: String) throws(TranslationFailure) -> TranslatedText {
         let tooLong = TranslationFailure(.tooLong, "the translation exceeds the size limit")
         guard output.utf8.count <= TranslatedText.maxBytes else { throw tooLong }
-        let scalars = Self.safeScalars(of: output.unpadded)
-        var restored: [Unicode.Scalar] = []
+        let points = CodePoint.safe(output.unpadded)
+        var restored: [CodePoint] = []
         var uses = [Int](repeating: 0, count: hidden.count)
         var index = 0
-        for placeholder in LiteralScanner.placeholders(in: scalars) {
+        for placeholder in LiteralScanner.placeholders(in: points) {
             // An unknown placeholder stays in the text, where it counts as an invented number.
             guard let number = Int(placeholder.identity), uses.indices.contains(number - 1) else {
                 continue
             }
             uses[number - 1] += 1
-            restored += scalars[index..<placeholder.range.lowerBound]
-            index = placeholder.range.upperBound
-            Self.append(hidden[number - 1], to: &restored, before: scalars[index...])
+            restored += points[index..<placeholder.points.startIndex]
+            index = placeholder.points.endIndex
+            Self.append(hidden[number - 1], to: &restored, before: points[index...])
             guard restored.count <= TranslatedText.maxBytes else { throw tooLong }
         }
-        restored += scalars[index...]
-        let text = Text(String(scalars: restored).unpadded)
+        restored += points[index...]
+        let text = Text(String(points: restored).unpadded)
         guard text.utf8.count <= TranslatedText.maxBytes else { throw tooLong }
         guard !text.isEmpty else { throw TranslationFailure(.invalidResponse, "it is empty") }
         let misplaced = zip(hidden, uses).filter { $1 != 1 }.map(\.0)
@@ -71,13 +72,13 @@ struct MaskedText {
 
     /// Separates an address from words that Telegram would otherwise read as part of it.
     private static func append(
-        _ literal: Literal, to text: inout [Unicode.Scalar], before rest: ArraySlice<Unicode.Scalar>
+        _ literal: Literal, to text: inout [CodePoint], before rest: ArraySlice<CodePoint>
     ) {
-        let touches = { (scalar: Unicode.Scalar?) in
-            literal.kind == .address && scalar.map { $0.isLetter || $0.isDigit } == true
+        let touches = { (point: CodePoint?) in
+            literal.kind == .address && point.map { $0.isLetter || $0.isDigit } == true
         }
         if touches(text.last) { text.append(" ") }
-        text += literal.text.unicodeScalars
+        text += literal.points
         if touches(rest.first) { text.append(" ") }
     }
 
@@ -100,9 +101,5 @@ struct MaskedText {
             available[$0.identity, default: 0] -= 1
             return available[$0.identity, default: 0] < 0
         }
-    }
-
-    private static func safeScalars(of text: String) -> [Unicode.Scalar] {
-        text.unicodeScalars.filter { !$0.isUnsafe }
     }
 }
