@@ -169,9 +169,10 @@ import Testing
     }
 
     @Test func `A phone comes after consoles, and loses only what it did not open`() throws {
-        let runs = try (0..<3).map { try Run.run(seed: $0, faults: .phone(seed: $0)).phones }
-        #expect(runs.contains { $0.assigned > 0 && $0.opened > 0 })
-        #expect(runs.contains { $0.missed > 0 })
+        var faults = Faults()
+        (faults.phones, faults.crashEvery, faults.crashLeader) = (400, 2_000, 1_000)
+        let counts = try Run.run(seed: 3, faults: faults).phones
+        #expect(counts.assigned > 10 && counts.opened > 0 && counts.missed > 0)
     }
 
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {

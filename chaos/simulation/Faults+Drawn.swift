@@ -166,7 +166,7 @@ extension Faults {
     /// Any mix of faults while agents move between their consoles and their phones.
     public static func phone(seed: UInt64) -> Faults {
         var faults = swarm(seed: seed)
-        faults.phones = 200
+        faults.phones = 400
         return faults
     }
 

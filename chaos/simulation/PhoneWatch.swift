@@ -19,7 +19,7 @@ public struct PhoneCounts: Equatable, Sendable {
 /// It applies the log to a state of its own.
 struct PhoneWatch {
     /// The time to open a session in every simulated project.
-    static let openMilliseconds: Int64 = 1_000
+    static let openMilliseconds: Int64 = 200
 
     private struct Tenure {
         let agent: AgentID

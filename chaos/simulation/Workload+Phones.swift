@@ -22,14 +22,18 @@ extension Workload {
         switch cluster.chance.number(0...19) {
         case 0: try submit(.push(.remove(device.id, by: agent)))
         case 1...8:
-            let seconds: UInt32 = cluster.chance.pick([0, 1, 2, 2, 60])
+            let seconds: UInt32 = cluster.chance.pick([0, 1, 2, 2, 2, 60])
             try submit(.phone(.setAvailable(agent, seconds: seconds)))
-            try submit(.closeConnections(node: 1, incarnation: 5, [UInt64(agent.rawValue)]))
+            // A phone gets a session only while no console can take it.
+            let leaving = cluster.chance.happens(permille: 600) ? agents : [agent]
+            try submit(
+                .closeConnections(node: 1, incarnation: 5, leaving.map { UInt64($0.rawValue) }))
+        case 9...12: try message(project)
         default:
             let unopened = view.state.openSessions(of: agent).last {
                 view.state.opening(of: view.state.session($0)!).isAwaited
             }
-            guard let unopened, cluster.chance.happens(permille: 300) else { return }
+            guard let unopened, cluster.chance.happens(permille: 150) else { return }
             try submit(.phone(.opened(unopened, by: agent)))
         }
     }

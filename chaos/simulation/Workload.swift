@@ -210,7 +210,7 @@ final class Workload {
 
     var user: TelegramID { TelegramID(cluster.chance.number(Self.users)) }
 
-    private func message(_ project: ProjectID) throws {
+    func message(_ project: ProjectID) throws {
         let id = nextUpdate
         nextUpdate += 1
         var message = InboundMessage(
