@@ -33,6 +33,7 @@ from limit_cases import (  # noqa: F401
     phones,
     profiles,
     program_calls,
+    push,
     reports,
     sessions,
     two_factor,

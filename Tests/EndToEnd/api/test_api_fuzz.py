@@ -88,6 +88,10 @@ class Office:
         # Nor may a text go to one, or to DeepL's own host, which an empty URL selects.
         if case.operation.path.endswith("/translation") and isinstance(case.body, dict):
             case.body["url"] = self.desk.standin.url
+        # No generated URL may get a push notification.
+        if "/me/push/" in case.operation.path and isinstance(case.body, dict):
+            if "://" in str(case.body.get("endpoint")):
+                case.body["endpoint"] = self.desk.standin.url
         # A version that is ahead of the node is waited for elsewhere; there is a test of that.
         tag = (case.headers or {}).get("If-Match")
         if tag not in (None, "*") and "/sessions/" not in case.operation.path:

@@ -22,6 +22,7 @@ from driver.configuration import write_secret
 from driver.processes import ROOT, Node, binary
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
+from push_service import PushService
 
 EX_TEMPFAIL, EX_NOPERM, EX_CONFIG = 75, 77, 78
 
@@ -161,7 +162,12 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         make_desk, standin, tmp_path):
     desk = make_desk(1)
     node = desk.cluster[1]
-    with contextlib.closing(Receiver()) as receiver, contextlib.closing(AdPlatform()) as tracker:
+    with (contextlib.closing(Receiver()) as receiver, contextlib.closing(AdPlatform()) as tracker,
+          PushService() as service):
+        desk.admin.put(f"/api/v1/projects/{desk.id}", {"pushNotifications": True})
+        browser = service.subscribe()
+        device = desk.admin.post("/api/v1/me/push/devices", browser.json)
+        push_key = desk.admin.get("/api/v1/me/push")["publicKey"]
         destinations = f"/api/v1/projects/{desk.id}/conversion-destinations"
         destination = desk.admin.post(destinations, {
             "name": "Tracker", "type": "postback", "url": f"{tracker.url}/key", "enabled": False,
@@ -183,6 +189,8 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         assert wait_until("pinged", receiver.taken)[0].is_signed(hook["secret"])
         desk.admin.post(f"{destinations}/{destination['id']}/test")
         tracker.wait("/key", 1)
+        desk.admin.send("POST", f"/api/v1/me/push/devices/{device['id']}/test", {})
+        assert wait_until("pushed", lambda: browser.pushes)[0].server_key == push_key
         credentials = {"login": desk.seeded.agents[0]["login"], "password": "password of Ana"}
         Api(node.url).post("/api/v1/sign-in", {**credentials, "code": phone.code()})
 
