@@ -194,8 +194,10 @@ function result({ found: { match, item }, each, words, isOpen }) {
 
 /** A message's text, after its file's name unless only the text has the words. */
 function summary(item, words) {
-    const text = item.text
+    const hasWords = (text) => text && words.every((word) => folded(text).includes(word));
+    // A translated message is shown in the version that matches.
+    const versions = [item.translation?.text, item.original?.text, item.text];
+    const text = versions.find(hasWords) || versions.find(Boolean)
         || [enclosureName(item), item.contact?.phoneNumber].filter(Boolean).join(' ');
-    const isInText = text && words.every((word) => folded(text).includes(word));
-    return [!isInText && item.file?.name, text].filter(Boolean).join('\n');
+    return [!hasWords(text) && item.file?.name, text].filter(Boolean).join('\n');
 }

@@ -7,7 +7,8 @@ import { ruleName } from './words.js';
 
 /** The codes whose English `detail` has specifics that the catalogue cannot give. */
 const SPECIFIC = ['invalid', 'telegram', 'text_blocked', 'confirm_text', 'account_limit', 'refused',
-    'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long'];
+    'needs_confirmation', 'too_large', 'foreign_webhook', 'other_bot', 'stretch_too_long',
+    'translation_failed'];
 
 /** The title, detail and hint of a failure in the page's language. Status 0 is the console's. */
 function describe(status, { code, title, detail, hint, moderation }) {

@@ -32,13 +32,17 @@ const originOf = (url) => (URL.canParse(url) ? new URL(url).origin : '');
 /** The form's controls, by the API's field. */
 function controlsFor(stored) {
     const enabled = toggle(stored.enabled);
-    const service = choice(SERVICES, stored.service ?? 'openai');
+    const service = choice(SERVICES, stored.service);
     const isDeepL = () => service.value() === 'deepl';
-    const url = line(stored.url ?? '',
+    const url = line(stored.url,
         (text) => (text || (enabled.value() && !isDeepL())) && urlError(text),
         { inputmode: 'url', autocapitalize: 'none' });
+    // One service's key must not go to the address of the service before it.
+    service.input.addEventListener('input', () => {
+        url.input.value = service.value() === stored.service ? stored.url : '';
+    });
     const isNeeded = () => enabled.value() && service.value() === 'openai';
-    const model = line(stored.model ?? '', (text) => textError(text, MODEL_BYTES, isNeeded()),
+    const model = line(stored.model, (text) => textError(text, MODEL_BYTES, isNeeded()),
         { autocapitalize: 'none' });
     // The stored key is never sent to another service or host.
     const keepsKey = () => stored.hasApiKey && service.value() === stored.service
@@ -47,10 +51,13 @@ function controlsFor(stored) {
         (text) => textError(text, KEY_BYTES, enabled.value() && isDeepL() && !keepsKey()),
         { type: 'password', autocomplete: 'new-password' });
     const dailyCharacters = count(stored.dailyCharacters, MAX_CHARACTERS, false);
-    return { controls: { enabled, service, url, model, apiKey, dailyCharacters }, keepsKey };
+    return {
+        controls: { enabled, service, url, model, apiKey, dailyCharacters },
+        removeKey: toggle(false), keepsKey,
+    };
 }
 
-function serviceCard(fields, stored, { controls, keepsKey }) {
+function serviceCard(fields, stored, { controls, removeKey, keepsKey }) {
     const row = (name, applies) => fields.row(ROWS[name], controls[name], applies);
     const service = () => controls.service.value();
     fields.onEdit(() => {
@@ -59,13 +66,14 @@ function serviceCard(fields, stored, { controls, keepsKey }) {
         controls.apiKey.input.placeholder = stored.hasApiKey
             ? t(keepsKey() ? 'translation.admin.keyKept' : 'translation.admin.keyDropped') : '';
     });
-    const card = section(t('projects.tab.translation'), t('translation.admin.intro'),
+    const { isAdmin } = state.me.agent;
+    for (const { input } of Object.values(controls)) input.disabled = !isAdmin;
+    return section(t('projects.tab.translation'), t('translation.admin.intro'),
         row('enabled'), row('service'), row('url'), row('model', () => service() === 'openai'),
-        row('apiKey'), row('dailyCharacters'));
-    if (!state.me.agent.isAdmin) {
-        for (const { input } of Object.values(controls)) input.disabled = true;
-    }
-    return card;
+        row('apiKey'),
+        fields.row('translationRemoveKey', removeKey,
+            () => isAdmin && keepsKey() && !controls.apiKey.value()),
+        row('dailyCharacters'));
 }
 
 function usageCard({ usedCharacters: used, dailyCharacters: limit, resetsAt }) {
@@ -116,9 +124,10 @@ export async function translationTab(view) {
     async function save() {
         const values = Object.fromEntries(
             Object.entries(form.controls).map(([name, control]) => [name, control.value()]));
+        // An omitted key is kept, and an empty one is removed.
+        if (!values.apiKey && !form.removeKey.value()) delete values.apiKey;
         try {
-            const body = { ...values, apiKey: values.apiKey || undefined };
-            ({ data: stored } = await put(path, body, stored.etag));
+            ({ data: stored } = await put(path, values, stored.etag));
             return true;
         } catch (problem) {
             if (!Object.hasOwn(form.controls, problem.field)) throw problem;

@@ -25,6 +25,8 @@ import { presenceName, reachOf } from '../../lib/words.js';
 const MESSAGE = 4_096;
 /** Telegram shows for five seconds that somebody is typing. */
 const TYPING = 4_500;
+/** A translated caption and its original travel in the upload's URL, which has a limit. */
+const CAPTION_QUERY = 10_000;
 
 /** Builds the composer; gives { node, draw, opened, focus }. */
 export function openComposer({ onSent }) {
@@ -97,7 +99,7 @@ export function openComposer({ onSent }) {
      */
     async function sendFiles(words, draft) {
         if (sending.has(id)) return;
-        const isCaption = Array.from(words.text).length <= CAPTION;
+        const isCaption = fitsCaption(words);
         const to = id;
         const one = talk(to);
         sending.add(to);
@@ -267,6 +269,13 @@ export function openComposer({ onSent }) {
 }
 
 const draftOf = (id) => ({ text: talk(id).draft, entities: talk(id).draftEntities });
+
+function fitsCaption({ text, original }) {
+    if (Array.from(text).length > CAPTION) return false;
+    if (!original) return true;
+    const query = new URLSearchParams({ text, original: JSON.stringify(original) });
+    return String(query).length <= CAPTION_QUERY;
+}
 
 const isSame = (a, b) => a.text === b.text
     && JSON.stringify(a.entities) === JSON.stringify(b.entities);

@@ -1,0 +1,30 @@
+"""A translated reply outlives the node at which it was prepared."""
+
+import signal
+
+from driver.translation import NODE_SETTINGS, FakeTranslator
+from driver.waiting import wait_until
+from outages import console, expect_moved, reply_box
+from playwright.sync_api import expect
+from steps import send
+
+
+def test_the_preview_and_the_chosen_language_move_to_another_node(new_office, standin):
+    office, fake = new_office(3, **NODE_SETTINGS), FakeTranslator(standin)
+    office.admin.put(f"/api/v1/projects/{office.project}/translation", fake.settings())
+    page = console(office)
+    [(_, user)] = office.chats
+    language, preview = page.get_by_label("Translate replies"), page.locator(".composer textarea")
+    language.select_option("German")
+    send(page, "Glad to help!")
+    expect(preview).to_have_value("Gern geschehen!")
+    preview.fill("Sehr gern!")
+
+    office.cluster[1].signal(signal.SIGKILL)
+    expect_moved(page, office)
+    expect(preview).to_have_value("Sehr gern!")
+    expect(language).to_have_value("de")
+    expect(page.locator("button.send")).to_be_enabled()
+    reply_box(page).press("Enter")
+    expect(page.locator(".message.ours:not(.pending) .translated")).to_have_text("Glad to help!")
+    wait_until("the reply arrives", lambda: office.chat(user)[-1]["text"] == "Sehr gern!")

@@ -1,0 +1,272 @@
+"""Translation in the console: its settings, reading customer messages, and replying."""
+
+import pytest
+from accessibility import check_both_themes
+from chatting import PHOTO, PNG, Chat, reply_box, set_rules
+from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
+from driver.waiting import wait_until
+from playwright.sync_api import expect
+from steps import open_session, send
+
+QUESTION, QUESTION_DE = "Where is my order?", "Wo ist meine Bestellung?"
+REPLY, REPLY_DE = "Hello! Let me have a look.", "Hallo! Ich sehe gleich nach."
+THANKS, THANKS_DE = "Glad to help!", "Gern geschehen!"
+MARKUP = "<img src=x onerror=alert(1)> <b>bold</b> https://example.com/pay"
+
+
+@pytest.fixture
+def office(new_office):
+    return new_office(**NODE_SETTINGS)
+
+
+@pytest.fixture
+def fake(standin):
+    return FakeTranslator(standin)
+
+
+def configure(office, **settings):
+    office.admin.put(f"/api/v1/projects/{office.project}/translation", settings)
+
+
+def german_chat(office, fake, **options):
+    """A customer whose Telegram is in English writes in German, and Ana sees the translation."""
+    configure(office, **fake.settings())
+    office.standin.configure(office.bots[office.project], rate_limited=False)
+    chat = Chat(office, QUESTION_DE, **options)
+    expect(chat.page.locator(".log .translated")).to_have_text(QUESTION)
+    return chat
+
+
+def button(page, name):
+    return page.get_by_role("button", name=name, exact=True)
+
+
+def preview(page):
+    return page.locator(".translation-preview textarea")
+
+
+def test_an_administrator_sets_up_and_tests_a_service(office, fake):
+    path = f"/api/v1/projects/{office.project}/translation"
+    page = office.desk_of_admin(at=f"#/admin/projects/{office.project}/translation")
+    url, key = page.get_by_label("Base URL"), page.get_by_label("API key")
+    page.get_by_label("Translate messages").check()
+    button(page, "Save").click()
+    expect(url).to_have_attribute("aria-invalid", "true")
+    url.fill("https://llm.example/v1")
+    page.get_by_label("Service", exact=True).select_option("DeepL")
+    expect(url).to_have_value("")
+    url.fill(fake.url)
+    key.fill("wrong-key")
+    page.get_by_label("Characters per day").fill("0")
+    button(page, "Save").click()
+    expect(page.get_by_label("Characters per day")).to_have_attribute("aria-invalid", "true")
+    page.get_by_label("Characters per day").fill("5000")
+    button(page, "Save").click()
+    button(page, "Test the service").click()
+    expect(page.get_by_text("The translation service failed")).to_be_visible()
+    key.fill(KEY)
+    expect(button(page, "Test the service")).to_be_disabled()
+    button(page, "Save").click()
+    button(page, "Test the service").click()
+    expect(page.get_by_text(QUESTION_DE)).to_be_visible()
+    expect(page.get_by_text("of 5,000 characters")).to_be_visible()
+    expect(key).to_have_value("")
+    check_both_themes(page, "translation-settings")
+
+    page.get_by_label("Translate messages").uncheck()
+    page.get_by_label("Remove the stored key").check()
+    button(page, "Save").click()
+    expect(page.get_by_label("Remove the stored key")).to_be_hidden()
+    assert not office.admin.get(path)["hasApiKey"]
+
+    office.add_agent("Mia", permissions=("reply", "manage"))
+    manager = office.desk_of("Mia", at=f"#/admin/projects/{office.project}/translation")
+    expect(manager.get_by_label("Base URL")).to_be_disabled()
+    expect(button(manager, "Test the service")).to_have_count(0)
+
+
+def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
+    chat = Chat(office, QUESTION_DE)
+    page, last = chat.page, chat.page.locator(".log .message").last
+    loaded = "performance.getEntriesByType('resource').map((each) => each.name).join()"
+    expect(last).to_contain_text(QUESTION_DE)
+    assert "translation.js" not in page.evaluate(loaded)
+
+    fake.fault(hold=True)
+    configure(office, **fake.settings())
+    expect(page.get_by_text("Translating messages…")).to_be_visible()
+    expect(last.get_by_text(QUESTION_DE)).to_be_visible()
+    chat.field.fill(REPLY)
+    expect(page.locator("button.send")).to_have_text("Send untranslated")
+    fake.fault()
+    expect(last.locator(".translated")).to_have_text(QUESTION)
+    expect(page.locator("button.send")).to_have_text("Translate")
+    expect(last.get_by_text(QUESTION_DE)).to_be_hidden()
+    last.get_by_text("Translated from German").click()
+    expect(last.get_by_text(QUESTION_DE)).to_be_visible()
+
+    chat.send(**PHOTO, caption="Haben Sie dieses Modell in Blau?")
+    expect(last.locator(".translated")).to_have_text("Do you have this model in blue?")
+    fake.fault(text=MARKUP)
+    chat.send(text="de: Ich habe 49,90 € bezahlt")
+    expect(last.locator(".translated")).to_have_text(MARKUP)
+    expect(last.locator(".translated *")).to_have_count(0)
+    expect(last.locator(".translation-warning")).to_contain_text("49,90")
+    fake.fault(status=500)
+    chat.send(text="Ja, genau das.")
+    expect(last).to_contain_text("The translation failed.")
+    check_both_themes(page, "translation-reading")
+    fake.fault()
+    last.get_by_role("button", name="Try again").click()
+    expect(last.locator(".translated")).to_have_text("Yes, that is the one.")
+
+    # A reload and a search use the stored translations.
+    calls = len(fake.requests())
+    page.reload()
+    expect(page.locator(".log .translated")).to_have_count(4)
+    search = page.get_by_role("searchbox")
+    wait_until("the index has the translation",
+               lambda: office.admin.get("/api/v1/search", text="blue")["items"])
+    for word, text in (("Blau", "dieses Modell"), ("blue", "this model")):
+        search.fill(word)
+        expect(page.locator(".result .excerpt")).to_contain_text(text)
+    page.locator(".result").click()
+    expect(page.locator(".log .shown")).to_contain_text("this model in blue")
+    assert len(fake.requests()) == calls
+
+    page.get_by_role("link", name="My languages").click()
+    page.get_by_label("Other languages that I read").select_option("German")
+    button(page, "Add").click()
+    check_both_themes(page, "translation-account")
+    page.go_back()
+    expect(page.locator(".log").get_by_text(QUESTION_DE)).to_be_visible()
+    expect(page.locator(".log .translated")).to_have_count(0)
+    expect(page.locator("button.send")).to_have_text("Send")
+
+
+def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, fake):
+    chat = german_chat(office, fake)
+    page, first = chat.page, office.session_of(chat.user)
+    page.evaluate("location.hash = '#/mine'")
+    for number in range(45):
+        office.customer_writes("Marta Kowalska", f"de: Nachricht {'x' * number}", chat.user)
+    ana, path = office.api_of("Ana"), f"/api/v1/sessions/{first['id']}"
+    ana.post(f"{path}/complete", {"version": ana.get(path)["version"]})
+    office.customer_writes("Marta Kowalska", "Ja, genau das.", chat.user)
+    page.evaluate(f"location.hash = '#/mine/{office.session_of(chat.user)['id']}'")
+
+    def translated(number):
+        return page.locator(".log").get_by_text(f"(en) de: Nachricht {'x' * number}", exact=True)
+
+    expect(translated(44)).to_be_in_viewport()
+    expect(page.get_by_text("Translating messages…")).to_be_hidden()
+    expect(page.locator(".log").get_by_text("Yes, that is the one.")).to_be_in_viewport()
+    assert "de: Nachricht x" not in fake.texts()
+    page.locator(".log").get_by_text("de: Nachricht x", exact=True).scroll_into_view_if_needed()
+    expect(translated(1)).to_be_visible()
+    assert len(fake.texts()) == len(set(fake.texts()))
+
+    office.admin.post(f"/api/v1/projects/{office.project}/customers/{chat.user}/erase", {})
+    expect(page.locator(".log .translated")).to_have_count(0)
+
+
+def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake):
+    chat = german_chat(office, fake)
+    page, ours = chat.page, chat.page.locator(".message.ours:not(.pending)").last
+    send(page, "A first thought")
+    expect(preview(page)).to_have_value("(de) A first thought")
+    chat.field.fill(REPLY)
+    expect(preview(page)).to_have_count(0)
+    chat.field.press("Enter")
+    expect(preview(page)).to_have_value(REPLY_DE)
+    preview(page).fill(f"{REPLY_DE} Moment.")
+    page.reload()
+    expect(preview(page)).to_have_value(f"{REPLY_DE} Moment.")
+    expect(page.locator(".belief")).to_have_text("Online")
+    chat.field.press("Enter")
+    assert chat.received(1)[0]["text"] == f"{REPLY_DE} Moment."
+    expect(ours.locator(".translated")).to_have_text(REPLY)
+    ours.get_by_text("Sent as a translation").click()
+    expect(ours.get_by_text(REPLY_DE)).to_be_visible()
+
+    # An edit starts from the agent's own words.
+    chat.field.press("ArrowUp")
+    dialog = page.get_by_role("dialog")
+    expect(dialog.locator("rich-text")).to_have_js_property("value", REPLY)
+    dialog.locator("rich-text").fill(THANKS)
+    button(dialog, "Translate").click()
+    expect(preview(dialog)).to_have_value(THANKS_DE)
+    check_both_themes(page, "translation-edit")
+    button(dialog, "Save").click()
+    wait_until("the edit arrives", lambda: chat.received(1)[0]["text"] == THANKS_DE)
+    expect(ours.locator(".translated").first).to_have_text(THANKS)
+
+    page.locator(".composer input[type=file]").first.set_input_files(
+        {"name": "bike.png", "mimeType": "image/png", "buffer": PNG})
+    send(page, REPLY)
+    expect(preview(page)).to_have_value(REPLY_DE)
+    button(page, "Send").click()
+    assert chat.received(2)[1]["caption"] == REPLY_DE
+    expect(ours.locator(".translated")).to_have_text(REPLY)
+
+    # Moderation checks the translation, and a cancelled warning loses neither text.
+    set_rules(office, ("geschehen", "outgoing", "confirm"))
+    send(page, THANKS)
+    expect(preview(page)).to_have_value(THANKS_DE)
+    preview(page).press("Enter")
+    button(dialog, "Cancel").click()
+    expect(chat.field).to_have_js_property("value", THANKS)
+    expect(preview(page)).to_have_value(THANKS_DE)
+
+    fake.fault(mangle=True)
+    send(page, "Pay $25.00 at https://shop.example/pay")
+    warning = page.locator(".composer .translation-warning")
+    for lost in ("25.00", "https://shop.example/pay"):
+        expect(warning).to_contain_text(lost)
+    check_both_themes(page, "translation-reply")
+    chat.received(2)
+
+
+def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
+    chat = german_chat(office, fake)
+    page, panel = chat.page, chat.page.locator(".translation-preview")
+    fake.fault(status=500)
+    send(page, REPLY)
+    expect(panel).to_contain_text("The translation service failed")
+    fake.fault()
+    configure(office, dailyCharacters=1)
+    chat.field.press("Enter")
+    expect(panel).to_contain_text("budget is used up")
+    configure(office, enabled=False)
+    send(page, THANKS)
+    expect(panel).to_contain_text("Translation is turned off")
+    chat.received(0)
+    button(panel, "Send untranslated").click()
+    assert chat.received(1)[0]["text"] == THANKS
+
+    # The agent's choice of a language holds in a second tab.
+    configure(office, enabled=True, dailyCharacters=1000)
+    page.get_by_label("Translate replies").select_option("Spanish")
+    second = page.context.new_page()
+    second.goto(page.url)
+    send(second, THANKS)
+    expect(preview(second)).to_have_value("¡Encantado de ayudar!")
+    page.get_by_label("Translate replies").select_option("off")
+    expect(preview(second)).to_have_count(0)
+    reply_box(second).press("Enter")
+    assert chat.received(2)[1]["text"] == THANKS
+
+
+def test_a_chinese_agent_replies_on_a_phone(office, fake):
+    configure(office, **fake.settings("openai"))
+    office.add_agent("Ana")
+    page = office.desk_of("Ana", width=390, height=740, locale="zh-CN")
+    user = office.customer_writes("Marta Kowalska", "¿Dónde está mi pedido?")
+    open_session(page, "Marta Kowalska")
+    expect(page.locator(".log .translated")).to_have_text("我的订单在哪里？")
+    page.locator(".composer rich-text").fill("很高兴为您服务！")
+    button(page, "翻译").click()
+    expect(preview(page)).to_have_value("¡Encantado de ayudar!")
+    check_both_themes(page, "translation-phone")
+    button(page, "发送").click()
+    wait_until("the reply", lambda: office.chat(user)[-1]["text"] == "¡Encantado de ayudar!")
