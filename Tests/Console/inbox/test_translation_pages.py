@@ -166,7 +166,8 @@ def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, f
     expect(translated(1)).to_be_visible()
     assert len(fake.texts()) == len(set(fake.texts()))
 
-    office.admin.post(f"/api/v1/projects/{office.project}/customers/{chat.user}/erase", {})
+    erasure = f"/api/v1/projects/{office.project}/customers/{chat.user}"
+    assert office.admin.attempt("DELETE", erasure).status == 202
     expect(page.locator(".log .translated")).to_have_count(0)
 
 
@@ -206,11 +207,11 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     send(page, REPLY)
     expect(preview(page)).to_have_value(REPLY_DE)
     button(page, "Send").click()
-    assert chat.received(2)[1]["caption"] == REPLY_DE
+    assert chat.received(2)[1]["text"] == REPLY_DE
     expect(ours.locator(".translated")).to_have_text(REPLY)
 
     # Moderation checks the translation, and a cancelled warning loses neither text.
-    set_rules(office, ("geschehen", "outgoing", "confirm"))
+    set_rules(office, ("geschehen", "out", "confirm"))
     send(page, THANKS)
     expect(preview(page)).to_have_value(THANKS_DE)
     preview(page).press("Enter")
