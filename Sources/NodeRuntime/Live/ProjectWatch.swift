@@ -26,6 +26,7 @@ struct ProjectWatch {
         var customerSchemaRevision: String?
         var outcomeTypesRevision: String?
         var hasBot: Bool
+        var translates: Bool
 
         init(_ project: Project, in state: RoutingState) {
             name = project.settings.name
@@ -36,6 +37,7 @@ struct ProjectWatch {
             customerSchemaRevision = state.customerSchemaRevision(of: project.id)
             outcomeTypesRevision = state.outcomeTypesRevision(of: project.id)
             hasBot = state.hasBot(project.id)
+            translates = state.translates(project.id)
             for member in project.members { permissions[member.agent] = member.permissions }
         }
 

@@ -6,7 +6,7 @@ from chatting import PHOTO, PNG, Chat, reply_box, set_rules
 from driver.translation import KEY, NODE_SETTINGS, FakeTranslator
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, select, send
 
 QUESTION, QUESTION_DE = "Where is my order?", "Wo ist meine Bestellung?"
 REPLY, REPLY_DE = "Hello! Let me have a look.", "Hallo! Ich sehe gleich nach."
@@ -29,7 +29,7 @@ def configure(office, **settings):
 
 
 def german_chat(office, fake, **options):
-    """A customer whose Telegram is in English writes in German, and Ana sees the translation."""
+    """A customer writes in German, and Ana sees the translation."""
     configure(office, **fake.settings())
     office.standin.configure(office.bots[office.project], rate_limited=False)
     chat = Chat(office, QUESTION_DE, **options)
@@ -97,7 +97,6 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
     expect(page.get_by_text("Translating messages…")).to_be_visible()
     expect(last.get_by_text(QUESTION_DE)).to_be_visible()
     chat.field.fill(REPLY)
-    expect(page.locator("button.send")).to_have_text("Send untranslated")
     fake.fault()
     expect(last.locator(".translated")).to_have_text(QUESTION)
     expect(page.locator("button.send")).to_have_text("Translate")
@@ -120,10 +119,13 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
     last.get_by_role("button", name="Try again").click()
     expect(last.locator(".translated")).to_have_text("Yes, that is the one.")
 
+    chat.act("edit", message_id=chat.first, text="Es hat zu lange gedauert.")
+    expect(page.locator(".change .translated")).to_have_text("It took too long.")
+
     # A reload and a search use the stored translations.
     calls = len(fake.requests())
     page.reload()
-    expect(page.locator(".log .translated")).to_have_count(4)
+    expect(page.locator(".log .translated")).to_have_count(5)
     search = page.get_by_role("searchbox")
     wait_until("the index has the translation",
                lambda: office.admin.get("/api/v1/search", text="blue")["items"])
@@ -145,6 +147,7 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
 
 
 def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, fake):
+    office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
     chat = german_chat(office, fake)
     page, first = chat.page, office.session_of(chat.user)
     page.evaluate("location.hash = '#/mine'")
@@ -219,6 +222,14 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     expect(chat.field).to_have_js_property("value", THANKS)
     expect(preview(page)).to_have_value(THANKS_DE)
 
+    chat.field.fill("See the manual")
+    select(chat.field, "manual")
+    button(page, "Link").click()
+    dialog.get_by_role("textbox").last.fill("https://shop.example/manual")
+    dialog.get_by_role("textbox").last.press("Enter")
+    button(page, "Translate").click()
+    expect(preview(page)).to_have_value("(de) See the manual (https://shop.example/manual)")
+
     fake.fault(mangle=True)
     send(page, "Pay $25.00 at https://shop.example/pay")
     warning = page.locator(".composer .translation-warning")
@@ -257,15 +268,29 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
     reply_box(second).press("Enter")
     assert chat.received(2)[1]["text"] == THANKS
 
+    # Telegram's language setting is English, and the service cannot tell otherwise.
+    fake.fault(status=500)
+    office.customer_writes("Jonas Weber", QUESTION_DE)
+    open_session(page, "Jonas Weber")
+    chat.field.fill(REPLY)
+    expect(page.get_by_text("Language not detected")).to_be_visible()
+    expect(page.locator("button.send")).to_have_text("Send untranslated")
+    check_both_themes(page, "translation-undetected")
+
 
 def test_a_chinese_agent_replies_on_a_phone(office, fake):
     configure(office, **fake.settings("openai"))
     office.add_agent("Ana")
     page = office.desk_of("Ana", width=390, height=740, locale="zh-CN")
+    fake.fault(hold=True)
     user = office.customer_writes("Marta Kowalska", "¿Dónde está mi pedido?")
     open_session(page, "Marta Kowalska")
-    expect(page.locator(".log .translated")).to_have_text("我的订单在哪里？")
     page.locator(".composer rich-text").fill("很高兴为您服务！")
+    language = page.get_by_label("回复翻译").locator("option:checked")
+    expect(language).to_have_text("英语（自动）")
+    fake.fault()
+    expect(page.locator(".log .translated")).to_have_text("我的订单在哪里？")
+    expect(language).to_have_text("西班牙语（自动）")
     button(page, "翻译").click()
     expect(preview(page)).to_have_value("¡Encantado de ayudar!")
     check_both_themes(page, "translation-phone")

@@ -88,11 +88,16 @@ export function detectedLanguage(one) {
     return languageOf(reliable ?? detected.at(-1)) ?? null;
 }
 
-/** Whether the customer's newest text may be in any language, because it has no result yet. */
+/** Whether the language of the customer's newest words is unknown. */
 export function isUndetected(one) {
-    const newest = itemsOf(one).findLast(customerText);
-    if (!newest) return !one.hasHistory;
-    return !['translated', 'readable'].includes(resultsOf(one).get(newest.ordinal)?.state);
+    const results = resultsOf(one);
+    for (const item of itemsOf(one).filter(customerText).reverse()) {
+        const result = results.get(item.ordinal);
+        if (result?.sourceLanguage) return false;
+        // A link or an order number alone is readable, but says nothing about the language.
+        if (result?.state !== 'readable') return true;
+    }
+    return !one.hasHistory;
 }
 
 /** Whether a conversation waits for translations. */
