@@ -36,6 +36,7 @@ from limit_cases import (  # noqa: F401
     push,
     reports,
     sessions,
+    translation,
     two_factor,
 )
 from limit_cases.meter import MEMORY_CAP_MIB, Meter

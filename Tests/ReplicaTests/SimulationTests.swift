@@ -175,6 +175,11 @@ import Testing
         #expect(counts.assigned > 10 && counts.opened > 0 && counts.missed > 0)
     }
 
+    @Test func `A message is translated once per language, within the budget`() throws {
+        let runs = try (0..<3).map { try Run.run(seed: $0, faults: .translating(seed: $0)) }
+        #expect(runs.map(\.translations).reduce(0, +) > 10)
+    }
+
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
         let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
         let causes = Set(runs.flatMap(\.causes))

@@ -44,6 +44,7 @@ struct Options {
                            disks: data directories that are lost, return or are restored;
                            program: a bot program shares the chats with the agents;
                            menus: customers go through a menu; broadcasts: they get broadcasts;
+                           translation: messages are translated;
                            push: agents get push notifications; phones: they take sessions there
           --brief          denser faults in shorter storms
           --trace          with --seed or --scenario: tell everything

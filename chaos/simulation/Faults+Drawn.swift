@@ -156,6 +156,13 @@ extension Faults {
         return faults
     }
 
+    /// Any mix of faults while messages are translated.
+    public static func translating(seed: UInt64) -> Faults {
+        var faults = swarm(seed: seed)
+        faults.translation = 150
+        return faults
+    }
+
     /// Any mix of faults while agents receive push notifications.
     public static func webPush(seed: UInt64) -> Faults {
         var faults = swarm(seed: seed)

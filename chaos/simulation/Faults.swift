@@ -88,6 +88,8 @@ public struct Faults: Sendable, Hashable, Codable {
     public var phones = 0
     /// Chance that a command concerns a device for push notifications.
     public var push = 0
+    /// Chance that a command concerns a translation.
+    public var translation = 0
     /// Mean time between two cuts of some node's log, to what its rows hold durably; 0 is never.
     public var compactEvery: Int64 = 0
     /// Entries that a cut leaves for followers that are a little behind.

@@ -68,6 +68,8 @@ struct Oracle {
     var phones: PhoneWatch?
     /// Nil unless agents may have devices for push notifications.
     var push: PushWatch?
+    /// Nil unless messages may be translated.
+    var translation: TranslationWatch?
     /// The queue was judged up to here, and so often.
     private var judged = LogIndex.zero
     private var judgements = 0
@@ -248,6 +250,7 @@ struct Oracle {
             try conversions?.commits(entry)
             try phones?.commits(entry)
             try push?.commits(entry)
+            try translation?.commits(entry)
         }
     }
 

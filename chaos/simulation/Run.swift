@@ -38,6 +38,8 @@ public struct Run {
         public var broadcasts = BroadcastCounts()
         /// What happened on phones.
         public var phones = PhoneCounts()
+        /// The number of stored translations.
+        public var translations = 0
         /// The kinds of conversions that were queued.
         public var conversions: Set<Conversion.Kind> = []
         /// The kinds of push notifications that were queued.
@@ -123,6 +125,7 @@ public struct Run {
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []
+        report.translations = cluster.oracle.translation?.count ?? 0
         report.pushes = cluster.oracle.push?.kinds ?? []
         report.stopped = cluster.stopped.count
         report.isAlarmed = cluster.isAlarmed

@@ -21,7 +21,7 @@ public struct Scenario: Sendable, Codable, Hashable {
     /// Kinds of scenarios to draw from a seed.
     public enum Kind: String, Sendable, CaseIterable {
         /// Any mix of faults; of ten seeds, one each is of the kinds `slow`, `program`, `menus`,
-        /// `broadcasts`, `conversions`, `phones` and `push`.
+        /// `broadcasts`, `conversions`, `phones`, `push` and `translation`.
         case swarm
         /// Leaders that die as soon as they lead.
         case offices
@@ -47,12 +47,14 @@ public struct Scenario: Sendable, Codable, Hashable {
         case phones
         /// Any mix of faults in a project that sends push notifications.
         case push
+        /// Any mix of faults in a project that translates messages.
+        case translation
 
         fileprivate func mixed(for seed: UInt64) -> Kind {
             guard self == .swarm else { return self }
             let kinds: [UInt64: Kind] = [
                 7: .slow, 4: .program, 9: .menus, 2: .broadcasts, 6: .conversions, 8: .phones,
-                5: .push,
+                5: .push, 3: .translation,
             ]
             return kinds[seed % 10] ?? self
         }
@@ -80,6 +82,7 @@ public struct Scenario: Sendable, Codable, Hashable {
                 case .conversions: Faults.conversion(seed: seed &+ round)
                 case .push: Faults.webPush(seed: seed &+ round)
                 case .phones: Faults.phone(seed: seed &+ round)
+                case .translation: Faults.translating(seed: seed &+ round)
                 case .slow: Faults.slowHardware(seed: seed &+ round)
                 }
             if brief { faults = faults.brief }

@@ -159,6 +159,9 @@ public final class SimulatedCluster {
             oracle.conversions = ConversionWatch()
         }
         if scenario.rounds.contains(where: { $0.push > 0 }) { oracle.push = PushWatch() }
+        if scenario.rounds.contains(where: { $0.translation > 0 }) {
+            oracle.translation = TranslationWatch()
+        }
         for id in ids {
             members[id] = newMember(id)
             if first.upgradeEvery > 0 { members[id]!.newestLevel = .first }

@@ -88,6 +88,10 @@ final class Workload {
         if push > 0, cluster.chance.happens(permille: push) { return try actForPush(project) }
         let phones = cluster.faults.phones
         if phones > 0, cluster.chance.happens(permille: phones) { return try actOnPhone(project) }
+        let translation = cluster.faults.translation
+        if translation > 0, cluster.chance.happens(permille: translation) {
+            return try actForTranslation(project)
+        }
         let seldom = cluster.faults.seldom
         if seldom > 0, cluster.chance.happens(permille: seldom) { return try self.seldom(project) }
         switch cluster.chance.number(0...99) {

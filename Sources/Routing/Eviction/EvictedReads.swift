@@ -56,9 +56,7 @@ extension RoutingState {
             if let command = family.base as? OutcomeCommand {
                 return command.evictedSessions(in: self)
             }
-            if let id = (family.base as? TranslationCommand)?.session {
-                return [id].filter(isEvicted)
-            }
+            if let id = command.asTranslation?.session { return [id].filter(isEvicted) }
             if let chat = command.erasedChat {
                 let last = latestSession(project: chat.project, user: chat.user)
                 return last.flatMap { firstUnread(from: $0, limit: .max) }.map { [$0] } ?? []

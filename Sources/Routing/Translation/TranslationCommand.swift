@@ -30,6 +30,11 @@ public enum TranslationCommand: Hashable, Sendable {
 extension Command {
     /// A command for translation.
     public static func translation(_ command: TranslationCommand) -> Command { Command(command) }
+
+    /// The command, if it is one for translation.
+    public var asTranslation: TranslationCommand? {
+        if case .family(let family) = self { family.base as? TranslationCommand } else { nil }
+    }
 }
 
 extension TranslationCommand: CommandFamily {

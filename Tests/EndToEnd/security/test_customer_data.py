@@ -13,6 +13,7 @@ from desk import Desk, new_update_id
 from driver import outcomes, telegram
 from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.translation import FakeTranslator
 from driver.waiting import wait_until
 from markers import assert_removed, in_backups, new_marker, on_disk, user_bytes
 from setup_folders import roundhouse
@@ -120,6 +121,20 @@ def transaction_id(customer, marker):
     customer.agent("outcomes", type="sale", transactionId=marker)
 
 
+def translation(customer, marker):
+    """The node must allow a service on this machine."""
+    desk, service = customer.desk, FakeTranslator(customer.desk.standin)
+    desk.admin.put(f"{customer.project}/translation", service.settings())
+    service.fault(text=marker)
+    customer.agent("translations", languages=["zh"], ordinals=["0", "1"])
+
+
+def translated_edit(customer, marker):
+    customer.agent("reply", text="Ein Fehler")
+    customer.desk.browser("Ana").put(
+        customer.sent_reply(), {"text": "Hallo", "original": {"text": marker, "language": "en"}})
+
+
 def transfer_remark(customer, marker):
     customer.agent("transfer", to=customer.desk.ids["Wei"], remark=marker, confirm=True,
                    version=customer.session()["version"])
@@ -199,6 +214,10 @@ STORED = {
     "reply": lambda c, m: c.agent("reply", text=m),
     "agent's file": agent_file,
     "edited reply": edited_reply,
+    "translation": translation,
+    "original of a reply": lambda c, m: c.agent(
+        "reply", text="Hallo", original={"text": m, "language": "en"}),
+    "original of an edit": translated_edit,
     "bot program's message": bot_message,
     "profile field": profile_field,
     "transaction ID": transaction_id,
@@ -284,7 +303,8 @@ def expire_in_deleted_project(customer):
 
 @pytest.mark.parametrize("remove", [erase, expire, expire_in_deleted_project])
 def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, remove):
-    cluster = new_cluster(telegram=standin.url, changes=AT_ONCE)
+    cluster = new_cluster(
+        telegram=standin.url, changes={**AT_ONCE, "hooks": {"allowPrivate": True}})
     desk = make_desk(cluster, standin)
     desk.open_console("Ana")
     customer, kept = Customer(desk), {"another project's message": new_marker()}

@@ -20,6 +20,7 @@ from driver.api import Api, request
 from driver.authenticator import Authenticator
 from driver.configuration import write_secret
 from driver.processes import ROOT, Node, binary
+from driver.translation import FakeTranslator
 from driver.waiting import free_ports, wait_until
 from hook_receiver import Receiver
 from push_service import PushService
@@ -175,6 +176,8 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         hook = desk.admin.post(
             f"/api/v1/projects/{desk.id}/hooks",
             {"url": receiver.url, "events": ["session.completed"]})
+        translation = f"/api/v1/projects/{desk.id}/translation"
+        desk.admin.put(translation, FakeTranslator(standin).settings())
         phone = Authenticator(desk.browser("Ana")).enrol("password of Ana")
         keys, tokens = [key_file(node).read_text().strip()], []
         for _ in range(5):
@@ -191,6 +194,7 @@ def test_secrets_outlive_the_retired_keys_and_backups_need_the_new_key(
         tracker.wait("/key", 1)
         desk.admin.send("POST", f"/api/v1/me/push/devices/{device['id']}/test", {})
         assert wait_until("pushed", lambda: browser.pushes)[0].server_key == push_key
+        assert desk.admin.post(f"{translation}/test")["text"] == "Wo ist meine Bestellung?"
         credentials = {"login": desk.seeded.agents[0]["login"], "password": "password of Ana"}
         Api(node.url).post("/api/v1/sign-in", {**credentials, "code": phone.code()})
 

@@ -13,6 +13,7 @@ import Wire
     @Test(arguments: worlds)
     func `Unchanged rules give the decisions that were made, in both passes`(seed: UInt64) throws {
         var random = RandomWorld(seed: 40_000 + seed, hasBots: seed > 12)
+        random.hasTranslation = seed % 6 == 2
         if seed % 4 == 2 { random.allowPhones() }
         for _ in 0..<Self.steps.warmUp { random.step() }
         var tape = try Tape(after: random.world)

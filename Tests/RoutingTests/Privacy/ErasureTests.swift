@@ -328,6 +328,7 @@ extension World {
     @Test(arguments: [UInt64](1...10))
     func `Whenever customers are erased, the rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 60_000 + 2 * seed, hasBots: seed > 6)
+        random.hasTranslation = seed % 4 == 1
         random.hasMenus = seed % 4 == 1
         for _ in 0..<8 {
             for _ in 0..<40 { random.step() }

@@ -150,6 +150,7 @@ import Wire
     @Test(arguments: [UInt64](1...20))
     func `Whenever sessions are deleted, the rows rebuild the state`(seed: UInt64) throws {
         var random = RandomWorld(seed: 70_000 + seed, hasBots: seed > 12)
+        random.hasTranslation = seed % 6 == 2
         random.hasMenus = seed % 8 == 2
         for _ in 0..<150 { random.step() }
         random.commit(.raiseLevel(to: .newest))

@@ -138,6 +138,10 @@ import Wire
                 "paymentOutcome", "refundOutcome",
             ]
         ) { .outcomes(.setTypes($0.project, by: $0.chief, .sample)) },
+        Kind(
+            act: .changedTranslation, tag: nil,
+            fields: ["enabled", "url", "translationModel", "dailyCharacters", "apiKey"]
+        ) { .translation(.configure($0.project, by: $0.chief, .sample(), sealedKey: [7])) },
         Kind(act: .erasedCustomer, tag: nil, fields: ["customer"]) {
             .erasure(.eraseCustomer(TelegramID(5), of: $0.project, by: $0.chief))
         },

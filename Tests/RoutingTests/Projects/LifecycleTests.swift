@@ -75,6 +75,7 @@ import Wire
     @Test(arguments: [UInt64](1...40))
     func `Invariants hold under random traffic`(seed: UInt64) throws {
         var random = RandomWorld(seed: 80_000 + 2 * seed, hasBots: seed > 30)
+        random.hasTranslation = seed % 8 == 1
         random.hasMenus = seed % 5 == 1
         random.archives = true
         for step in 0..<600 {

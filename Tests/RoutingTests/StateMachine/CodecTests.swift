@@ -69,6 +69,7 @@ import Wire
     @Test(arguments: [UInt64](1...12))
     func `Rows come back from their bytes, and from no part of them`(seed: UInt64) throws {
         var random = RandomWorld(seed: 700 + seed, hasBots: seed > 8)
+        random.hasTranslation = seed == 4
         if seed == 2 { random.allowPhones() }
         for _ in 0..<60 { random.step() }
         for (key, value) in random.world.rows {
@@ -152,7 +153,7 @@ extension Session {
         (session.snooze, session.wokeAt, session.reportedClickAt) = (nil, nil, nil)
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
-        session.packedOutcomes = []
+        (session.packedOutcomes, session.translatedThrough) = ([], 0)
         (session.menuProgress, session.ratingBox) = (nil, .none)
         return session
     }
@@ -173,6 +174,7 @@ extension OutboxMessage {
         (single.album, single.companions, single.topic) = (nil, [], 0)
         (single.keyboard, single.picture, single.feature) = (nil, nil, nil)
         (single.origin, single.isDocument, single.isPaused) = (nil, false, false)
+        single.original = nil
         let plain = single.plain.encoded().count
         guard single != self || replyTo != nil else {
             return [plain, single.encoded().count]

@@ -19,6 +19,8 @@ struct RandomWorld {
     let hasBots: Bool
     /// Whether projects get menus. It needs the newest level.
     var hasMenus = false
+    /// Whether messages are translated. It needs the newest level.
+    var hasTranslation = false
     /// Whether agents use their phones; see `allowPhones`.
     var hasPhones = false
     /// Whether most projects ask for ratings, as in a third of the worlds at the newest level.
@@ -94,6 +96,7 @@ struct RandomWorld {
 
     private mutating func randomCommand() -> Command {
         if hasPhones, dice.once(in: 3) { return usingPhone() }
+        if hasTranslation, dice.once(in: 3) { return translating() }
         if hasMenus, dice.once(in: 2) { return usingMenu() }
         if hasBots, dice.once(in: 6) { return handingOver() }
         if hasRatings, dice.once(in: 4) { return rating() }

@@ -115,7 +115,7 @@ enum Samples {
             [rotation, .requests(.cancel(by: AgentID(2)))], intake, [preferences, lifecycle],
             retention, security, botCalls, handovers, menus, profiles, outcomes, programUpdates,
             phones, snoozesAndMentions,
-            segments, conversions, broadcasts, push,
+            segments, conversions, broadcasts, push, translation,
             [.moderation(.set(ProjectID(8), by: nil, [], .init(action: .block, approved: ["a"])))],
             clickIDs,
             sends,

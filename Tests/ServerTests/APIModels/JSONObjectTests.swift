@@ -83,6 +83,9 @@ import Wire
                     outcome: CustomerOutcome(
                         id: OutcomeID(7), at: LogTime(milliseconds: 8), source: .api, type: 2,
                         kind: .sale), key: "sale", name: "Sale", correctedBy: nil)),
+            translation: API.TranslationDetails(
+                TranslationItem(of: 1, writtenAt: LogTime(milliseconds: 8), language: "en")),
+            original: API.Original(OriginalText("Hello", language: "en")),
             bot: API.BotDetails(messageId: "5", action: "sent", buttons: []),
             buttons: [[API.BotDetails.Button(text: "Help", data: "d")]], added: ["x"],
             removed: ["y"],
