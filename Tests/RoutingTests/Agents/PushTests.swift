@@ -143,6 +143,19 @@ private struct Team {
         try team.check()
     }
 
+    @Test func `Adding and removing a device is audited, and a renewal is not`() {
+        var team = Team()
+        let commands = [
+            team.register(team.ana, browser: 0), team.register(team.ana, browser: 5),
+            .push(.remove(team.devices[team.ana]!, by: team.ana)),
+        ]
+        let records = commands.map { command in
+            team.world.done(command)
+            return team.world.applied.rows.count { $0.table == .audit }
+        }
+        #expect(records == [0, 1, 1])
+    }
+
     @Test func `Of two proposed keys the first stays`() throws {
         var team = Team()
         for byte: UInt8 in [1, 2] { team.world.done(.push(.setKey(sealed: [byte], replacing: []))) }

@@ -262,7 +262,7 @@ import Wire
             .exportedConversions,
             .raisedLevel, .rotatedKey, .storedFile, .deletedFile,
             .createdDestination, .changedDestination, .removedDestination,
-            .correctedOutcome,
+            .correctedOutcome, .changedPushDevices,
             .createdBroadcast, .changedBroadcast, .removedBroadcast, .startedBroadcast,
             .pausedBroadcast, .resumedBroadcast, .cancelledBroadcast, .sentBroadcastTrial,
             .changedMenuDraft, .publishedMenu, .unpublishedMenu,

@@ -65,6 +65,7 @@ private func pathOfProblem(_ changes: (inout [String: Any]) -> Void) -> String? 
         #expect(pathOfProblem { $0["hooks"] = ["allowPrivate": 1] } == "$.hooks.allowPrivate")
         #expect(pathOfProblem { $0["hooks"] = ["allow": true] } == "$.hooks.allow")
         #expect(pathOfProblem { $0["hooks"] = ["proxy": "ftp://proxy"] } == "$.hooks.proxy")
+        #expect(pathOfProblem { $0["hooks"] = ["pushContact": "a@b"] } == "$.hooks.pushContact")
     }
 
     @Test func `relative paths start at the file's directory`() throws {
