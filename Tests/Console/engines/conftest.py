@@ -11,6 +11,7 @@ sys.path.append(str(pathlib.Path(__file__).parent.parent / "inbox"))
 from driver.configuration import make_cluster
 from driver.processes import Cluster
 from driver.waiting import free_ports
+from EndToEnd.support.push_service import SETTINGS
 from engine_desk import Desk
 from office import Office
 from remote_browsers import ENGINES
@@ -27,7 +28,7 @@ def engine(request, tmp_path_factory, standin):
     directory = tmp_path_factory.mktemp("cluster")
     make_cluster(
         directory, [free_ports(3)], telegram=standin.url,
-        changes={"limits": {"diskReserveMiB": 16, "passwordCost": 10}})
+        changes={"limits": {"diskReserveMiB": 16, "passwordCost": 10}, **SETTINGS})
     cluster = Cluster(directory, bound=True)
     try:
         cluster.start()

@@ -15,6 +15,7 @@ import subprocess
 
 from driver.privileges import NeedsRoot
 from driver.waiting import free_ports, wait_until
+from firefox_push import FirefoxPush
 
 START_SECONDS = COMMAND_SECONDS = 120
 # Each command's name in Marionette, and its method and path in WebDriver.
@@ -67,12 +68,12 @@ def connect(port):
 
 
 @contextlib.contextmanager
-def firefox(directory):
+def firefox(directory, preferences):
     """Yields a function that runs one of COMMANDS in a new Firefox."""
     [port] = free_ports(1)
+    preferences = {**FIREFOX_PREFERENCES, **preferences, "marionette.port": port}
     (directory / "user.js").write_text("".join(
-        f'user_pref("{name}", {json.dumps(value)});\n'
-        for name, value in {**FIREFOX_PREFERENCES, "marionette.port": port}.items()))
+        f'user_pref("{name}", {json.dumps(value)});\n' for name, value in preferences.items()))
     program = ["firefox-esr", "--headless", "--marionette", "--no-remote", "--profile", directory]
     with (running("firefox-esr", program, directory), connect(port) as connection,
           connection.makefile("rb") as stream):
@@ -121,4 +122,10 @@ def webkit(directory):
                 COMMANDS[command][1], session + COMMANDS[command][2], parameters)
 
 
-ENGINES = {"firefox": firefox, "webkit": webkit}
+@contextlib.contextmanager
+def firefox_with_push(directory):
+    with FirefoxPush() as service, firefox(directory, service.preferences) as command:
+        yield command
+
+
+ENGINES = {"firefox": firefox_with_push, "webkit": webkit}

@@ -111,13 +111,14 @@ export function pushCard(isWanted) {
                 h('p.hint', t(device.showText ? 'push.withText' : 'push.withoutText',
                     { expires: full(device.expiresAt) })),
                 resultLine(device.lastResult)),
-            h('button', {
-                type: 'button', 'aria-label': t('push.testNamed', { name }),
-                onclick: () => test(device),
-            }, t('push.test')),
-            h('button', {
-                type: 'button', 'aria-label': t('push.removeNamed', { name }), onclick: remove,
-            }, t('push.remove')));
+            h('span.pushactions',
+                h('button', {
+                    type: 'button', 'aria-label': t('push.testNamed', { name }),
+                    onclick: () => test(device),
+                }, t('push.test')),
+                h('button', {
+                    type: 'button', 'aria-label': t('push.removeNamed', { name }), onclick: remove,
+                }, t('push.remove'))));
     }
 
     async function load() {
@@ -131,7 +132,7 @@ export function pushCard(isWanted) {
         node.hidden = push ? !push.available && !push.devices.length
             : !state.me.projects.some((each) => each.pushNotifications);
         draw();
-        if (isWanted && wasHidden) node.scrollIntoView({ block: 'nearest' });
+        if (isWanted && wasHidden) node.scrollIntoView({ block: 'center' });
     }
 
     function draw() {
