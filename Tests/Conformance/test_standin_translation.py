@@ -44,7 +44,8 @@ def test_the_deepl_package_reads_translations_and_errors(fake):
 
 def test_the_openai_package_reads_completions_and_errors(fake):
     def translate(key=KEY):
-        with openai.OpenAI(api_key=key, base_url=fake.url + "/v1", max_retries=0) as client:
+        with openai.OpenAI(api_key=key, base_url=fake.url + "/v1", max_retries=0,
+                           http_client=openai.DefaultHttpxClient(trust_env=False)) as client:
             return client.chat.completions.create(model="m", messages=[
                 {"role": "system", "content": "English (BCP 47 tag en)"},
                 {"role": "user", "content": json.dumps({"text": GERMAN})}])

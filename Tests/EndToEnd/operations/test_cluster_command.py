@@ -113,7 +113,7 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
             assert api.get(f"{project}/customers", segment=segment["id"])["total"] > 5
         assert [each["state"] for each in api.get(f"{project}/broadcasts")["items"]] == ["done"]
         assert api.get(project)["ratings"]["enabled"]
-        session = api.get("/api/v1/sessions", list="all", project=project.split("/")[-1])["items"][0]
+        session = api.sessions("all", project=project.split("/")[-1])[0]
         draft = api.post(f"/api/v1/sessions/{session['id']}/translations/draft",
                          {"text": "Glad to help!", "language": "de"})
         assert draft["text"] == "Gern geschehen!"
