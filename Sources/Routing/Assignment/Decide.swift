@@ -37,7 +37,9 @@ extension RoutingState {
             return decision
         }
         if choose(&decision, question, in: slot, moment, way: .mode) { return decision }
-        if !phones.isEmpty, chooseOnPhone(&decision, question, in: slot, moment) { return decision }
+        if usesPhones(slot), chooseOnPhone(&decision, question, in: slot, moment) {
+            return decision
+        }
         if mayGoOffline(question, in: slot, decision.candidates, at: moment.time),
             elect(
                 .inTurn, &decision, question, in: slot, moment,
@@ -80,6 +82,7 @@ extension RoutingState {
     private func chooseOnPhone(
         _ decision: inout Decision, _ question: Question, in slot: Int, _ moment: Moment
     ) -> Bool {
+        guard decision.candidates.contains(where: \.reasons.isFreeOnPhone) else { return false }
         let assessed = decision.candidates
         defer { decision.candidates = assessed }
         for index in assessed.indices where assessed[index].reasons.isFreeOnPhone {
@@ -134,7 +137,7 @@ extension RoutingState {
             graceMilliseconds: rooms[slot].project.settings.hiddenGraceMilliseconds)
         candidate.reasons.formUnion(absence.reasons)
         candidate.since = absence.since
-        if !phones.isEmpty { addPhone(of: place.desk, in: slot, at: time, to: &candidate) }
+        if usesPhones(slot) { addPhone(of: place.desk, in: slot, at: time, to: &candidate) }
         return candidate
     }
 

@@ -47,7 +47,7 @@ extension RoutingState {
         } else {
             session.isByHand = false
             watch(&session, desk: desk, in: slot)
-            if !phones.isEmpty { awaitOpening(of: session.id, by: desk, in: slot) }
+            if usesPhones(slot) { awaitOpening(of: session.id, by: desk, in: slot) }
             if decision.way == .offline, !desks[desk].isOnline { went(decision.chosen!, in: slot) }
         }
         if decision.way == .phone { return movePhoneCursor(decision, session, in: slot) }
@@ -106,7 +106,7 @@ extension RoutingState {
         forgetUntold(&session)
         if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
         if session.isSnoozed { cancelSnooze(&session) }
-        if !phones.isEmpty { forgetOpening(of: session.id, by: session.owner!) }
+        if unopenedCount > 0 { forgetOpening(of: session.id, by: session.owner!) }
         desks[desk].remove(session.id, of: session.project)
         session.owner = nil
         noteDrain(ofDesk: desk)

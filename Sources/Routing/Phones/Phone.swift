@@ -87,24 +87,27 @@ extension RoutingState {
     mutating func keep(_ phone: Phone, of agent: AgentID) {
         let kept = phone.isEmpty ? nil : phone
         guard kept != phones[agent] else { return }
-        let isAssignment = phone.unopened.count > phones[agent]?.unopened.count ?? 0
+        let added = phone.unopened.count - (phones[agent]?.unopened.count ?? 0)
+        unopenedCount += added
         phones[agent] = kept
         expiries.set(.phone(agent), kept?.nextChange)
         draft.applied.write(.phone, agent.rawValue, as: kept?.encodedAlone())
         // An assignment frees nobody, and a running drain must not be given more projects.
-        if !isAssignment { noteDrain(ofDesk: deskSlots[agent]!) }
+        if added <= 0 { noteDrain(ofDesk: deskSlots[agent]!) }
     }
 
     /// Loads a row of `RowTable.phone`.
     mutating func loadPhone(_ row: LoadedRow) throws(WireError) {
         let (agent, phone) = (AgentID(row.major), try Phone(alone: row.value))
         _ = try slot(ofOwner: agent)
+        unopenedCount += phone.unopened.count
         phones[agent] = phone
         expiries.set(.phone(agent), phone.nextChange)
     }
 
     /// Traps if a phone disagrees with its agent, sessions or timers. For tests.
     func checkPhones() {
+        precondition(unopenedCount == phones.values.reduce(0) { $0 + $1.unopened.count })
         for (agent, phone) in phones {
             let desk = desks[deskSlots[agent]!]
             precondition(level >= .fourth && !phone.isEmpty)

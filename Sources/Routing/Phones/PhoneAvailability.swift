@@ -36,9 +36,15 @@ extension RoutingState {
         return longest
     }
 
+    /// Whether routing must consider phones in a project. Other projects skip the lookups.
+    @inline(__always)
+    func usesPhones(_ slot: Int) -> Bool {
+        !phones.isEmpty && rooms[slot].project.settings.phoneAvailabilityMilliseconds != nil
+    }
+
     /// Whether an agent is available on their phone in a project, with or without a page.
     func hasPhonePeriod(_ agent: AgentID, in slot: Int) -> Bool {
-        !phones.isEmpty && phoneUntil(of: agent, in: rooms[slot].project.id, at: now.time) != nil
+        usesPhones(slot) && phoneUntil(of: agent, in: rooms[slot].project.id, at: now.time) != nil
     }
 
     /// Whether only a push would tell the agent of a new session. A hidden page within its grace

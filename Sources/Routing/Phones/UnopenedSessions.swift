@@ -5,7 +5,7 @@ import Wire
 extension RoutingState {
     /// Whether a session's agent has yet to open it, and the deadline if it has one.
     public func opening(of session: Session) -> (isAwaited: Bool, due: LogTime?) {
-        guard !phones.isEmpty, let owner = session.owner,
+        guard unopenedCount > 0, let owner = session.owner,
             let entry = phones[owner]?.unopened.first(where: { $0.session == session.id })
         else { return (false, nil) }
         return (true, entry.due)

@@ -47,6 +47,8 @@ public struct RoutingState: Sendable {
     var connections: [Connection.Key: Connection] = [:]
     /// Only for agents who are or lately were available on their phones.
     var phones: [AgentID: Phone] = [:]
+    /// The number of unopened sessions in `phones`. While it is 0, nothing looks for one.
+    var unopenedCount = 0
     var outgoing = Outbox()
     var records = DeskRecords()
     var frontDoor = FrontDoor()
@@ -117,7 +119,7 @@ public struct RoutingState: Sendable {
         if !draft.menusDue.isEmpty { handOverFromMenus() }
         if !draft.withoutBot.isEmpty { handOverFromDisabledBots() }
         let isReady = sessions.evicted.isEmpty || evictedSessions(neededBy: command).isEmpty
-        let opened = phones.isEmpty ? nil : unopenedSession(of: command)
+        let opened = unopenedCount == 0 ? nil : unopenedSession(of: command)
         let outcome = isReady ? performAudited(command) : .refused(.evicted)
         if let opened, outcome.isDone { noteOpened(opened.session, by: opened.by) }
         if !cleanups.isEmpty { cleanUp() }

@@ -242,6 +242,29 @@ private struct Team {
         try team.check()
     }
 
+    @Test func `Only projects that allow phones consider them`() {
+        var team = Team(1)
+        let other = team.world.project(team.agents)
+        team.world.takePhone(team[0])
+        let state = team.world.state
+        #expect(
+            [team.project, other].map { state.usesPhones(state.roomSlots[$0]!) } == [true, false])
+    }
+
+    @Test func `An unopened session still moves on after the project disallows phones`() throws {
+        var team = Team(2) { $0.timers.goneMilliseconds = 600_000 }
+        team.world.takePhone(team[0])
+        let (opened, unopened) = (team.write(1), team.write(2))
+        team.world.change(team.project) { $0.phoneAvailabilityMilliseconds = nil }
+        team.world.show(team[1])
+        team.world.done(.phone(.opened(opened, by: team[0])))
+        try team.check()
+        #expect(try team.world.rebuilt().unopenedCount == 1)
+        team.pass(seconds: 120, team[1])
+        #expect([team.world.owner(opened), team.world.owner(unopened)] == team.agents)
+        #expect(team.world.state.unopenedCount == 0)
+    }
+
     @Test func `It needs a project that allows it, a device and a permitted period`() {
         var team = Team(1)
         let outsider = team.world.agent("outsider")
