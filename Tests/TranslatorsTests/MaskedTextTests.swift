@@ -21,6 +21,7 @@ import Wire
             "$5", "US$ 20", "€1.299,00", "1 000 000 ₽", "12.5 USDT", "USD 50", "20%", "-15", "5k",
             "100万", "3千万", "٥٠٠", "５００", "4711-22", "ORD-2024/17", "ЗК-12345", "№77", "B7", "10:30",
             "+12025550100", "[1]", "【 2 】", tron, "0xdAC17F958D2ee523a2206206994597C13D831ec7",
+            "DE89 3704 0044 0532 0130 00", "GB29 NWBK 6016 1331 9268 19", "4111 1111 1111 1111",
             "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4",
             "EQCxE6mUtQJKFnGfaROTKOt1lZbDiiX1kCixRv7Nw2Id_sDs",
             "0:b113a994b5024a16719f69139328eb759596c38a25f59028b146fecdc3621dfe",
@@ -46,6 +47,12 @@ import Wire
     @Test func findsLiteralsBetweenChineseWords() {
         let masked = MaskedText(Text("请转500元到\(Self.tron)或看https://a.example/x谢谢"))
         #expect(masked.plain == "请转[1]元到[2]或看[3]谢谢")
+    }
+
+    @Test func anAccountNumberEndsBeforeOtherNumbers() {
+        #expect(MaskedText("4111 1111 1111 1111 2 times").plain == "[1] 2 times")
+        #expect(MaskedText("In 2024 1500 came").plain == "In [1] [2] came")
+        #expect(MaskedText("To BE68 5390 0754 7034 ASAP").plain == "To [1] ASAP")
     }
 
     @Test func restoresReorderedAndRewrittenPlaceholders() throws {

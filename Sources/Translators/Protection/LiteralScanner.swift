@@ -11,6 +11,7 @@ struct LiteralScanner {
     private static let maxPrefixLength = 12
     private static let maxPlaceholderDigits = 5
     private static let minWalletLength = 26
+    private static let maxAccountGroups = 9
     private static let currencyCodes: Set<String> = Set(
         """
         AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR JPY \
@@ -50,7 +51,8 @@ struct LiteralScanner {
         let address =
             url(at: start) ?? mailAddress(at: start) ?? bareLink(at: start) ?? wallet(at: start)
             ?? name(at: start)
-        return address.map { (.address, $0) } ?? number(at: start)
+        if let address { return (.address, address) }
+        return accountNumber(at: start).map { (.number, $0) } ?? number(at: start)
     }
 
     // MARK: Reading
@@ -183,6 +185,27 @@ struct LiteralScanner {
     }
 
     // MARK: Numbers
+
+    /// An IBAN or a card number in groups of four. A service could reorder separate groups.
+    private func accountNumber(at start: Int) -> Int? {
+        let isPart = { (point: CodePoint) in point.isDigit || (point.isASCII && point.isUppercase) }
+        guard self[start + 2].isDigit, self[start + 3].isDigit else { return nil }
+        var (index, groups, found) = (start, 0, Int?.none)
+        while groups < Self.maxAccountGroups {
+            let stop = end(from: index, limit: 4, while: isPart)
+            // Only an IBAN ends with a shorter group.
+            let isWhole = stop - index == 4
+            guard isWhole || (stop > index && text[start].isLetter), !self[stop].isWordPart else {
+                break
+            }
+            groups += 1
+            if groups >= 3, text[index..<stop].contains(where: \.isDigit) { found = stop }
+            guard isWhole, self[stop].isOne(of: " \u{a0}") else { break }
+            index = stop + 1
+        }
+        // The last group is not the start of an amount or a date.
+        return found.flatMap { self[$0].isOne(of: ".,:/-") && self[$0 + 1].isDigit ? nil : $0 }
+    }
 
     /// A code with its sign, currency and multiplier.
     private func number(at start: Int) -> (Literal.Kind, end: Int)? {
