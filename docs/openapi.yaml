@@ -7039,7 +7039,7 @@ components:
               state:
                 description: |
                   - `translated`: `text` is in `language`. That can be any of `languages`, if it was already stored.
-                  - `readable`: The item has no words of the customer, or they are in one of `languages`.
+                  - `readable`: The item is a `summary`, has no words of the customer, or is in one of `languages`.
                   - `pending`: Another request is translating it. Wait for the history item, or ask again.
                   - `failed`: See `problem`.
                 type: string

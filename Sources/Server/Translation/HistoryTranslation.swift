@@ -3,6 +3,7 @@ import Crypto
 import NodeRuntime
 import Routing
 import Storage
+import Telegram
 import Translators
 import Wire
 
@@ -196,15 +197,18 @@ final class HistoryTranslation {
 }
 
 extension HistoryItem {
-    /// The customer's message, caption, edit or rating comment; nil for other items.
+    /// The customer's message, caption, edit or rating comment; nil for other items. The summary
+    /// of a payment or a shared user is Roundhouse's English text, and can hold names and IDs.
     fileprivate var customerText: Text? {
-        if case .inbound(let message) = what { return message.text }
+        if case .inbound(let message) = what {
+            return Message.isSummarized(kind: message.kind) ? nil : message.text
+        }
         if case .rating(let rating) = what { return rating.comment }
         guard case .edited(let edited) = what, edited.kind != Edited.reactionKind else {
             return nil
         }
         // A live location's item is rewritten with each move.
         if case .location = edited.extras.enclosure { return nil }
-        return edited.text
+        return Message.isSummarized(kind: edited.kind) ? nil : edited.text
     }
 }

@@ -146,6 +146,18 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
     expect(page.locator("button.send")).to_have_text("Send")
 
 
+def test_a_summary_does_not_change_the_customers_language(office, fake):
+    chat = german_chat(office, fake)
+    chat.send(kind="successful_payment",
+              value={"currency": "EUR", "total_amount": 100, "invoice_payload": "p"})
+    expect(chat.page.locator(".log .summary")).to_contain_text("Payment")
+    chat.send(text="Ja, genau das.")
+    expect(chat.page.locator(".log .translated").last).to_have_text("Yes, that is the one.")
+    chat.field.fill(REPLY)
+    expect(chat.page.locator("button.send")).to_have_text("Translate")
+    assert fake.texts() == [QUESTION_DE, "Ja, genau das."]
+
+
 def test_only_messages_in_view_are_translated_and_erasure_removes_them(office, fake):
     office.admin.put(f"/api/v1/projects/{office.project}", {"reopenSeconds": 0})
     chat = german_chat(office, fake)

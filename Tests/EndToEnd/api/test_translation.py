@@ -195,6 +195,21 @@ def test_captions_and_edits_are_translated_and_a_shared_word_is_found_once(shop)
     assert [item["ordinal"] for item in shop.search("778899")] == ["1"]
 
 
+def test_summaries_and_the_names_in_them_are_not_sent(shop):
+    person = {"id": shop.user, "is_bot": False, "first_name": "Customer"}
+    shared = {"request_id": 1, "users": [{"user_id": 77, "first_name": "Greta"}]}
+    for number, fields in enumerate([{"sticker": {"file_id": "s", "emoji": "🎲"}},
+                                     {"users_shared": shared}], 1):
+        message = {"message_id": number, "date": 1, "from": person,
+                   "chat": {"id": shop.user, "type": "private"}, **fields}
+        update = telegram.update(new_update_id(), "message", message)
+        assert shop.desk.post_update(update).status == 200
+    shop.writes()
+    assert "Greta" in shop.ana.history(shop.session["id"])[1]["text"]
+    assert states(shop.translate(0, 1)) == ["readable"] * 2
+    assert (shop.service.texts(), shop.used()) == ([], 0)
+
+
 def test_a_slow_service_is_called_once_and_delays_no_message(shop):
     shop.writes(GERMAN)
     shop.service.fault(hold=True)
@@ -252,9 +267,13 @@ def test_a_reply_keeps_the_agents_words_but_sends_and_moderates_the_translation(
     reply = sent("Auf Lager")
     assert reply["original"] == OWN_WORDS
     assert shop.search("zebras") == shop.search("Lager") == [reply]
-    shop.ana.put(f"{shop.path}/messages/{reply['ordinal']}", {"text": "Ausverkauft"})
+    edit, words = f"{shop.path}/messages/{reply['ordinal']}", {**OWN_WORDS, "text": "Giraffes"}
+    shop.ana.put(edit, {"text": "Giraffen", "original": words})
+    assert sent("Giraffen")["original"] == words
+    assert [item["kind"] for item in shop.search("giraffes")] == ["revised"]
+    shop.ana.put(edit, {"text": "Ausverkauft"})
     assert "original" not in sent("Ausverkauft")
-    assert shop.search("zebras") == []
+    assert shop.search("zebras") == shop.search("giraffes") == []
 
     query = urllib.parse.urlencode(
         {"kind": "document", "name": "a.txt", "caption": "Liste", "original": json.dumps(OWN_WORDS)})

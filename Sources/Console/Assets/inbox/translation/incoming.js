@@ -39,6 +39,8 @@ function recordOf(history) {
 
 /** The customer's own words in an item, if there is anything to translate. */
 function customerText(item) {
+    // The summary of a sticker or a payment is always English, whatever the customer writes.
+    if (item.summary) return null;
     const isCustomers = item.kind === 'edited'
         || (item.kind === 'message' && item.from === 'customer');
     const text = isCustomers ? item.text : item.rating?.comment;
@@ -113,7 +115,7 @@ function retryFailed(history) {
 /** Soon requests the untranslated messages that `scroll` shows of the list `log`. */
 export function requestVisible(scroll, log) {
     view = { scroll, log };
-    timer ??= setTimeout(requestNow, GATHER);
+    if (timer === null) timer = setTimeout(requestNow, GATHER);
 }
 
 function requestNow() {
