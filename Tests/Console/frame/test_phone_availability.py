@@ -11,6 +11,11 @@ sys.path.append(str(pathlib.Path(__file__).parents[2] / "EndToEnd" / "support"))
 
 from push_service import SETTINGS, PushService
 
+HIDE = """hidden => {
+    Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+}"""
+
 
 def test_an_agent_takes_sessions_with_the_console_closed(new_office):
     office = new_office(**SETTINGS)
@@ -43,13 +48,20 @@ def test_an_agent_takes_sessions_with_the_console_closed(new_office):
             f"/api/v1/agents/{ana}")["presence"] == "offline")
         manager.goto(f"{office.url}/#/admin/board")
         expect(manager.locator("main")).to_contain_text("On phone")
+        expect(manager.locator("main")).to_contain_text("Available on their phone until")
         opened, other = (office.customer_writes(name, "Hello") for name in ("Olga", "Umar"))
         session = office.session_of(opened)["id"]
         subscription.wait(1)
 
         page.goto(f"{office.url}/#/mine")
         expect(page.get_by_text("Not opened; moves on at")).to_have_count(2)
+        # A tapped notification can select the session before the page becomes visible.
+        page.evaluate(HIDE, True)
         page.goto(f"{office.url}/#/mine/{session}")
+        expect(page.locator(".message.theirs")).to_be_visible()
+        assert office.session_of(opened)["isUnopened"]
+        with page.expect_request("**/opened", timeout=5000):
+            page.evaluate(HIDE, False)
         wait_until("opened", lambda: "isUnopened" not in office.session_of(opened))
         assert office.session_of(other)["isUnopened"]
         manager.goto(f"{office.url}/#/all/{session}")
@@ -60,3 +72,20 @@ def test_an_agent_takes_sessions_with_the_console_closed(new_office):
         section.get_by_role("button", name="Stop").click()
         expect(section).not_to_contain_text("On until")
         assert "phoneUntil" not in office.admin.get(f"/api/v1/agents/{ana}")
+
+        office.admin.put(project, {"phoneOpenSeconds": 1})
+        page.goto(f"{office.url}/#/mine/{office.session_of(other)['id']}")
+        wait_until("opened", lambda: "isUnopened" not in office.session_of(other))
+        page.goto("about:blank")
+        wait_until("Ana's console is closed", lambda: office.admin.get(
+            f"/api/v1/agents/{ana}")["presence"] == "offline")
+        office.api_of("Ana").put("/api/v1/me/phone-availability", {"seconds": 3600})
+        missed, _ = (office.customer_writes(name, "Hello") for name in ("Vera", "Yuki"))
+        wait_until("two misses", lambda: "phoneUntil" not in office.admin.get(
+            f"/api/v1/agents/{ana}"))
+        page.goto(f"{office.url}/#/waiting/{office.session_of(missed)['id']}")
+        expect(page.locator(".log")).to_contain_text("because you did not open it in time")
+        expect(page.locator("#alerts")).to_contain_text("no longer available on your phone")
+        page.reload()
+        expect(section).to_contain_text("did not open two sessions")
+        expect(page.locator("#alerts")).to_be_empty()

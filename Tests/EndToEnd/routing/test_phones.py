@@ -2,6 +2,7 @@
 
 import pathlib
 import sys
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from desk import Desk, new_user
@@ -71,6 +72,9 @@ def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
     assert board["agents"][0]["agent"]["phoneUntil"]
     assert ana.get("/api/v1/me/status")["projects"][0]["reasons"] == ["offline", "onPhone"]
 
+    wait_until("the new node has begun its routing journal", lambda: desk.admin.attempt(
+        "POST", f"{project}/what-if",
+        {"from": (datetime.now(UTC) - timedelta(seconds=1)).isoformat()}).status == 200, every=0.2)
     missed = [write(desk)["id"], write(desk)["id"]]
     wait_until("two misses", lambda: "stoppedAt" in ana.get("/api/v1/me/status")["phone"])
     assert "phoneUntil" not in ana.get("/api/v1/me")["agent"]
@@ -96,6 +100,13 @@ def test_unopened_sessions_move_on_and_everything_explains_it(phones, standin):
         return len(items) == 5 and [each.get("onPhone", False) for each in items]
 
     assert wait_until("the records", records) == [False, False, False, True, True]
+
+    def replayed():
+        report = desk.admin.post(f"{project}/what-if", {"from": waiting["openedAt"], "changes": {}})
+        return report["record"]["compared"] >= 3 and report
+
+    report = wait_until("the journal has caught up", replayed, every=0.2)
+    assert report["record"]["different"] == report["changed"] == 0
 
 
 def test_a_phone_is_notified_and_keeps_its_sessions_over_a_failover(phones, standin):

@@ -4,7 +4,7 @@ import { put } from '../lib/api.js';
 import { h } from '../lib/dom.js';
 import { duration } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
-import { alertOf } from '../lib/notice.js';
+import { alertOf, warn } from '../lib/notice.js';
 import { moment } from '../lib/words.js';
 import { isWritable } from '../state/store.js';
 
@@ -12,6 +12,17 @@ await loadTexts('phone');
 
 /** The periods that are offered beside the longest, in seconds. */
 const PERIODS = [1800, 3600, 4 * 3600];
+/** The localStorage key of the last `stoppedAt` that this browser announced. */
+const ANNOUNCED = 'phone.stoppedAt';
+
+const stoppedText = (at) => t('phone.stopped', { time: moment(at) });
+
+/** Warns once that missed sessions ended the availability, on which the agent may still rely. */
+function announceStop(at) {
+    if (!at || localStorage.getItem(ANNOUNCED) === at) return;
+    localStorage.setItem(ANNOUNCED, at);
+    warn(t('phone.stoppedTitle'), stoppedText(at));
+}
 
 /**
  * Builds the section in `host`, and returns its draw function. That takes `phone` of /me/status
@@ -51,12 +62,12 @@ export function phoneSection(host, onChanged) {
         const next = JSON.stringify([phone, until, isWritable()]);
         if (next === stamp) return;
         stamp = next;
+        announceStop(phone.stoppedAt);
         const hadFocus = host.contains(document.activeElement);
         host.replaceChildren(...[
             h('p.title', t('phone.title')),
             h('p.hint', until ? t('phone.until', { time: moment(until) }) : t('phone.hint')),
-            phone.stoppedAt
-                && h('p.phonestopped', t('phone.stopped', { time: moment(phone.stoppedAt) })),
+            phone.stoppedAt && h('p.phonestopped', stoppedText(phone.stoppedAt)),
             controls(phone, until),
         ].filter(Boolean));
         if (hadFocus) [...host.querySelectorAll('button')].at(-1)?.focus();

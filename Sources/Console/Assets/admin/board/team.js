@@ -40,12 +40,14 @@ function memberRow(choose) {
     function update(member) {
         const { agent, reasons, snoozedSessions, limit, unanswered, unansweredSince, at } = member;
         const openSessions = member.openSessions + snoozedSessions;
+        const withEnd = (reason) => (
+            reason.code === 'onPhone' ? { ...reason, until: agent.phoneUntil } : reason);
         id = agent.id;
         updateChildren(who, face(agent.name, id), h('div', h('p.title', agent.name),
             unanswered > 0 && h('p.boardunanswered',
                 t('board.unansweredOf', { count: unanswered, time: age(unansweredSince, at) })),
             snoozedSessions > 0 && h('p.hint', t('board.snoozedCount', { count: snoozedSessions })),
-            reasonTexts(reasons).map((text) => h('p.hint', text))));
+            reasonTexts(reasons.map(withEnd)).map((text) => h('p.hint', text))));
         updateChildren(status, statusPill(member));
         setText(load, loadText(member));
         fill.style.width = `${limit ? Math.min(1, member.load / limit) * 100 : 0}%`;

@@ -147,7 +147,8 @@ function directFix(detail, view) {
     const chosen = () => choices.find(({ agent }) => agent.id === view.assignee) ?? choices[0];
     const effect = h('p.hint');
     const describe = () => {
-        const reasons = LIST.format(reasonTexts(chosen().reasons.map(({ code }) => code)));
+        const codes = chosen().reasons.map(({ code }) => code).filter((code) => code !== 'onPhone');
+        const reasons = LIST.format(reasonTexts(codes));
         effect.textContent = reasons ? t('why.assignDespite', { reasons }) : t('why.assignEffect');
     };
     const control = select(choices.map(({ agent }) => [agent.id, nameOf(agent)]),
