@@ -115,6 +115,19 @@ def test_a_device_is_repaired_but_never_revived(office, service):
     wait_until("the browser unsubscribes", lambda: not phone.subscription())
     assert phone.devices() == []
 
+    # A second tab follows a change, and learns from a test that the service dropped the device.
+    phone.turn_on()
+    tab = page.context.new_page()
+    tab.goto(page.url)
+    expect(tab.locator(".pushdevice")).to_contain_text("Without names")
+    card.get_by_label("Show names and message text").check()
+    expect(tab.locator(".pushdevice")).to_contain_text("With names")
+    phone.subscription().answer(410)
+    tab.get_by_role("button", name="Test Chrome on Linux").click()
+    expect(tab.get_by_text("Push notifications are off on this device")).to_be_visible()
+    expect(card.get_by_role("button", name="Turn on")).to_be_visible()
+    tab.close()
+
     # Ben must not get Ana's pushes after her cookie expired.
     phone.turn_on()
     page.context.clear_cookies()

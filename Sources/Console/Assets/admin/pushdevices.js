@@ -43,7 +43,8 @@ export function pushCard(isWanted) {
     let push = null;
     let isBusy = false;
     let requests = 0;
-    let ownID = ownDevice()?.id;
+    /** This browser's device when the card was last drawn. */
+    let own = ownDevice();
     const reason = h('p');
     const warning = h('div.accountwarning', icon('warn'), reason);
     const showText = h('input', {
@@ -57,6 +58,8 @@ export function pushCard(isWanted) {
     const node = card(t('push.title'), h('p.hint', t('push.intro')),
         h('div', { role: 'status' }, warning), controls, list, failure);
     node.hidden = true;
+
+    const isOwn = ({ id }) => id === own?.id;
 
     function toggle() {
         const device = ownDevice();
@@ -107,7 +110,7 @@ export function pushCard(isWanted) {
         };
         return h('li.pushdevice',
             h('div',
-                h('p', h('strong', name), ' ', device.id === ownID && pill(t('push.own'), 'good')),
+                h('p', h('strong', name), ' ', isOwn(device) && pill(t('push.own'), 'good')),
                 h('p.hint', t(device.showText ? 'push.withText' : 'push.withoutText',
                     { expires: full(device.expiresAt) })),
                 resultLine(device.lastResult)),
@@ -133,13 +136,15 @@ export function pushCard(isWanted) {
             : !state.me.projects.some((each) => each.pushNotifications);
         draw();
         if (isWanted && wasHidden) node.scrollIntoView({ block: 'center' });
+        // This browser's device was removed elsewhere, or its push service has dropped it.
+        if (data && own && !data.devices.some(isOwn) && !isBusy) renew().catch(() => {});
     }
 
     function draw() {
         const device = ownDevice();
         // A renewal or another tab has changed this browser's device.
-        if (ownID !== device?.id && !isBusy) load();
-        ownID = device?.id;
+        if (JSON.stringify(own) !== JSON.stringify(device) && !isBusy) load();
+        own = device;
         setText(reason, push ? obstacle(push.available) : '');
         warning.hidden = !reason.textContent;
         controls.hidden = !push || (!warning.hidden && !device);
@@ -149,7 +154,7 @@ export function pushCard(isWanted) {
         button.classList.toggle('primary', !device);
         setText(button, t(device ? 'push.turnOff' : 'push.turnOn'));
         reconcile(list, (push?.devices ?? []).map((each) => (
-            { key: each.id, stamp: JSON.stringify([each, ownID]), device: each })), row);
+            { key: each.id, stamp: JSON.stringify([each, isOwn(each)]), device: each })), row);
     }
 
     return { node, load, draw };
