@@ -45,11 +45,19 @@ class Colleague:
     def _run(self):
         while not self._stopping.wait(SECONDS_BETWEEN_ROUNDS):
             try:
+                self._make_way_for_phones()
                 for session in self.apis[0].sessions("mine"):
                     self._look_at(session)
             except (OSError, http.client.HTTPException, ApiError):
                 # The node is gone or has no quorum: the next round asks another.
                 self.apis.append(self.apis.pop(0))
+
+    def _make_way_for_phones(self) -> None:
+        """Stays away while anyone is available on a phone, which would otherwise get nothing."""
+        me = self.apis[0].get("/api/v1/me")
+        away = any("phoneUntil" in member for each in me["projects"] for member in each["members"])
+        if away != me["agent"]["away"]:
+            self.apis[0].put("/api/v1/me/presence", {"away": away})
 
     def _look_at(self, session):
         last = session.get("lastMessage")

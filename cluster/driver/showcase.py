@@ -5,6 +5,7 @@ import datetime
 from .menus import Json, buttons, end, handover, publish, question, store_picture
 from .seeding import Seeded
 
+PHONE_SETTINGS = {"pushNotifications": True, "phoneAvailabilitySeconds": 8 * 3600}
 SCHEMA = {
     "fields": [
         {"key": "plan", "label": "Plan", "type": "choice", "choices": ["Free", "Plus", "Business"]},
@@ -72,9 +73,7 @@ def add_showcase(seeded: Seeded) -> None:
                 "since": str(datetime.date.today() - datetime.timedelta(30 + 11 * number))}})
     admin.post(f"{path}/segments", {
         "name": "Active VIPs", "filter": {"tags": ["VIP"], "activeWithinDays": 30}})
-    admin.put(path, {
-        "ratings": {"enabled": True}, "pushNotifications": True,
-        "phoneAvailabilitySeconds": 8 * 3600})
+    admin.put(path, {"ratings": {"enabled": True}, **PHONE_SETTINGS})
     card = next(link["id"] for link in seeded.links if link["code"] == "card")
     picture = store_picture(admin, seeded.project, "welcome.png")
     publish(admin, seeded.project, demo_menu(picture, card))

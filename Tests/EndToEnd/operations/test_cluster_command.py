@@ -14,6 +14,7 @@ from driver.api import Api
 from driver.configuration import STANDIN_OFFSET, node_ports
 from driver.processes import ROOT, Cluster, binary, get_status
 from driver.waiting import free_base, wait_until
+from push_service import PushService
 
 
 def base_port():
@@ -117,6 +118,13 @@ def test_the_demo_runs_and_ctrl_c_leaves_nothing(tmp_path):
         draft = api.post(f"/api/v1/sessions/{session['id']}/translations/draft",
                          {"text": "Glad to help!", "language": "de"})
         assert draft["text"] == "Gern geschehen!"
+        with PushService() as service:
+            device = api.post("/api/v1/me/push/devices", service.subscribe().json)
+            api.put("/api/v1/me/phone-availability", {"seconds": 600})
+            wait_until("the simulated agents make way for the phone", lambda: all(
+                member["presence"] != "receiving"
+                for each in api.get("/api/v1/me")["projects"] for member in each["members"]))
+            api.send("DELETE", f"/api/v1/me/push/devices/{device['id']}")
         # From another terminal, a node restarts with the demo's build.
         program = os.path.realpath(binary("roundhouse"))
         environment = {name: text for name, text in os.environ.items() if name != "ROUNDHOUSE_BIN"}
