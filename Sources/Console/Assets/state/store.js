@@ -175,6 +175,10 @@ export function absorbSession(session, index) {
     }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
+    // Earlier sessions get no live updates, so an erasure would leave their texts on the screen.
+    if (talk && before && isErased(session) && !isErased(before)) {
+        Object.assign(talk, { earlier: [], hasNoEarlier: true });
+    }
     if (concernsOpenSession(session)) changed();
     else listChanged();
     return { before };

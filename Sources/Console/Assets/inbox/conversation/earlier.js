@@ -37,7 +37,8 @@ export async function loadEarlier(id) {
     try {
         const query = new URLSearchParams({ limit: PAGE, from: id });
         if (wanted.before) query.set('before', wanted.before);
-        absorb(one, wanted.id, await historyPage(wanted.id, query));
+        const page = await historyPage(wanted.id, query);
+        if (!one.hasNoEarlier) absorb(one, wanted.id, page);
     } catch (problem) {
         // The earlier session was deleted after this one was loaded.
         if (problem.code === 'not_found') one.hasNoEarlier = true;
