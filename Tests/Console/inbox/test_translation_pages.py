@@ -37,6 +37,13 @@ def german_chat(office, fake, **options):
     return chat
 
 
+def silent_customer(office):
+    """A Telegram ID for which the stand-in sends no /start under a name of its own."""
+    user = next(office.numbers)
+    office.chats.add((office.project, user))
+    return user
+
+
 def button(page, name):
     return page.get_by_role("button", name=name, exact=True)
 
@@ -141,7 +148,7 @@ def test_an_agent_reads_translations_and_the_original_never_waits(office, fake):
     button(page, "Add").click()
     check_both_themes(page, "translation-account")
     page.go_back()
-    expect(page.locator(".log").get_by_text(QUESTION_DE)).to_be_visible()
+    expect(page.locator(".log").get_by_text(QUESTION_DE, exact=True)).to_be_visible()
     expect(page.locator(".log .translated")).to_have_count(0)
     expect(page.locator("button.send")).to_have_text("Send")
 
@@ -209,6 +216,8 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     chat.field.press("ArrowUp")
     dialog = page.get_by_role("dialog")
     expect(dialog.locator("rich-text")).to_have_js_property("value", REPLY)
+    dialog.locator("rich-text").fill("12345")
+    expect(button(dialog, "Save")).to_be_visible()
     dialog.locator("rich-text").fill(THANKS)
     button(dialog, "Translate").click()
     expect(preview(dialog)).to_have_value(THANKS_DE)
@@ -223,7 +232,7 @@ def test_a_reply_is_checked_before_it_is_sent_and_keeps_both_texts(office, fake)
     expect(preview(page)).to_have_value(REPLY_DE)
     button(page, "Send").click()
     assert chat.received(2)[1]["text"] == REPLY_DE
-    expect(ours.locator(".translated")).to_have_text(REPLY)
+    expect(ours.locator(".translated")).to_have_text([REPLY])
 
     # Moderation checks the translation, and a cancelled warning loses neither text.
     set_rules(office, ("geschehen", "out", "confirm"))
@@ -282,7 +291,7 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
 
     # Telegram's language setting is English, and the service cannot tell otherwise.
     fake.fault(status=500)
-    office.customer_writes("Jonas Weber", QUESTION_DE)
+    office.customer_writes("Jonas Weber", QUESTION_DE, silent_customer(office))
     open_session(page, "Jonas Weber")
     chat.field.fill(REPLY)
     expect(page.get_by_text("Language not detected")).to_be_visible()
@@ -306,5 +315,26 @@ def test_a_chinese_agent_replies_on_a_phone(office, fake):
     button(page, "翻译").click()
     expect(preview(page)).to_have_value("¡Encantado de ayudar!")
     check_both_themes(page, "translation-phone")
+    # The on-screen keyboard takes half of the height.
+    page.set_viewport_size({"width": 390, "height": 370})
+    expect(button(page, "发送")).to_be_in_viewport(ratio=1)
+    expect(preview(page)).to_be_in_viewport(ratio=1)
     button(page, "发送").click()
     wait_until("the reply", lambda: office.chat(user)[-1]["text"] == "¡Encantado de ayudar!")
+    page.set_viewport_size({"width": 390, "height": 740})
+
+    # A colleague who does not read Chinese sees the sent text first.
+    colleague = office.desk_of_admin(at=f"#/all/{office.session_of(user)['id']}")
+    ours = colleague.locator(".message.ours").last
+    expect(ours.get_by_text("Translated from Chinese")).to_be_visible()
+    expect(ours.get_by_text("¡Encantado de ayudar!")).to_be_visible()
+    expect(ours.get_by_text("很高兴为您服务！")).to_be_hidden()
+
+    # The customer's app is in English, but a reloaded draft follows what the customer writes.
+    office.customer_writes("Marta Kowalska", "这款有蓝色的吗？", user)
+    expect(language).to_have_text("不翻译（自动）")
+    page.locator(".composer rich-text").fill("有的")
+    page.reload()
+    expect(page.locator(".log .translated").first).to_be_visible()
+    expect(page.locator(".composer rich-text")).to_have_js_property("value", "有的")
+    expect(language).to_have_text("不翻译（自动）")

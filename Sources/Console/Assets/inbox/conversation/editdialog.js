@@ -17,7 +17,7 @@ export function editMessage(session, path, current) {
     const translator = translation?.editTranslation(session, current, { submit, setVerb });
     const editor = openEditor(words, () => {
         setVerb(t('common.save'));
-        translator?.edited();
+        translator?.edited(editor.value());
     });
     editor.load(translator?.words ?? current);
     const node = formDialog(t('message.edit.title'), [

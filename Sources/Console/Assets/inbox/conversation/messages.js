@@ -42,9 +42,9 @@ export function wordsNow(item, revision) {
 }
 
 /** The element `words` with an item's text, behind the version that the agent reads, if any. */
-export function inAgentLanguage({ translated, original }, words) {
-    if (translated) return translation.translatedWords(translated, words);
-    return original && translation ? translation.ownWords(original, words) : words;
+export function inAgentLanguage(item, words) {
+    if (item.translated) return translation.translatedWords(item.translated, words);
+    return item.original && translation ? translation.ownWords(item, words) : words;
 }
 
 function before(item, title) {

@@ -46,11 +46,10 @@ export function editTranslation(id, current, { submit, setVerb }) {
     queueMicrotask(draw);
     return {
         node: preview.node, words: { text: current.original.text },
-        edited() {
-            [holder.preview, isUntranslated, shown] = [null, false, undefined];
+        edited(words) {
+            [holder.preview, isUntranslated, shown] = [null, !hasLetters(words), undefined];
             draw();
         },
-        message: (words) => (isUntranslated || !hasLetters(words)
-            ? words : reviewedMessage(holder, id, words, language)),
+        message: (words) => (isUntranslated ? words : reviewedMessage(holder, id, words, language)),
     };
 }

@@ -3,7 +3,7 @@
 import { h, icon, reconcile, setText } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { languageOptions } from '../../lib/languages.js';
+import { isAmong, languageOptions, readLanguages } from '../../lib/languages.js';
 import { changed, translates } from '../../state/store.js';
 import { trimmed } from '../conversation/entities.js';
 import { isTranslating, isUndetected } from './incoming.js';
@@ -27,9 +27,12 @@ function settleLanguage(one) {
     const isStale = one.preview && (one.preview.source !== sourceOf(wordsOf(one))
         || (chosen && chosen !== one.preview.language));
     if (isStale) one.preview = null;
-    const kept = one.draft && chosen !== OFF ? shownLanguages.get(one) : null;
+    const shown = shownLanguages.get(one);
+    const isWanted = chosen ? chosen !== OFF : !isAmong(shown, readLanguages());
+    const kept = one.draft && isWanted ? shown : null;
     const language = one.preview?.language ?? replyLanguage(one) ?? kept ?? null;
-    shownLanguages.set(one, language);
+    // Until the history is loaded, the language is only a guess from the customer's app.
+    if (one.hasHistory) shownLanguages.set(one, language);
     return language;
 }
 

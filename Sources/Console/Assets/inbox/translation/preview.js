@@ -86,12 +86,13 @@ export function openPreview({ submit, untranslated }) {
             return h('p.said', { role: 'alert' }, explain(preview.problem));
         }
         return [
+            // It comes first, so that a long translation cannot push it out of view.
+            alteredWarning(preview.altered),
             h('textarea', {
                 value: preview.text, rows: 3, dir: 'auto', lang: preview.language,
                 'aria-label': t('translation.preview.text'), onkeydown: keyed,
                 oninput: ({ target }) => { preview.text = target.value; },
             }),
-            alteredWarning(preview.altered),
             preview.isFormatted && h('p.hint', t('translation.preview.formatting')),
         ];
     }

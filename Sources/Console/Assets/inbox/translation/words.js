@@ -3,18 +3,19 @@
 import { h, icon } from '../../lib/dom.js';
 import { languageName } from '../../lib/format.js';
 import { has, loadTexts, parts, t } from '../../lib/i18n.js';
-import { languageCode } from '../../lib/languages.js';
+import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
+import { state } from '../../state/store.js';
 import { paragraph } from '../conversation/format.js';
 
 await loadTexts('translation');
 
-/** Shows `text` without formatting or links, above a disclosure with the other version. */
-function twoVersions({ text, language }, label, other, warning) {
-    const shown = paragraph('p.text.translated', { text });
-    shown.lang = language ?? '';
-    return [shown, warning,
-        h('details.other-version', h('summary', icon('globe'), h('span', label)), other)];
+/** A text without formatting or links. */
+function plain({ text, language }) {
+    return Object.assign(paragraph('p.text.translated', { text }), { lang: language ?? '' });
 }
+
+const otherVersion = (label, words) => (
+    h('details.other-version', h('summary', icon('globe'), h('span', label)), words));
 
 /** Warns of the links, amounts and the like that a translation did not keep. */
 export function alteredWarning(altered) {
@@ -35,8 +36,18 @@ export function translatedWords(translated, original) {
     const source = languageCode(sourceLanguage);
     const label = source
         ? t('translation.from', { language: languageName(source) }) : t('translation.fromUnknown');
-    return twoVersions(translated, label, original, alteredWarning(altered));
+    return [plain(translated), alteredWarning(altered), otherVersion(label, original)];
 }
 
-/** A translated reply, given its `original` and the element of the text that was sent. */
-export const ownWords = (original, sent) => twoVersions(original, t('translation.sent'), sent);
+/**
+ * A translated reply, given the element of the text that was sent. The author's words come first,
+ * except for a colleague who does not read their language.
+ */
+export function ownWords({ original, agent }, sent) {
+    const isAuthor = !agent || agent.id === state.me.agent.id;
+    if (isAuthor || isAmong(original.language, readLanguages())) {
+        return [plain(original), otherVersion(t('translation.sent'), sent)];
+    }
+    const label = t('translation.from', { language: languageName(original.language) });
+    return [sent, otherVersion(label, plain(original))];
+}
