@@ -50,7 +50,9 @@ import Testing
         var (inTurn, most) = (0, 0)
         let server = try TestServer(loop, tls: try serverContext("good")) { _ in
             inTurn += 1
-            usleep(5_000)
+            // Stands for the cost of a handshake on a slow machine.
+            let end = ContinuousClock.now + .milliseconds(5)
+            while ContinuousClock.now < end {}
         }
         loop.onTurnEnd = { (most, inTurn) = (max(most, inTurn), 0) }
         var open: [Connection?] = []

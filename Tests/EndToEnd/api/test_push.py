@@ -213,7 +213,8 @@ def test_bad_registrations_are_refused_with_their_field(desk, service):
 
 
 def test_api_tokens_have_no_devices(desk, service):
-    token = desk.admin.post("/api/v1/tokens", {"name": "Script", "scopes": ["read", "sessions", "manage"]})["token"]
+    scopes = ["read", "sessions", "manage"]
+    token = desk.admin.post("/api/v1/tokens", {"name": "Script", "scopes": scopes})["token"]
     script = Api(desk.admin.url)
     for method, path, body in [
             ("GET", PUSH, None), ("POST", DEVICES, service.subscribe().json),

@@ -136,7 +136,8 @@ import Wire
     }
 
     @Test func `An entry that creates a holder opens no second session`() {
-        var m = Mailing { $0.botProgram.enabled = true }
+        var m = Mailing()
+        m.world.change(m.project) { $0.botProgram.enabled = true }
         let leave = SubscriptionPress(m.id, unsubscribes: true, language: "en").data
         let update = InboundUpdate(
             project: m.project, updateID: 900, content: .callback(user: TelegramID(9), data: leave))
