@@ -194,11 +194,7 @@ extension RoutingState {
         if !session.isBotOnly { rooms[slot].sessions.insert(id) }
         listCompleted(id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
         if session.isErased { erasures.sessions.insert(id, of: session.chat) }
-        for key in session.startingTouches.map(\.key) {
-            let other = started[key] ?? id
-            started[key] = min(other, id)
-            noteLaterStart(key, in: max(other, id))
-        }
+        for touch in session.startingTouches { noteStart(touch.key, in: id) }
         draft.applied.write(.session, id.rawValue, as: sessions.row(of: id))
     }
 

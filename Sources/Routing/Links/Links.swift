@@ -175,8 +175,9 @@ extension RoutingState {
         }
         session.touches.append(touch)
         guard touch.via == .own else { return }
-        guard started[touch.key] == nil else { return noteLaterStart(touch.key, in: session.id) }
-        started[touch.key] = session.id
+        let isFirst = started[touch.key] == nil
+        noteStart(touch.key, in: session.id)
+        guard isFirst else { return }
         let slot = linkSlots[touch.link]!
         linkList[slot].starts += 1
         draft.links.note(slot)

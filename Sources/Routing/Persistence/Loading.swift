@@ -116,13 +116,7 @@ extension RoutingState {
         }
         if session.isErased { erasures.sessions.insert(session.id, of: session.chat) }
         if session.hasRating { listRatingDue(of: session) }
-        for touch in session.startingTouches {
-            if started[touch.key] == nil {
-                started[touch.key] = session.id
-            } else {
-                noteLaterStart(touch.key, in: session.id)
-            }
-        }
+        for touch in session.startingTouches { noteStart(touch.key, in: session.id) }
         unplacedSessions.append(
             UnplacedSession(
                 id: session.id, chat: session.chat, lastOwner: session.lastOwner,

@@ -173,10 +173,12 @@ extension RoutingState {
         return (inMemory + sessions.evicted.sessions(startedBy: key)).sorted()
     }
 
-    /// Records that a click's token, which has started a session before, came back in this one.
-    mutating func noteLaterStart(_ key: ClickKey, in id: SessionID) {
-        guard started[key] != id else { return }
-        retention.laterStarts[key, default: OrderedSet()].insert(id)
+    /// Records that a session has a click's token. The oldest such session counts as started by it,
+    /// in whichever order they got the token, because a restart does not know that order.
+    mutating func noteStart(_ key: ClickKey, in id: SessionID) {
+        let other = started[key] ?? id
+        started[key] = min(other, id)
+        if other != id { retention.laterStarts[key, default: OrderedSet()].insert(max(other, id)) }
     }
 
     /// Passes a token on to the oldest remaining session that has it, as a restart would.

@@ -73,7 +73,7 @@ extension PushCommand: CommandFamily {
         }
     }
 
-    /// Routing depends on whether an agent has a device, so the journal keeps what adds or ends one.
+    /// Routing depends on whether an agent has a device, so the journal keeps these changes.
     var forJournal: Command {
         switch self {
         case .register(let agent, let hash, let registration, let replaced):

@@ -14,9 +14,9 @@ struct LiteralScanner {
     private static let maxAccountGroups = 9
     private static let currencyCodes: Set<String> = Set(
         """
-        AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR JPY \
-        KES KRW KZT MXN MYR NGN NOK NZD PHP PKR PLN RMB RON RUB SAR SEK SGD SOL THB TON TRX TRY TWD \
-        UAH USD USDC USDT UZS VND XTR ZAR
+        AED ARS AUD BDT BNB BRL BTC CAD CHF CNY COP CZK DKK EGP ETH EUR GBP HKD HUF IDR ILS INR \
+        JPY KES KRW KZT MXN MYR NGN NOK NZD PHP PKR PLN RMB RON RUB SAR SEK SGD SOL THB TON TRX \
+        TRY TWD UAH USD USDC USDT UZS VND XTR ZAR
         """.split(separator: " ").map(String.init))
 
     private let text: [CodePoint]

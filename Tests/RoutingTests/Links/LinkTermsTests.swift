@@ -43,6 +43,19 @@ import Wire
         #expect(try desk.world.rebuilt() == desk.world.state)
     }
 
+    @Test func `A restart keeps a token that came back in an older session`() throws {
+        var desk = Desk()
+        var terms = LinkTerms()
+        terms.rules = [LinkTerms.Rule(name: "lang", value: "zh", project: desk.second)]
+        let key = ClickKey(epoch: 7, sequence: 1)
+        let start = Start.click(link: desk.link(terms), key: key, clickedAt: desk.world.time)
+        let older = desk.world.write(desk.first, user: 1)
+        desk.world.write(desk.second, user: 1, start: start)
+        desk.world.write(desk.first, user: 1, start: start)
+        #expect(desk.world.state.session(startedBy: key) == older)
+        #expect(try desk.world.rebuilt() == desk.world.state)
+    }
+
     @Test func `A parameter rule does not take the link's pool to the other project`() {
         var desk = Desk()
         let pool = PoolID(
