@@ -21,7 +21,7 @@ def test_preferences_follow_the_account_and_not_the_browser(office):
     page.get_by_label("Send messages with").select_option("no")
     page.get_by_label("Time zone").select_option("Asia/Tokyo")
     page.get_by_label("Use single-key shortcuts").uncheck()
-    page.get_by_label("Language").select_option("简体中文")
+    page.get_by_label("Language", exact=True).select_option("简体中文")
     expect(page.get_by_role("heading", name="偏好设置")).to_be_visible()
     ana = office.api_of("Ana")
     wait_until("the account has the preferences", lambda: ana.get("/api/v1/me")["preferences"] == {
@@ -42,7 +42,7 @@ def test_the_language_is_chosen_at_sign_in_and_the_password_is_changed(office):
     office.add_agent("Ana")
     login = office.agents["Ana"]
     page = office.page(at="#/admin/account")
-    page.get_by_label("Language").select_option("简体中文")
+    page.get_by_label("Language", exact=True).select_option("简体中文")
     expect(page.get_by_role("heading", name="登录 Roundhouse")).to_be_visible()
     office.sign_in(page, login, f"{login}-password")
 

@@ -31,7 +31,7 @@ def test_a_pages_texts_are_loaded_with_it_in_the_current_language(office):
     expect(page.get_by_role("button", name="New token")).to_be_visible()
     page.evaluate("location.hash = '#/admin/account'")
     with page.expect_event("load"):
-        page.get_by_label("Language").select_option("zh")
+        page.get_by_label("Language", exact=True).select_option("zh")
     page.evaluate("location.hash = '#/admin/tokens'")
     expect(page.get_by_role("button", name="新建令牌")).to_be_visible()
 

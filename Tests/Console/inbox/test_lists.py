@@ -4,6 +4,7 @@ import json
 import re
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
 from accessibility import violations
 from playwright.sync_api import expect
 from steps import hold, open_session, send, tell_desk
@@ -83,6 +84,7 @@ def test_counts_cover_exactly_the_sessions_that_the_caller_may_list(office):
         "admin": [[0, 4, 3, 10, 0], [0, 0, 1, 1, 0]]}
 
 
+@pytest.mark.long
 def test_3000_sessions_arrive_while_waiting_is_open(office):
     arrive(office, 300)
     page = office.desk_of_admin(at="#/waiting", height=2000)

@@ -282,6 +282,7 @@ def test_nothing_is_sent_untranslated_without_the_agents_choice(office, fake):
     page.get_by_label("Translate replies").select_option("Spanish")
     second = page.context.new_page()
     second.goto(page.url)
+    expect(second.get_by_label("Translate replies")).to_have_value("es")
     send(second, THANKS)
     expect(preview(second)).to_have_value("¡Encantado de ayudar!")
     page.get_by_label("Translate replies").select_option("off")

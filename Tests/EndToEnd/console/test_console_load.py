@@ -135,6 +135,7 @@ def wait_for_all(feeds, text):
                     selector.unregister(stream)
 
 
+@pytest.mark.long
 def test_two_thousand_consoles_are_notified_and_catch_up_after_reconnecting(cluster):
     _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))

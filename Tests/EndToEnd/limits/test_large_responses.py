@@ -94,6 +94,7 @@ def check_table(body):
     assert numbers == [f"{n}" for n in reversed(range(CHANGES)) for _ in range(REPLIES)]
 
 
+@pytest.mark.long
 def test_an_audit_csv_of_45_mb_reaches_a_slow_client(desk, audit):
     with Client(desk) as client:
         client.ask(f"{audit}&format=csv")

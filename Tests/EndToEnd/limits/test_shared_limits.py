@@ -232,6 +232,7 @@ def administrators_lines(desk):
     return [line["index"] for line in desk.admin.get("/api/v1/audit", actor=me)["items"]]
 
 
+@pytest.mark.long
 def test_renames_evict_no_audit_line_or_idempotency_key_of_another_account(new_desk):
     desk = new_desk()
     link = {"code": "once", "name": "Once", "project": desk.id}

@@ -401,6 +401,7 @@ def test_a_holder_that_starts_anew_before_a_files_turn_fails_it(own):
     wait_delivery(desk, session, again, "sent", 30, leader)
 
 
+@pytest.mark.long
 def test_a_holder_that_stays_away_has_its_files_given_up(own):
     desk, leader, holder = own
     user, session, outbox = held_back(desk, leader, holder)

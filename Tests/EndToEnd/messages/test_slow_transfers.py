@@ -48,6 +48,7 @@ def download(desk, file, **headers):
     return connection.getresponse()
 
 
+@pytest.mark.long
 def test_19_mb_at_4_mbit_in_both_directions(desk, link):
     whole = os.urandom(19_000_000)
     file = stored(desk, whole)

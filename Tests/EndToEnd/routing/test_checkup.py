@@ -151,6 +151,7 @@ def test_roster_pool_scope_and_seats_have_holes(new_desk):
     expect(desk, "roster", "problem", "No active member")
 
 
+@pytest.mark.long
 def test_pages_that_show_nothing_new_and_may_not_notify(new_desk):
     desk = new_desk("Ana", permissions=ALL)
     expect(desk, "notifications", "unknown")

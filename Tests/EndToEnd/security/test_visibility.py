@@ -242,6 +242,7 @@ def test_pages_are_full_behind_thousands_of_hidden_sessions_and_texts(world):
     assert [each["id"] for each in ana.sessions("completed")] == world.sessions
 
 
+@pytest.mark.long
 def test_a_page_of_clicks_is_full_behind_many_clicks_of_another_project(world):
     address = urllib.parse.urlsplit(world.url)
     with contextlib.closing(http.client.HTTPConnection(address.hostname, address.port)) as client:

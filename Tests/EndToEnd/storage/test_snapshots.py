@@ -114,6 +114,7 @@ def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk
     desk.write(new_user(), "After", away.number)
 
 
+@pytest.mark.long
 def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(desk, tmp_path):
     cluster = desk.cluster
     leader = cluster.wait_leader()
