@@ -105,7 +105,7 @@ def test_canned_replies_with_an_input_method_and_a_slow_or_failed_request(office
     page, keys = chat.page, chat.page.keyboard
     release = hold(page, "**/canned")
     with page.expect_request("**/canned"):
-        keys.type("/th")
+        chat.field.press_sequentially("/th")
     keys.press("Enter")
     expect(chat.field).to_have_js_property("value", "/th")
     release(lambda route: route.abort())
