@@ -36,8 +36,9 @@ struct BroadcastWatch {
         } catch {
             throw Violation("entry \(entry.index) is unreadable: \(error)")
         }
+        // A repeated request writes no message, and must not end a later call for the same one.
         if case .finishSending(let id, let epoch, let result) = command, let call = calls[id],
-            call.epoch == epoch
+            call.epoch == epoch, applied.rows.contains(where: { $0.table == .outbox })
         {
             calls[id] = nil
             if case .retry = result { called[call.broadcast]?.remove(call.user) }
