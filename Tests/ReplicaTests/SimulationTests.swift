@@ -77,6 +77,12 @@ import Testing
         try run(kept)
     }
 
+    /// The checks of phones and broadcasts took a repeated request for a new one.
+    @Test(arguments: [174_786_908, 843_788_932] as [UInt64])
+    func `A repeated request misleads no check`(seed: UInt64) throws {
+        try run((.swarm, seed, 30, false))
+    }
+
     /// After log time was set back, new update ids were evicted before those dated in the future.
     @Test func `A seed that doubled an update stays`() throws {
         try run((.swarm, 21_129, 30, false))

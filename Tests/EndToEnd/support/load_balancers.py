@@ -125,8 +125,10 @@ class Nginx(LoadBalancer):
     def set_in_service(self, node: Node, is_in_service: bool) -> None:
         up, down = f"server {node.public} ", f"server {node.public} down "
         text = self.configuration.read_text()
-        self.configuration.write_text(
-            text.replace(down, up) if is_in_service else text.replace(up, down))
+        # nginx may still be reloading, and would stop listening if it read an empty file.
+        draft = self.configuration.with_suffix(".new")
+        draft.write_text(text.replace(down, up) if is_in_service else text.replace(up, down))
+        draft.replace(self.configuration)
         self.process.send_signal(signal.SIGHUP)
 
 
