@@ -77,9 +77,10 @@ import Testing
         try run(kept)
     }
 
-    /// The checks of phones and broadcasts took a repeated request for a new one.
-    @Test(arguments: [174_786_908, 843_788_932] as [UInt64])
-    func `A repeated request misleads no check`(seed: UInt64) throws {
+    /// The checks of phones and broadcasts took a repeated request for a new one, and that of
+    /// notifications expected one for a blocked customer.
+    @Test(arguments: [174_786_908, 843_788_932, 843_790_865] as [UInt64])
+    func `Seeds that misled a check stay`(seed: UInt64) throws {
         try run((.swarm, seed, 30, false))
     }
 

@@ -3,9 +3,9 @@ import Replica
 import Routing
 import Wire
 
-/// Checks after every committed command that a customer's message reaches each device of an agent
-/// without a console, that a notification waits until it has a reason to go and never returns, and
-/// that a device ends only by a command for devices, with a sign-in, or at its time.
+/// Checks after every committed command that an unblocked customer's message reaches each device of
+/// an agent without a console, that a notification waits until it has a reason to go and never
+/// returns, and that a device ends only by a command for devices, with a sign-in, or at its time.
 ///
 /// It applies the log to a state of its own.
 struct PushWatch {
@@ -68,6 +68,7 @@ struct PushWatch {
     ) throws(Violation) {
         guard case .update(let update) = command, case .message(let message) = update.content,
             state.routing.project(update.project)?.settings.pushNotifications == true,
+            !state.routing.isBarred(message.user, of: update.project),
             let id = state.routing.latestSession(project: update.project, user: message.user),
             let owner = state.routing.session(id)?.owner,
             state.routing.connections(of: owner).isEmpty,
