@@ -174,7 +174,7 @@ bench-program: build venv
 
 bench-broadcast: build
 	@cluster/prepare bench-desk
-	@$(PROBES) desk-load state-filler
+	@$(PROBES) desk-load
 	@python3 Tests/Benchmarks/broadcast.py
 
 bench-console: build venv
