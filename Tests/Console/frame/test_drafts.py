@@ -50,6 +50,24 @@ def test_a_draft_survives_a_reload_and_a_closed_tab_until_it_is_sent(desk):
     expect(page.locator(REPLY)).to_have_js_property("value", "")
 
 
+def test_a_confirmed_reply_does_not_overwrite_another_tabs_new_draft(desk):
+    desk.wait_for_function(f"() => {STORED}")
+    tab = desk.context.new_page()
+    tab.goto(desk.url)
+    expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    # The first tab has stored an unconfirmed reply, but not yet its confirmation.
+    desk.evaluate("""async () => {
+        const { state, talk } = await import('/assets/state/store.js');
+        const { pending } = talk(state.route.id);
+        pending.push({ key: 'key', text: 'sent', state: 'sending' });
+        dispatchEvent(new Event('pagehide'));
+        pending.pop();
+    }""")
+    tab.wait_for_function("() => JSON.stringify(localStorage).includes('sent')")
+    tab.locator(REPLY).fill("a new thought")
+    expect(desk.locator(REPLY)).to_have_js_property("value", "a new thought")
+
+
 def test_a_second_tab_follows_a_draft_unless_it_goes_to_another_node(desk):
     desk.wait_for_function(f"() => {STORED}")
     tab = desk.context.new_page()

@@ -137,12 +137,17 @@ function saveSoon() {
     timer ??= setTimeout(save, SAVE_DELAY);
 }
 
+/** A draft as comparable text, without its unconfirmed messages, which change by themselves. */
+function editable(content) {
+    const { draft = '', draftEntities = [], about, replyTo, preview } = content ?? {};
+    return JSON.stringify([draft, draftEntities, about || '', replyTo, preview]);
+}
+
 /** Follows another tab's edit, so that a draft that was sent there is not offered here again. */
 function follow({ key, oldValue, newValue }) {
     if (!owner || !key?.startsWith(PREFIX)) return;
     const id = key.slice(PREFIX.length);
-    const own = draftOf(talk(id));
-    const isEdited = (own ? JSON.stringify(own) : undefined) !== known.get(id);
+    const isEdited = editable(draftOf(talk(id))) !== editable(JSON.parse(known.get(id) ?? 'null'));
     const isMoved = (newValue ?? oldValue) === MOVED;
     if (id === state.route.id && (isEdited || isMoved || talk(id).caption)) return;
     // The other tab is still sending its unconfirmed messages.
