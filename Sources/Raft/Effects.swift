@@ -44,7 +44,7 @@ public enum Fence: Error, Hashable, Sendable, CustomStringConvertible {
     case leaderRemembersMore(remembered: LogIndex, last: LogIndex)
     /// The entries loaded into memory begin after the applied index: load a longer tail.
     case tailTooShort(applied: LogIndex, tailStart: LogIndex)
-    /// The leader has another entry where this node has a committed one.
+    /// The leader lacks an entry that this node committed, or received earlier in the same term.
     case leaderLostCommitted(leader: NodeID, index: LogIndex)
 
     /// One line for the operator.
@@ -59,9 +59,9 @@ public enum Fence: Error, Hashable, Sendable, CustomStringConvertible {
         case .tailTooShort(let applied, let tailStart):
             "the log in memory begins at \(tailStart), after the applied index \(applied)"
         case .leaderLostCommitted(let leader, let index):
-            "entry \(index) is committed on this node, but the leader, node \(leader), has a "
-                + "different one; another node was probably restored from an older copy. Keep this "
-                + "data directory: it may hold the only copy of acknowledged changes"
+            "the leader, node \(leader), has lost entry \(index), which this node holds; another "
+                + "node was probably restored from an older copy. Keep this data directory: it may "
+                + "hold the only copy of acknowledged changes"
         }
     }
 }

@@ -46,6 +46,9 @@ public struct Message: Hashable, Sendable {
         /// You are no member any more, and never will be one again: the committed configuration
         /// of entry `index` excludes you. The answer to a candidate that does not know it.
         case removed(index: LogIndex)
+        /// The follower reported more entries than the leader has; `last` is the leader's last
+        /// index. Only a lost disk write can cause this. Releases before 0.3.0 cannot decode it.
+        case logEnds(last: LogIndex)
     }
 
     /// Entries for a follower's log.

@@ -41,7 +41,7 @@ extension Raft {
 
     private func claim(of peer: NodeID) -> Claim? { claims.first { $0.peer == peer } }
 
-    /// Whether a leader runs a release that counts every acknowledgement and admits nobody.
+    /// Whether a peer runs a release that counts every acknowledgement and admits nobody.
     func ignoresDirectories(_ peer: NodeID) -> Bool { claim(of: peer)?.directory == nil }
 
     // MARK: Reports

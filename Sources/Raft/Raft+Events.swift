@@ -55,6 +55,9 @@ extension Raft {
             guard leader == message.from, isVoter, !isStalled else { return }
             standForElection(isTransfer: true)
         case .removed: removalTold()
+        case .logEnds(let last):
+            guard leaderSpoke(message.from), verified > last else { return }
+            fenced = .leaderLostCommitted(leader: message.from, index: last.next)
         }
     }
 
@@ -72,7 +75,7 @@ extension Raft {
             guard committedConfiguration.excludes(message.from) else { return !isPending }
             send(.removed(index: configurations[0].index), to: message.from)
             return false
-        case .append, .heartbeat, .timeoutNow: return true
+        case .append, .heartbeat, .timeoutNow, .logEnds: return true
         case .removed:
             removalTold()
             return false
@@ -96,7 +99,7 @@ extension Raft {
             // member that was cut off can't depose a leader that works.
             if !isTransfer, isLeaseAlive { return false }
             follow(term: message.term, leader: nil)
-        case .append, .heartbeat, .timeoutNow:
+        case .append, .heartbeat, .timeoutNow, .logEnds:
             follow(term: message.term, leader: message.from)
         case .preVoteReply, .voteReply, .appendReply, .heartbeatReply, .removed:
             follow(term: message.term, leader: nil)
@@ -117,7 +120,7 @@ extension Raft {
         case .preVoteReply(let proposed, let reply):
             // A voter that is behind in its term may well grant.
             preVoteAnswered(by: message.from, proposed: proposed, reply)
-        case .voteReply, .appendReply, .heartbeatReply, .timeoutNow, .removed:
+        case .voteReply, .appendReply, .heartbeatReply, .timeoutNow, .removed, .logEnds:
             break
         }
     }

@@ -112,7 +112,7 @@ extension Raft {
         progress[at].lastHeard = now
         switch reply {
         case .matched(let match, let accepted):
-            guard match <= accepted, accepted <= log.last.index else { return }
+            guard match <= accepted, isInLog(accepted, reportedBy: peer) else { return }
             if progress[at].isSnapshot, accepted < log.base.index { return }
             progress[at].advance(match: match, accepted: accepted)
             advanceCommit()
@@ -127,6 +127,15 @@ extension Raft {
             let agreed = log.agreement(atMost: hint.index, term: hint.term, floor: floor)
             stepBack(at, rejected: previous, to: min(agreed.index.next, previous))
         }
+    }
+
+    /// Whether the log reaches an index that a follower reported. If not, a restored disk has split
+    /// the history, and the follower is told: no append would show it the conflict when this term
+    /// had an earlier leader, or when the entries that differ have left its memory.
+    private mutating func isInLog(_ index: LogIndex, reportedBy peer: NodeID) -> Bool {
+        if index <= log.last.index { return true }
+        if !ignoresDirectories(peer) { send(.logEnds(last: log.last.index), to: peer) }
+        return false
     }
 
     /// Probes further back. Where memory has let go of the terms nobody can tell how far the logs
@@ -146,7 +155,7 @@ extension Raft {
         by peer: NodeID, round answered: UInt64, match: LogIndex, accepted: LogIndex
     ) {
         guard role == .leader, let at = progressIndex(of: peer), answered <= round,
-            match <= accepted, accepted <= log.last.index
+            match <= accepted, isInLog(accepted, reportedBy: peer)
         else { return }
         progress[at].lastHeard = now
         progress[at].round = max(progress[at].round, answered)

@@ -151,6 +151,7 @@ struct FrameReader {
             return .heartbeat(
                 commit: try index(), match: try index(), round: try reader.varint())
         case 12: return .removed(index: try index())
+        case 13: return .logEnds(last: try index())
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

@@ -248,6 +248,9 @@ struct FrameWriter: Sendable {
         case .removed(let index):
             writer.u8(12)
             writer.varint(index.rawValue)
+        case .logEnds(let last):
+            writer.u8(13)
+            writer.varint(last.rawValue)
         }
     }
 

@@ -227,7 +227,7 @@ extension Replica {
                 frames[at].writer.add(.report(report), sharing: &batch)
                 if room != .ok { frames[at].writer.add(.room(room), sharing: &batch) }
             case .preVote, .preVoteReply, .vote, .voteReply, .append, .appendReply, .timeoutNow,
-                .removed:
+                .removed, .logEnds:
                 break
             }
         }

@@ -101,6 +101,7 @@ enum Telling {
         case .heartbeatReply(let round, let match, let accepted):
             "heard \(round), have \(accepted), durable \(match)"
         case .timeoutNow: "stand at once"
+        case .logEnds(let last): "my log ends at \(last)"
         case .removed(let index): "you were removed by \(index)"
         }
     }

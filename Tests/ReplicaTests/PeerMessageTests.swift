@@ -46,6 +46,7 @@ import Wire
             "0101050b 08094d"
         ),
         (raft(.removed(index: LogIndex(8))), "0101050c 08"),
+        (raft(.logEnds(last: LogIndex(8))), "0101050d 08"),
         (
             raft(.heartbeatReply(round: 77, match: LogIndex(8), accepted: LogIndex(9))),
             "01010509 4d0809"

@@ -318,7 +318,7 @@ struct Oracle {
                 throw Violation("node \(node) acknowledges \(match), which is not durable")
             }
         case .preVote, .preVoteReply, .voteReply, .append, .appendReply, .heartbeat, .timeoutNow,
-            .removed:
+            .removed, .logEnds:
             break
         }
     }

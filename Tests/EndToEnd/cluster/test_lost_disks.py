@@ -158,11 +158,16 @@ def test_the_only_good_copy_is_kept_when_no_peer_could_detect_a_restore(new_clus
     two.start()
     two.wait_ready()
     updates = write(desk, 30, 1)
+    two.stop()
+    last_term = one.status()["term"]
     one.stop()
-    two.kill()
     shutil.rmtree(two.data)
     shutil.move(tmp_path / "copy", two.data)
     start(two, three)
+    # The terms decide which side stops. With the later one, nodes 2 and 3 keep the leadership.
+    while (leader := cluster.wait_leader()).status()["term"] <= last_term + 1:
+        leader.kill()
+        leader.start()
     three.wait_ready()
     write(desk, 1, 3)
 
