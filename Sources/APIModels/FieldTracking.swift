@@ -64,7 +64,13 @@ struct Tracked<Value: Decodable>: Decodable {
         guard !scalarTypes.contains(ObjectIdentifier(Value.self)),
             let log = decoder.userInfo[FieldLog.key] as? FieldLog
         else {
-            value = try Value(from: decoder)
+            do {
+                value = try Value(from: decoder)
+            } catch let error where !(error is DecodingError) {
+                // Foundation gives no path for a fraction or an overflow in an integer field.
+                throw DecodingError.dataCorrupted(
+                    .init(codingPath: decoder.codingPath, debugDescription: "\(error)"))
+            }
             return
         }
         value = try Value(from: TrackingDecoder(base: decoder, log: log))

@@ -16,6 +16,8 @@ package struct TranslationFailure: Error, Hashable, Sendable {
         /// The service refused this text.
         case refused
         case invalidResponse
+        /// The text was no longer wanted when its turn came, so it was not sent.
+        case withdrawn
     }
 
     package let kind: Kind
@@ -39,7 +41,7 @@ package struct TranslationFailure: Error, Hashable, Sendable {
         switch kind {
         case .misconfigured, .unreachable, .keyRefused, .quotaSpent, .rateLimited, .serverError:
             true
-        case .busy, .unsupportedLanguage, .tooLong, .refused, .invalidResponse: false
+        case .busy, .unsupportedLanguage, .tooLong, .refused, .invalidResponse, .withdrawn: false
         }
     }
 
@@ -56,6 +58,7 @@ package struct TranslationFailure: Error, Hashable, Sendable {
         case .tooLong: "the text or its translation is too long"
         case .refused: "the translation service refused the text"
         case .invalidResponse: "the translation service returned no usable translation"
+        case .withdrawn: "translation was turned off or the session was deleted"
         }
     }
 }

@@ -46,15 +46,16 @@ package final class Translator {
         let http: HTTPRequest
         let texts: [MaskedText]
         let purpose: Purpose
+        let isWanted: () -> Bool
         let completion: ([Outcome]) -> Void
         var expiry: LoopTimer?
 
         init(
             _ http: HTTPRequest, texts: [MaskedText], purpose: Purpose,
-            completion: @escaping ([Outcome]) -> Void
+            isWanted: @escaping () -> Bool, completion: @escaping ([Outcome]) -> Void
         ) {
             (self.http, self.texts, self.purpose) = (http, texts, purpose)
-            self.completion = completion
+            (self.isWanted, self.completion) = (isWanted, completion)
         }
 
         func fail(_ failure: TranslationFailure) {
@@ -100,10 +101,12 @@ package final class Translator {
     package static func needsTranslation(_ text: Text) -> Bool { MaskedText(text).hasWords }
 
     /// Completes once, in a later iteration of the loop, with one outcome per text. A text that
-    /// needs no translation comes back as it is.
+    /// needs no translation comes back as it is. Texts can wait in the queue, so `isWanted` is
+    /// asked just before each request is sent.
     package func translate(
         _ texts: [Text], to language: String, using access: TranslationAccess,
-        for purpose: Purpose, completion: @escaping ([Outcome]) -> Void
+        for purpose: Purpose, while isWanted: @escaping () -> Bool = { true },
+        completion: @escaping ([Outcome]) -> Void
     ) {
         var outcomes = texts.map {
             Outcome.success(TranslatedText(text: $0, sourceLanguage: nil, changed: []))
@@ -125,7 +128,8 @@ package final class Translator {
             places = places.dropFirst(batch.count)
             let texts = batch.map { masked[$0] }
             let http = lane.dialect.request(for: texts, to: LanguageTag(language))
-            let request = Request(http, texts: texts, purpose: purpose) { results in
+            let request = Request(http, texts: texts, purpose: purpose, isWanted: isWanted) {
+                results in
                 for (place, result) in zip(batch, results) { outcomes[place] = result }
                 missing -= batch.count
                 if missing == 0 { finish() }
@@ -194,6 +198,7 @@ package final class Translator {
     }
 
     private func start(_ request: Request, in lane: Lane) {
+        guard request.isWanted() else { return skip(request, TranslationFailure(.withdrawn)) }
         request.expiry?.cancel()
         inFlight += 1
         lane.inFlight += 1

@@ -143,7 +143,8 @@ final class HistoryTranslation {
     private func translate(_ messages: [Message], using access: TranslationAccess) {
         guard !messages.isEmpty else { return respond() }
         server.services.translator.translate(
-            messages.map(\.text), to: target.string, using: access, for: .messages
+            messages.map(\.text), to: target.string, using: access, for: .messages,
+            while: { [self] in keptSession != nil && server.state.translates(project) }
         ) { [self] translations in
             var commands: [TranslationCommand] = []
             var failed: [Int64] = []

@@ -35,8 +35,10 @@ extension APIServer {
         try call.charge(.charge(project, by: call.caller.agent, characters: characters)) {
             [self] outcome throws(Problem) in
             guard case .done(let day) = outcome else { throw call.translationProblem(outcome) }
-            services.translator.translate([text], to: language.string, using: access, for: .reply) {
-                [self] results in
+            services.translator.translate(
+                [text], to: language.string, using: access, for: .reply,
+                while: { [self] in state.translates(project) }
+            ) { [self] results in
                 guard case .failure = results[0] else {
                     return call.respond(draft: results[0], in: language)
                 }

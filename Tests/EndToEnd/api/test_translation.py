@@ -14,6 +14,8 @@ from driver.waiting import wait_until
 
 GERMAN, ENGLISH = "Wo ist meine Bestellung?", "Where is my order?"
 OWN_WORDS = {"text": "Zebras are in stock", "language": "en"}
+# The requests that a node sends to one service at a time.
+IN_FLIGHT = 8
 
 
 @pytest.fixture(scope="module")
@@ -139,6 +141,8 @@ def test_bad_input_names_its_field(shop):
         ("PUT", shop.settings, {"url": "example.invalid"}, "url"),
         ("PUT", shop.settings, {"apiKey": "two\nlines"}, "apiKey"),
         ("PUT", shop.settings, {"dailyCharacters": 0}, "dailyCharacters"),
+        ("PUT", shop.settings, {"dailyCharacters": 1.5}, "dailyCharacters"),
+        ("PUT", shop.settings, {"dailyCharacters": 1 << 70}, "dailyCharacters"),
         ("POST", messages, {**valid, "languages": []}, "languages"),
         ("POST", messages, {**valid, "languages": ["en", "English"]}, "languages[1]"),
         ("POST", messages, {**valid, "ordinals": ["0", "9"]}, "ordinals[1]"),
@@ -294,6 +298,26 @@ def test_a_result_that_arrives_after_an_erasure_is_dropped(shop):
         shop.service.fault()
         assert late.result()[0]["text"] is None
     assert shop.stored() == []
+
+
+@pytest.mark.parametrize("change", ["erasure", "off"])
+def test_queued_texts_are_not_sent_after_an_erasure_or_with_translation_off(shop, change):
+    shop.admin.put(shop.settings, shop.service.settings("libretranslate"))
+    shop.writes(*[f"{GERMAN} {letter}" for letter in "abcdefghijkl"])
+    history = shop.ana.history(shop.session["id"])
+    ordinals = [item["ordinal"] for item in history if GERMAN in json.dumps(item)]
+    shop.service.fault(hold=True)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        late = pool.submit(shop.translate, *ordinals)
+        wait_until("the service is busy", lambda: len(shop.service.requests()) == IN_FLIGHT)
+        admin = shop.admin.at(shop.desk.cluster[1].url)
+        if change == "erasure":
+            assert admin.attempt("DELETE", f"{shop.project}/customers/{shop.user}").status == 202
+        else:
+            admin.put(shop.settings, {"enabled": False})
+        shop.service.fault()
+        assert [each["text"] for each in late.result()[IN_FLIGHT:]] == [None] * 4
+    assert len(shop.service.requests()) == IN_FLIGHT
 
 
 def test_export_and_import_carry_the_settings_but_not_the_key(shop, tmp_path):
