@@ -154,8 +154,8 @@ def figures(small: Phase, large: Phase, few: int, many: int) -> list[tuple[str, 
     before, during = (each["replyWait"]["p50"] for each in small.results["windows"][:2])
     both = [small.results, large.results]
     throttled = sum(each["throttled"] for each in both)
-    faults = abs(few - tally["recipients"]) + sum(
-        each["duplicates"] + each["broadcast"]["duplicates"] for each in both)
+    missed = few - tally["recipients"]
+    repeated = sum(each["duplicates"] + each["broadcast"]["duplicates"] for each in both)
     reached = large.results["broadcast"]["recipients"]
     most, reference = max(large.peak_mib), max(small.peak_mib)
     return [
@@ -164,7 +164,8 @@ def figures(small: Phase, large: Phase, few: int, many: int) -> list[tuple[str, 
         (f"Median reply wait with / without it, {during:.0f} and {before:.0f} ms",
          f"{during / before:.2f}", f"at most {MAX_WAIT}", during / before <= MAX_WAIT),
         ("Responses with status 429", str(throttled), "0", throttled == 0),
-        ("Recipients missed and messages repeated", str(faults), "0", faults == 0),
+        ("Recipients missed", str(missed), "0", missed == 0),
+        ("Messages repeated", str(repeated), "0", repeated == 0),
         (f"Longest stall in ms while sending to the first {reached:,} of {many:,}",
          f"{large.stall_ms:.1f}", f"at most {MAX_STALL_MS}",
          reached > 0 and large.stall_ms <= MAX_STALL_MS),
