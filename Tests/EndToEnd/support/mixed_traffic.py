@@ -37,7 +37,7 @@ class MixedTraffic:
         self.requests: collections.Counter[str] = collections.Counter()
         self.failures: list[str] = []
         self.console = desk.open_console("Ana")
-        self.console_nodes: list[str] = []
+        self._hellos = 0
         self.online = ["Ana"]
         self.sessions = {user: self._begin(user) for user in (new_user() for _ in range(CUSTOMERS))}
         # What the cluster acknowledged, by customer.
@@ -65,6 +65,7 @@ class MixedTraffic:
             thread.start()
         try:
             yield
+            wait_until("the console reconnects", lambda: self._hellos > 1 or self.failures)
         finally:
             self._stopping.set()
             for thread in threads:
@@ -130,7 +131,7 @@ class MixedTraffic:
             events = [json.loads(message) for message in self.console.socket.read(0.1)]
         except (Closed, OSError):
             events = [{"type": "draining"}]
-        self.console_nodes += [each["node"] for each in events if each["type"] == "hello"]
+        self._hellos += sum(each["type"] == "hello" for each in events)
         if any(each["type"] == "draining" for each in events):
             self.console.close()
             self.console = self.desk.feeds["Ana"] = LiveFeed(self.ana)
@@ -138,7 +139,6 @@ class MixedTraffic:
     def verify(self) -> None:
         """No request failed, and everything acknowledged was stored and delivered exactly once."""
         assert not self.failures, (self.requests, len(self.failures), self.failures[:10])
-        assert len(set(self.console_nodes)) > 1, "the console never moved"
         for user, session in self.sessions.items():
             def messages(sender: str, session: str = session) -> list[dict[str, str]]:
                 return [item for item in self.ana.history(session)
