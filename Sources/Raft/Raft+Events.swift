@@ -56,7 +56,8 @@ extension Raft {
             standForElection(isTransfer: true)
         case .removed: removalTold()
         case .logEnds(let last):
-            guard leaderSpoke(message.from), verified > last else { return }
+            // A snapshot can bring entries of a later term, which a deposed leader rightly lacks.
+            guard leaderSpoke(message.from), verified > last, log.last.term <= term else { return }
             fenced = .leaderLostCommitted(leader: message.from, index: last.next)
         }
     }

@@ -129,9 +129,9 @@ extension Raft {
         }
     }
 
-    /// Whether the log reaches an index that a follower reported. If not, a restored disk has split
-    /// the history, and the follower is told: no append would show it the conflict when this term
-    /// had an earlier leader, or when the entries that differ have left its memory.
+    /// Whether the log reaches an index that a follower reported. If not, the follower is told,
+    /// because a restored disk may have split the history. No append would show it that when this
+    /// term had an earlier leader, or when the entries that differ have left its memory.
     private mutating func isInLog(_ index: LogIndex, reportedBy peer: NodeID) -> Bool {
         if index <= log.last.index { return true }
         if !ignoresDirectories(peer) { send(.logEnds(last: log.last.index), to: peer) }

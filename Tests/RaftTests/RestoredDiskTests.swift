@@ -26,8 +26,10 @@ import Testing
         return net
     }
 
-    /// Reconnects node 1 for a few heartbeats.
-    private func reconnect(_ net: inout Network, tracksDirectories: Bool = true) {
+    /// Reconnects all nodes but `isolated` for a few heartbeats.
+    private func reconnect(
+        _ net: inout Network, isolated: Set<NodeID> = [], tracksDirectories: Bool = true
+    ) {
         let admissions = net.ids.map {
             Directories.Admission(node: $0, directory: $0.rawValue, position: .zero)
         }
@@ -39,7 +41,7 @@ import Testing
                 _ = net.members[own.node]!.directoriesReported(report, by: peer.node)
             }
         }
-        net.isolated = []
+        net.isolated = isolated
         net.run(net.limits.heartbeatInterval * 2)
     }
 
@@ -67,6 +69,19 @@ import Testing
         net.restart(1, applied: LogIndex(6), tail: 1)
         reconnect(&net)
         #expect(net.fences == [keeper: .leaderLostCommitted(leader: NodeID(2), index: LogIndex(5))])
+    }
+
+    @Test func `A deposed leader does not stop a follower with a snapshot of a later term`() {
+        var net = Network([1, 2, 3, 4, 5])
+        net.elect(1)
+        net.isolated = [NodeID(1), NodeID(5)]
+        for id: UInt64 in 2...4 { net.restart(id) }
+        net.elect(2)
+        net.propose(2, "later")
+        net.install(from: 2, to: 5, through: 3)
+        reconnect(&net, isolated: [NodeID(2), NodeID(3), NodeID(4)])
+        #expect(net.sent.contains { $0.body == .logEnds(last: LogIndex(1)) })
+        #expect(net.fences.isEmpty)
     }
 
     @Test func `An earlier release is not sent a message that it cannot decode`() {
