@@ -144,7 +144,7 @@ final class HistoryTranslation {
         guard !messages.isEmpty else { return respond() }
         server.services.translator.translate(
             messages.map(\.text), to: target.string, using: access, for: .messages,
-            while: { [self] in keptSession != nil && server.state.translates(project) }
+            while: { [self] in server.mayTranslate(id, in: project) }
         ) { [self] translations in
             var commands: [TranslationCommand] = []
             var failed: [Int64] = []

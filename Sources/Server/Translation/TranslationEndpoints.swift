@@ -21,7 +21,8 @@ extension APIServer {
     }
 
     private func translateDraft(_ call: APICall) throws(Problem) {
-        guard let project = state.project(of: try visibleSession(call)) else { throw .notFound }
+        let session = try visibleSession(call)
+        guard let project = state.project(of: session) else { throw .notFound }
         guard state.mayTranslateDrafts(call.caller.agent, in: project) else { throw .forbidden }
         let (text, language) = try call.body(API.DraftBody.self).checked()
         guard state.translates(project) else { throw .translationOff }
@@ -37,16 +38,24 @@ extension APIServer {
             guard case .done(let day) = outcome else { throw call.translationProblem(outcome) }
             services.translator.translate(
                 [text], to: language.string, using: access, for: .reply,
-                while: { [self] in state.translates(project) }
+                while: { [self] in mayTranslate(session, in: project) }
             ) { [self] results in
                 guard case .failure = results[0] else {
                     return call.respond(draft: results[0], in: language)
                 }
+                guard !node.isRetired else { return call.respond(Problem.ending) }
                 node.submit(.translation(.refund(project, day: day, characters: characters))) { _ in
                     call.respond(draft: results[0], in: language)
                 }
             }
         }
+    }
+
+    /// Whether a session's text may still be sent to the service after it waited in the queue.
+    func mayTranslate(_ id: SessionID, in project: ProjectID) -> Bool {
+        // An evicted session has no row in memory.
+        let isErased = state.session(id).map(state.isForgotten) ?? state.isErased(id) ?? true
+        return !isErased && state.translates(project)
     }
 }
 

@@ -310,6 +310,9 @@ def test_queued_texts_are_not_sent_after_an_erasure_or_with_translation_off(shop
     with concurrent.futures.ThreadPoolExecutor() as pool:
         late = pool.submit(shop.translate, *ordinals)
         wait_until("the service is busy", lambda: len(shop.service.requests()) == IN_FLIGHT)
+        used = shop.used()
+        draft = pool.submit(shop.draft)
+        wait_until("the draft is charged", lambda: shop.used() > used)
         admin = shop.admin.at(shop.desk.cluster[1].url)
         if change == "erasure":
             assert admin.attempt("DELETE", f"{shop.project}/customers/{shop.user}").status == 202
@@ -317,6 +320,7 @@ def test_queued_texts_are_not_sent_after_an_erasure_or_with_translation_off(shop
             admin.put(shop.settings, {"enabled": False})
         shop.service.fault()
         assert [each["text"] for each in late.result()[IN_FLIGHT:]] == [None] * 4
+        assert problem(draft.result()) == (502, "translation_failed")
     assert len(shop.service.requests()) == IN_FLIGHT
 
 
