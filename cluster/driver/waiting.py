@@ -43,8 +43,8 @@ def wait_until(what, condition, seconds=20.0, every=None):
 
 
 # Below the range that the kernel gives to outgoing connections, so that none of those takes a
-# port between our asking and the listener's start.
-_first_port = 10_000
+# port between our asking and the listener's start. Browsers refuse port 10080.
+_first_port = 10_100
 _last_port = 32_000
 _given = set()
 
