@@ -136,7 +136,7 @@ def test_every_page_loads_fits_and_is_accessible(new_cluster, standin, chromium,
         if page.locator(".trouble").count() or page.evaluate(OVERFLOW):
             faults.append(f"{name} shows an error or is too wide")
         for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-            page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+            page.emulate_media(color_scheme=scheme)
             faults.extend(f"{name}, {scheme}: {found}" for found in violations(page, rules))
             if folder := os.environ.get("SCREENSHOTS"):
                 page.screenshot(path=f"{folder}/{width}-{scheme}-{name.replace('/', '-')}.png")

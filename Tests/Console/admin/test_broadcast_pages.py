@@ -56,7 +56,7 @@ def check_page(page, name):
     """The page fits its window, and is accessible in both colour schemes."""
     assert page.locator(".content").evaluate(FITS)
     for scheme, rules in (("dark", COLOUR_RULES), ("light", None)):
-        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        page.emulate_media(color_scheme=scheme)
         assert violations(page, rules) == []
         if folder := os.environ.get("SCREENSHOTS"):
             page.screenshot(path=f"{folder}/broadcast-{name}-{scheme}.png")

@@ -137,7 +137,7 @@ def test_the_preview_and_outline_follow_the_menu_and_edits_are_protected(office,
     expect(chat.locator(".mn-note")).to_have_text(
         ["Outside business hours", "The conversation ends"])
     for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        page.emulate_media(color_scheme=scheme)
         assert violations(page, rules) == []
 
     button(page, "Default").click()

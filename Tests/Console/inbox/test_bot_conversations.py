@@ -57,7 +57,7 @@ def shop(office):
 
 def expect_accessible(page):
     for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
-        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        page.emulate_media(color_scheme=scheme)
         assert violations(page, rules) == []
 
 
