@@ -155,9 +155,9 @@ def test_bots_know_nothing_of_each_other(standin):
 def test_a_file_link_is_valid_for_an_hour():
     with StandIn("--time-scale", "0.0001") as standin:
         sent = standin.send(7, kind="document", bytes="AAEC", file_name="a.bin")
+        begun = time.monotonic()
         file = standin.result("getFile", file_id=sent["message"]["file_id"])
         path = f"/file/bot{TOKEN}/{file['file_path']}"
-        begun = time.monotonic()
         status, headers, body = standin.request("GET", path)
         if status == 200:
             assert body == bytes([0, 1, 2]) and headers["Content-Length"] == "3"
@@ -197,7 +197,7 @@ def test_set_webhook_words():
 
 
 def test_set_webhook_is_limited():
-    with StandIn() as standin, Webhook() as webhook:
+    with StandIn("--time-scale", "100") as standin, Webhook() as webhook:
         assert standin.call("setWebhook", url=webhook.url)[0] == 200
         path = f"/bot{TOKEN}/setWebhook?url={urllib.parse.quote(webhook.url)}"
         status, headers, body = standin.request("GET", path)

@@ -15,11 +15,13 @@ import pytest
 from standin_process import TOKEN, WAIT, StandIn, Webhook, form, multipart
 
 OK = (200, {}, b"")
+# Real seconds per second of Telegram's. Its timeout of a minute must outlast a stall.
+SCALE = 0.04
 
 
 @pytest.fixture
 def standin():
-    with StandIn("--time-scale", "0.01") as process:
+    with StandIn("--time-scale", str(SCALE)) as process:
         yield process
 
 
@@ -219,15 +221,16 @@ def test_no_answer_for_a_minute_is_a_failure(standin):
 
     with Webhook(script) as webhook:
         set_webhook(standin, webhook)
+        begun = time.monotonic()
         standin.send(7, text="a")
         first, second = webhook.take(2)
+        assert time.monotonic() - begun >= 60 * SCALE
         waiting.set()
         assert first.id == second.id and second.connection == 2
         wait_until(standin, lambda bot: bot["delivered"] == 1)
         attempt = standin.deliveries()[0]
         assert attempt["error"] == "Read timeout expired"
-        # The loop counts from the start of its turn.
-        assert 59 <= attempt["ended_at"] - attempt["at"] < 100
+        assert attempt["ended_at"] - attempt["at"] < 100
 
 
 def test_a_chat_is_served_in_order_through_failures(standin):
@@ -291,7 +294,7 @@ def test_updates_that_are_always_refused_stall_everything(standin):
         assert standin.bot()["pending"] == 3
 
 
-def test_connections_are_kept_and_bounded(standin):
+def test_connections_are_kept_and_bounded():
     gate = threading.Event()
 
     def script(delivery):
@@ -299,7 +302,7 @@ def test_connections_are_kept_and_bounded(standin):
             gate.wait(WAIT)
         return OK
 
-    with Webhook(script) as webhook:
+    with StandIn() as standin, Webhook(script) as webhook:
         set_webhook(standin, webhook, max_connections=4)
         for number in range(20):
             standin.send(1, text=str(number))

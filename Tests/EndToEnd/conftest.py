@@ -13,7 +13,7 @@ sys.path.insert(0, str(ROOT / "chaos" / "failover"))
 sys.path.append(str(ROOT / "chaos"))
 
 import builds  # noqa: E402
-from desk import Desk  # noqa: E402
+from desk import Desk, keep_consoles_open  # noqa: E402
 from driver.configuration import make_cluster  # noqa: E402
 from driver.processes import Cluster  # noqa: E402
 from driver.standin import StandIn  # noqa: E402
@@ -36,6 +36,10 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "alone: what it measures is time, so nothing runs beside it")
     if config.pluginmanager.hasplugin("timeout"):
         config.option.timeout = config.option.timeout or 180
+
+
+def pytest_runtest_setup():
+    keep_consoles_open()
 
 
 @pytest.fixture(scope="session")

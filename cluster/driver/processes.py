@@ -170,6 +170,10 @@ class Node:
             f"node {self.number} applies {index}",
             lambda: int(self.status()["applied"]) >= int(index))
 
+    def wait_logged(self, text: str) -> None:
+        """Waits for a text in the node's log, which is written after the event that it reports."""
+        wait_until(f"node {self.number} logs {text!r}", lambda: text in self.log.read_text())
+
     def log_tail(self, lines=12):
         """The last lines of the node's log."""
         try:

@@ -100,6 +100,10 @@ class WebSocket:
         masked = bytes(byte ^ mask[n % 4] for n, byte in enumerate(payload))
         self.socket.sendall(head + mask + masked)
 
+    def keep_alive(self) -> None:
+        """Sends a pong, for a client that does not read and so answers no pings."""
+        self._send(PONG, b"")
+
     def read(self, timeout=None):
         """Messages as they are here or arrive within the timeout; answers pings."""
         messages = self._take()

@@ -73,7 +73,7 @@ def refusal(desk):
     ("POST", f"{PROJECT}/what-if",
      {"from": "2020-01-01T00:00:00Z", "changes": {"members": [{**MEMBER, "agent": "x"}]}},
      "changes.members[0].agent", "format"),
-    ("PUT", LINK, {"pool": "999"}, "pool", "reference"),
+    ("PUT", LINK, {"pool": "999999999"}, "pool", "reference"),
     ("PUT", LINK, {"rules": [{"name": "", "value": "", "project": "1"}]},
      "rules[0].name", "length"),
     ("POST", f"{SESSION}/reply", {"text": "Hi", "entities": [BOLD, {**BOLD, "length": -1}]},

@@ -131,5 +131,5 @@ def test_statistics_are_right_after_a_snapshot(new_cluster):
     away.start()
     away.wait_ready(60)
     cluster.wait_level()
-    assert "snapshot installed" in away.log.read_text()
+    away.wait_logged("snapshot installed")
     assert totals(desk, away)["opened"] == totals(desk, leader)["opened"] > 40

@@ -156,7 +156,7 @@ def test_the_responses_of_a_service_are_obeyed(desk, service):
     assert last_result(ana, 201)["outcome"] == "delivered"
     by_seconds.pushes.clear()
     by_seconds.answer(429, {"Retry-After": "3"})
-    by_date.answer(503, {"Retry-After": wsgiref.handlers.format_date_time(time.time() + 5)})
+    by_date.answer(503, {"Retry-After": wsgiref.handlers.format_date_time(time.time() + 8)})
     gone.answer(410)
     for browser in (by_seconds, by_date, gone):
         send_test(ana, browser)

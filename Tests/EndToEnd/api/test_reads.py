@@ -4,17 +4,21 @@ import signal
 import threading
 
 import pytest
-from desk import Desk, new_user
+from desk import STEADY_LEADER, Desk, new_user
 from driver.api import ApiError
 from driver.waiting import wait_until
 
 AT_LEAST = "Roundhouse-At-Least"
+# For a leader that must still accept a request after its followers have stopped.
+slow_to_step_down = pytest.mark.parametrize(
+    "patient", [STEADY_LEADER["limits"]], indirect=True, ids=["steady"])
 
 
 @pytest.fixture
-def patient(new_cluster):
+def patient(new_cluster, request):
     """A cluster that any test may hurt, with an agent and short waits for the cluster."""
-    cluster = new_cluster(changes={"limits": {"commandSeconds": 2}})
+    limits = {"commandSeconds": 2, **getattr(request, "param", {})}
+    cluster = new_cluster(changes={"limits": limits})
     desk = Desk(cluster, None, ["Ana"])
     # How new an answer must be is what each of these tests says itself.
     desk.admin = desk.admin.without_index()
@@ -37,6 +41,11 @@ def rename(api, desk, name):
 def name_at(api, desk, **query):
     """The project's name as a node shows it."""
     return api.get(f"/api/v1/projects/{desk.id}", **query)["name"]
+
+
+def fresh_name(api, desk):
+    """The current name. A 503 raises KeyError, which `wait_until` retries."""
+    return api.attempt("GET", f"/api/v1/projects/{desk.id}?fresh=1").json()["name"]
 
 
 def test_what_was_written_at_one_node_is_read_at_any_other(patient):
@@ -115,10 +124,10 @@ def test_a_leader_that_slept_never_answers_fresh_with_what_is_old(patient):
     leader.signal(signal.SIGCONT)
     asking.join(20)
     assert found[0].status == 503 or found[0].json()["name"] == "New"
-    wait_until("it has heard", lambda: name_at(
-        desk.admin.at(leader.url), desk, fresh=1) == "New")
+    wait_until("it has heard", lambda: fresh_name(desk.admin.at(leader.url), desk) == "New")
 
 
+@slow_to_step_down
 def test_done_definitely_not_and_unknown_are_told_apart(patient):
     cluster, desk = patient
     leader = cluster.wait_leader()
@@ -132,8 +141,8 @@ def test_done_definitely_not_and_unknown_are_told_apart(patient):
     assert unknown.status == 504 and unknown.json()["code"] == "unknown_outcome"
     assert "before you repeat" in unknown.json()["hint"]
     one.signal(signal.SIGCONT)
-    wait_until("it came to be, or not", lambda: name_at(
-        desk.admin.at(one.url), desk, fresh=1) in ("Done", "Perhaps"))
+    wait_until("it came to be, or not", lambda: fresh_name(
+        desk.admin.at(one.url), desk) in ("Done", "Perhaps"))
     # With two of three gone for longer there is no leader to take anything.
     leader = cluster.wait_leader()
     last = next(n for n in (one, two, leader) if n.number == one.number)
@@ -144,8 +153,7 @@ def test_done_definitely_not_and_unknown_are_told_apart(patient):
     assert never.status == 503 and never.json()["code"] == "no_quorum"
     for node in cluster.nodes:
         node.signal(signal.SIGCONT)
-    wait_until("together again", lambda: name_at(
-        desk.admin.at(last.url), desk, fresh=1) != "Never")
+    wait_until("together again", lambda: fresh_name(desk.admin.at(last.url), desk) != "Never")
     cluster.wait_level()
     assert all(name_at(desk.admin.at(n.url), desk) != "Never" for n in cluster.nodes)
 
@@ -185,6 +193,7 @@ def test_a_key_makes_repetitions_harmless_at_any_node(patient):
     assert links(apis[0], "Wrong") == links(apis[0], "Twice") == 0
 
 
+@slow_to_step_down
 def test_a_key_survives_a_lost_leader_and_a_restart(patient):
     cluster, desk = patient
     leader = cluster.wait_leader()

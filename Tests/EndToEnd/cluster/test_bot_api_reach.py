@@ -5,6 +5,7 @@ import json
 import socket
 
 import pytest
+from desk import STEADY_LEADER
 from driver.api import request
 from driver.waiting import free_ports, wait_until
 from intake import Intake
@@ -50,7 +51,7 @@ def configure(node, **telegram):
 @pytest.fixture
 def routed(new_cluster, standin):
     """A polled bot, and each node's route."""
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(start=False, changes=STEADY_LEADER)
     with contextlib.ExitStack() as stack:
         routes = {}
         for node in cluster.nodes:
@@ -73,7 +74,7 @@ def test_polling_moves_to_the_only_node_whose_packets_arrive(routed):
     wait_until("leadership moves", lambda: bot.cluster.leader() is healthy, 60, every=0.2)
     bot.expect_all()
     wait_until("the transfer is counted", lambda: transfers(leader) == 1)
-    assert "transferred leadership to a node that reaches" in leader.log.read_text()
+    leader.wait_logged("transferred leadership to a node that reaches")
 
 
 def test_a_firewall_page_with_status_200_moves_leadership(routed):
@@ -107,7 +108,7 @@ def test_trouble_that_every_node_would_have_moves_nothing(routed):
 @pytest.mark.parametrize("fault", ["tls", "proxy"])
 def test_a_reply_and_a_new_secret_reach_telegram_through_another_leader(
         new_cluster, standin, fault):
-    cluster = new_cluster(start=False, telegram=standin.url)
+    cluster = new_cluster(start=False, telegram=standin.url, changes=STEADY_LEADER)
     broken = cluster[1]
     if fault == "tls":
         configure(broken, apiURL=standin.url.replace("http:", "https:"), proxy="none")

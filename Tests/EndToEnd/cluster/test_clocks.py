@@ -109,7 +109,8 @@ def test_a_wrong_clock_leads_without_moving_log_time(new_clocked_desk, days, dir
     assert abs(log_time_error(cluster.wait_leader())) < 30
 
     finding = f"The clock of node {wrong.number} is 40 days {direction} the cluster's time."
-    assert finding in wrong.log.read_text() and finding in right.log.read_text()
+    wrong.wait_logged(finding)
+    right.wait_logged(finding)
     assert finding in roundhouse(right, "status").stdout
     assert round(metric(wrong, "roundhouse_clock_skew_ms") / 1000 / DAY) == days
     assert round(metric(right, "roundhouse_cluster_clock_skew_max_ms") / 1000 / DAY) == 40
@@ -132,7 +133,7 @@ def test_a_single_node_makes_a_long_jump_only_for_its_operator(new_clocked_desk)
     allow_sweeps(node)
     assert abs(log_time_error(node)) < 30 and clicks_on_disk(node) == 1
     assert click(desk, node, code) == 302
-    assert "Log time is 40 days behind the node's clock." in node.log.read_text()
+    node.wait_logged("Log time is 40 days behind the node's clock.")
     found = checkup(desk, node)
     assert found["verdict"] == "problem" and "roundhouse clock sync" in found["fix"]
 

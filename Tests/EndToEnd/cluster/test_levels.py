@@ -189,7 +189,7 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(node, 1)
     node.start()
     assert node.child.wait(20) == OUTDATED
-    assert "is at feature level 4, but this node supports levels up to 1" in node.log.read_text()
+    node.wait_logged("is at feature level 4, but this node supports levels up to 1")
     hold_back(node, None)
     node.start()
     node.wait_ready()
@@ -205,10 +205,10 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(joiner, 1)
     joiner.start()
     assert joiner.child.wait(20) == OUTDATED
-    assert "the cluster is at feature level 4, but this node supports" in joiner.log.read_text()
-    assert any(
+    joiner.wait_logged("the cluster is at feature level 4, but this node supports")
+    wait_until("a member logs it", lambda: any(
         "node 4 supports feature levels up to 1, but the cluster is at level 4"
         in each.log.read_text()
-        for each in cluster.nodes if each is not joiner)
+        for each in cluster.nodes if each is not joiner))
     desk.write(new_user(), "Hello", 1)
     desk.close()

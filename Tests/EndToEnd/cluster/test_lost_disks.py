@@ -85,7 +85,7 @@ def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster, level):
 
     one.start()
     assert_everywhere(desk, updates)
-    assert "the data directory was admitted" in two.log.read_text()
+    two.wait_logged("the data directory was admitted")
     wait_until("it counts", lambda: metric(three, "roundhouse_voters_rejoining") == 0)
     assert metric(three, "roundhouse_peer_directories_lost_total") == 1
     one.kill()
@@ -107,7 +107,7 @@ def test_a_replaced_directory_that_comes_back_does_not_vote(new_cluster, tmp_pat
 
     start(two, three)
     assert_no_leader(two, three)
-    assert "another data directory has replaced this one" in two.log.read_text()
+    two.wait_logged("another data directory has replaced this one")
     one.start()
     assert_everywhere(desk, updates)
 
@@ -136,14 +136,19 @@ def test_an_older_copy_is_detected_by_a_peer_that_saw_the_original(new_cluster, 
     shutil.copytree(two.data, tmp_path / "copy")
     two.start()
     two.wait_ready()
+    # This write needs node 2's disk, so node 3 has heard from the original.
+    one.stop()
+    wait_until("node 3 serves", three.is_ready)
     write(desk, 1, 3)
+    one.start()
+    one.wait_ready()
     updates = only_two_have_updates(desk)
     shutil.rmtree(two.data)
     shutil.move(tmp_path / "copy", two.data)
 
     start(two, three)
     assert_no_leader(two, three)
-    assert "the data directory is an older copy" in two.log.read_text()
+    two.wait_logged("the data directory is an older copy")
     one.start()
     assert_everywhere(desk, updates)
 
@@ -222,7 +227,7 @@ def test_every_node_of_a_grown_cluster_rejoins_with_its_own_configuration(new_cl
         node = cluster.join(number, free_ports(3))
         members(cluster[1], "add", number, node.configuration["peer"]["listen"], "--wait")
         node.wait_ready()
-    assert "replace the `members` setting with `join`" in cluster[1].log.read_text()
+    cluster[1].wait_logged("replace the `members` setting with `join`")
     updates = write(desk, 5, 1)
     for node in cluster.nodes:
         node.kill()

@@ -54,7 +54,7 @@ def leave(cluster, node, through):
     """A member is removed; it ends by itself and says why."""
     done(members(through, "remove", node.number))
     assert node.child.wait(20) == REMOVED
-    assert "was removed from the cluster" in node.log.read_text()
+    node.wait_logged("was removed from the cluster")
     cluster.nodes.remove(node)
 
 
@@ -139,7 +139,7 @@ def test_a_rolling_restart_loses_no_request(new_cluster):
         traffic.stream.targets = [n.url for n in cluster.nodes if n.number != node.number]
         node.stop()
         if was_leader:
-            assert '"shutting down"' in node.log.read_text()
+            node.wait_logged('"shutting down"')
         traffic.flows()
         node.start()
         node.wait_ready()
@@ -235,7 +235,7 @@ def test_a_removed_node_stays_out_and_a_stranger_waits(new_cluster, standin, low
     done(members(leader, "remove", gone.number))
     gone.start()
     assert gone.child.wait(30) == REMOVED
-    assert "was removed from the cluster" in gone.log.read_text()
+    gone.wait_logged("was removed from the cluster")
     cluster.nodes.remove(gone)
     # A node that nobody added says what is missing; once it is added it joins.
     stranger = cluster.join(4, free_ports(3))

@@ -28,7 +28,7 @@ def add(cluster, number, through):
     node = Node(make_joiner(cluster.directory, number, free_ports(3), [through]), bound=True)
     cluster.nodes.append(node)
     node.start()
-    members(cluster[1], "add", number, node.configuration["peer"]["listen"])
+    members(cluster[1], "add", number, node.configuration["peer"]["listen"], "--wait")
     node.wait_ready()
     return node
 

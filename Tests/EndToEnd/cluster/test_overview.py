@@ -25,7 +25,7 @@ def test_every_node_describes_the_cluster_and_a_restarted_one_learns_the_electio
     for target in (2, 1, 1):
         desk.admin.post(TRANSFER, {"to": target})
         assert cluster.wait_leader().number == target
-    assert "leadership transfer requested" in cluster[1].log.read_text()
+    cluster[1].wait_logged("leadership transfer requested")
     version = cluster[1].status()["version"]
     expected = [(role, 0, "ok", version, True) for role in ("leader", "follower", "follower")]
     wait_until("all nodes agree", lambda: all(facts(n) == expected for n in (1, 2, 3)))

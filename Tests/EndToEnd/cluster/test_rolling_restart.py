@@ -3,7 +3,7 @@
 import signal
 
 import pytest
-from desk import Desk
+from desk import STEADY_LEADER, Desk
 from driver.api import request
 from driver.waiting import wait_until
 from load_balancers import KINDS
@@ -34,8 +34,9 @@ def open_browser(chromium, desk, session):
 # nginx has no health checks, so it needs no drain time.
 @pytest.mark.parametrize(("kind", "drain_seconds"), [("nginx", 0), ("haproxy", 2)])
 def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
+    # An unplanned election could leave a reply `uncertain`.
     cluster = new_cluster(
-        start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds})
+        start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds, **STEADY_LEADER})
     balancer = KINDS[kind](cluster)
     cluster.start()
     with balancer.running():

@@ -119,9 +119,9 @@ def test_drops_of_bytes_do_not_extend_the_time_of_a_request(node, connect):
 
 def test_an_idle_connection_is_closed(node, connect):
     connection = connect()
+    began = time.monotonic()
     connection.sendall(b"GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n")
     assert first_line(connection) == b"HTTP/1.1 200 OK"
-    began = time.monotonic()
     assert is_closed(connection)
     assert 1 < time.monotonic() - began < 8
 
@@ -162,7 +162,7 @@ def test_an_update_longer_than_a_log_entry_is_truncated(new_cluster):
     assert [item["text"] for item in history if item["kind"] == "message"] == ["x" * (32 << 10)]
     metrics = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.decode()
     assert "\nroundhouse_updates_truncated_total 1\n" in metrics
-    assert f'"update":{update}' in cluster[1].log.read_text()
+    cluster[1].wait_logged(f'"update":{update}')
     desk.close()
 
 

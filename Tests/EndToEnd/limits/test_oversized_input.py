@@ -51,7 +51,7 @@ def test_a_huge_name_in_409_placeholders_is_truncated(desk):
     write_with_huge_name(desk, user)
     assert peak_memory(node) < 256 << 20
     assert metric(node, "roundhouse_updates_truncated_total") == 1
-    assert "update truncated" in node.log.read_text()
+    node.wait_logged("update truncated")
 
     node.kill()
     desk.cluster.start()

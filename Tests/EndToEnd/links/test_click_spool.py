@@ -88,5 +88,6 @@ def test_a_bad_row_costs_its_clicks_and_nothing_else(desk):
                and node.status()["spooledClicks"] == 0, 60)
     wait_until("the good ones are counted", lambda: counted(desk) == 1 + 3)
     assert metric(node, "roundhouse_spool_rows_left_out_total") == 2
-    assert node.log.read_text().count("skipped unreadable spooled clicks") == 2
+    wait_until("both are logged",
+               lambda: node.log.read_text().count("skipped unreadable spooled clicks") == 2)
     assert node.pid() and click(desk) == 302

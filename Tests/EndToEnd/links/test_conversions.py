@@ -73,6 +73,9 @@ class Shop:
             self.desk.cluster[1].url, "GET", target, {"User-Agent": USER_AGENT, **(headers or {})})
         user, token = new_user(), answer.headers["Location"].split("start=")[1]
         self.desk.write(user, f"/start {token}")
+        # A conversion's first attempt fails if its click is still in the spool.
+        wait_until("the click is stored",
+                   lambda: self.desk.cluster[1].status()["spooledClicks"] == 0)
         return user, token
 
     def sell(self, user, amount="19.90", **fields):

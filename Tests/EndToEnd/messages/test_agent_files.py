@@ -194,7 +194,7 @@ def test_who_may_not_send_a_file_is_told_before_it_is_read(desk):
     cookie = headers_of(desk, 3)
     assert refused({**cookie, "Origin": "https://evil.example"}) == (403, "cross_site")
     assert refused({**cookie, "Content-Type": "multipart/form-data"}) == (415, "not_raw")
-    assert refused(cookie, target({"id": "999"})) == (404, "not_found")
+    assert refused(cookie, target({"id": "999999999"})) == (404, "not_found")
     assert refused(cookie, target(session, "film")) == (422, "invalid")
     assert refused(cookie, f"/api/v1/sessions/{session['id']}/reply") == (413, "too_large")
     reading = desk.admin.post("/api/v1/tokens", {

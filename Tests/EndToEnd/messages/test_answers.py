@@ -156,6 +156,7 @@ def test_an_answer_whose_fate_is_unknown_is_never_repeated_by_itself(desk):
     assert received(desk, user) == ["Did you get it?"] * 2
 
 
+@pytest.mark.alone
 def test_while_telegram_is_in_trouble_few_answers_are_in_doubt(new_desk):
     desk = new_desk("Ana", permissions=ALL, limits={"openLimit": 0, "newPerMinute": 0})
     pairs = [begin(desk) for _ in range(20)]

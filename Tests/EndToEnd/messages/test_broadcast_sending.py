@@ -72,6 +72,7 @@ def desk(evicting, standin):
     return Desk(evicting, standin, ["Ana"], project={"assignOffline": {"afterSeconds": 0}})
 
 
+@pytest.mark.alone
 def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(desk):
     mailing = Mailing(desk, 130)
     assert desk.admin.get(f"{mailing.path}/estimate") == {
@@ -104,9 +105,9 @@ def test_a_reply_overtakes_a_broadcast_that_keeps_the_rate_and_can_be_stopped(de
     mailing.do("resume")
     mailing.wait_calls(sent + 12)
     mailing.do("cancel")
-    wait_until("the report is final", lambda: mailing.report()["sent"] == len(mailing.calls()) - 2)
+    wait_until("the report is final", lambda: sum(mailing.report().values()) == 130)
     report = mailing.report()
-    assert set(report) == {"sent", "skipped"} and sum(report.values()) == 130
+    assert set(report) == {"sent", "skipped"} and report["sent"] == len(mailing.calls()) - 2
     assert mailing.copies() == {1: report["sent"], 0: 130 - report["sent"]}
     times = sorted(call["milliseconds"] for call in mailing.calls())
     assert all(later - earlier >= 1000 for earlier, later in zip(times, times[30:]))

@@ -54,6 +54,7 @@ def most_in_a_second(times):
     return max(sum(start <= each < start + SECOND for each in times) for start in times)
 
 
+@pytest.mark.alone
 def test_a_bot_calls_30_times_a_second_at_most_also_in_the_first(desk):
     pairs = begin(desk, 75)
     for place, (_, session) in enumerate(pairs):
@@ -64,6 +65,7 @@ def test_a_bot_calls_30_times_a_second_at_most_also_in_the_first(desk):
     assert most_in_a_second([at for _, at in found]) <= 30
 
 
+@pytest.mark.alone
 def test_a_chat_gets_a_call_a_second_at_most(desk):
     pairs = begin(desk, 3)
     for number in range(4):

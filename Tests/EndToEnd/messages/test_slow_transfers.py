@@ -15,7 +15,7 @@ from proxies import SlowLink
 from test_agent_files import arrived, headers_of, sends, target, wait_delivery
 from test_edits import ALL, begin, fault, path
 
-LIMITS = {"transferStallSeconds": 2, "requestSeconds": 1, "idleSeconds": 2}
+LIMITS = {"transferStallSeconds": 2, "requestSeconds": 1, "idleSeconds": 3}
 
 
 @pytest.fixture(scope="module")
@@ -84,7 +84,7 @@ def test_slow_clients_upload_small_and_large_files(desk):
 
 def test_a_client_that_waits_for_telegram_is_not_idle(desk):
     file = stored(desk, b"late")
-    fault(desk, "getFile", "delay", milliseconds=3000)
+    fault(desk, "getFile", "delay", milliseconds=4000)
     assert download(desk, file).read() == b"late"
 
 

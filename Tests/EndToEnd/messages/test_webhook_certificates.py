@@ -138,7 +138,7 @@ def test_a_private_ca_must_be_configured(new_cluster, standin, certificates, is_
         return
     bot.admin.put(bot.path, {"webhookSecret": "second"})
     bot.wait_check("warning", "telegram.webhookCertificateFile")
-    assert "webhookCertificateFile" in bot.cluster[1].log.read_text()
+    bot.cluster[1].wait_logged("webhookCertificateFile")
     refused = bot.admin.attempt("POST", f"{bot.path}/webhook", {"url": bot.url})
     assert refused.status == 502 and "webhookCertificateFile" in refused.json()["detail"]
     expect_intake(bot)

@@ -12,7 +12,7 @@ import subprocess
 import pytest
 from clicks import BROWSER
 from command import admin_json
-from desk import Desk, new_user
+from desk import STEADY_LEADER, Desk, new_user
 from driver.api import request
 from driver.configuration import make_certificates
 from driver.privileges import NeedsRoot
@@ -38,7 +38,7 @@ class World:
         stack.callback(self.disks.close)
         self.cluster = new_cluster(
             start=False, tls=True, telegram=self.standin.url,
-            changes={"hooks": {"allowPrivate": True}})
+            changes={"hooks": {"allowPrivate": True}, **STEADY_LEADER})
         stack.callback(self.cluster.kill)
         library = build("shim.c", directory)
         self.clocks = {number: Shim(library, directory / f"shim{number}") for number in (1, 2, 3)}
@@ -46,9 +46,9 @@ class World:
             node.configuration["dataDirectory"] = str(self.disks.data(node.number))
             node.path.write_text(json.dumps(node.configuration))
             node.environment = self.clocks[node.number].environment
+        self.cluster.start()
         self.prometheus = Prometheus(directory, self.cluster)
         stack.callback(self.prometheus.close)
-        self.cluster.start()
         self.desk = Desk(
             self.cluster, self.standin, ["Ana"], permissions=("view", "reply"), links=["ad"],
             limits={"openLimit": 0, "newPerMinute": 0})

@@ -351,9 +351,9 @@ def test_a_bad_webhook_is_refused(new_cluster, standin):
 
 
 def test_a_poller_is_replaced_when_it_is_gone_but_not_when_it_is_slow(nodes, standin):
-    shop = Shop(nodes, standin, unreachableSeconds=2)
+    shop = Shop(nodes, standin, unreachableSeconds=4)
     served, stranded, late = new_user(), new_user(), new_user()
-    shop.program.poll(timeout=3)
+    shop.program.poll(timeout=6)
     assert not shop.status()["unreachable"]
     shop.write(served, "A hard question")
     assert len(shop.program.poll()) == 1
@@ -401,7 +401,7 @@ def test_export_and_erasure_cover_a_person_without_a_session(nodes, standin):
 
 
 def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
-    polled, user = Shop(nodes, standin, unreachableSeconds=3), new_user()
+    polled, user = Shop(nodes, standin, unreachableSeconds=4), new_user()
     posted, is_up = Shop(nodes, standin), threading.Event()
     with contextlib.closing(Webhook(lambda _: (200 if is_up.is_set() else 502, None))) as webhook:
         posted.program.call("setWebhook", url=webhook.url)
@@ -414,7 +414,7 @@ def test_a_failover_loses_no_update_and_hands_nobody_over(nodes, standin):
         for node in (leader, others[0]):
             node.kill()
         # Longer than the program may be silent.
-        pause(4)
+        pause(5.5)
         others[0].start()
         is_up.set()
         nodes.wait_leader()

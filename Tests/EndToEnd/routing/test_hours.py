@@ -95,7 +95,7 @@ def test_a_long_closure_names_the_true_opening(desk, zone, week, until, opens):
 
 
 def test_a_held_session_is_assigned_when_the_closure_ends(desk):
-    end = (datetime.now(UTC) + timedelta(seconds=3)).replace(microsecond=0)
+    end = (datetime.now(UTC) + timedelta(seconds=8)).replace(microsecond=0)
     closures = [{"from": "2020-01-01T00:00", "to": f"{end:%Y-%m-%dT%H:%M:%S}"}]
     assert opening(desk, zone="UTC", week=ALWAYS, closures=closures) == end
     wait_until("it is assigned", lambda: desk.all_sessions()[0]["owner"])

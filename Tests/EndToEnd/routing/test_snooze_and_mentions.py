@@ -64,7 +64,7 @@ def test_a_snooze_and_a_mention_survive_the_leader(new_cluster, standin):
     desk.open_console("Wei", other)
     snooze(ana, session, hours=1)
     desk.close_console("Ana")
-    snooze(ana, session, seconds=3)
+    snooze(ana, session, seconds=6)
     leader.kill()
     [woken] = wait_until("Wei has the session", lambda: wei.sessions("mine"), 30)
     assert woken["id"] == session["id"] and "wokeAt" in woken

@@ -151,7 +151,7 @@ def test_a_lost_key_is_replaced_on_request(new_cluster, tmp_path, way):
     assert roundhouse(*words, force).returncode == 0
     node.start()
     node.wait_ready()
-    assert f"webhook secret of project {desk.id}" in node.log.read_text()
+    node.wait_logged(f"webhook secret of project {desk.id}")
     update = telegram.message_update(new_update_id(), new_user(), "Hello")
     assert desk.post_update(update).status == 401
     desk.admin.put(f"/api/v1/projects/{desk.id}", {"token": desk.token, "webhookSecret": SECRET})

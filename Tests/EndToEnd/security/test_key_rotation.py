@@ -230,7 +230,7 @@ def test_a_node_that_joins_with_only_the_old_key_stops(make_desk):
     roundhouse("members", "add", 3, joiner.configuration["peer"]["listen"],
                "--config", cluster[2].path)
     assert joiner.child.wait(30) == EX_CONFIG
-    assert "rotated out" in joiner.log.read_text()
+    joiner.wait_logged("rotated out")
 
 
 def test_the_procedure_in_the_manual(make_desk, tmp_path):

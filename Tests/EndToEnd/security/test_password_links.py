@@ -8,6 +8,7 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from desk import STEADY_LEADER
 from driver.api import Api, Seen
 from driver.seeding import administrator
 from driver.waiting import wait_until
@@ -98,7 +99,7 @@ def test_without_bootstrap_the_link_creates_the_administrator(new_cluster):
 
 
 def test_a_follower_creates_the_administrator_of_its_bootstrap_setting(new_cluster):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(start=False, changes=STEADY_LEADER)
     for node in cluster.nodes[:2]:
         configure(node, None)
         node.start(flags=["--allow-missing-founders"])

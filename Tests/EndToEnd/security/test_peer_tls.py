@@ -151,9 +151,10 @@ def test_a_renewed_certificate_serves_without_a_restart(guarded):
     wait_until("refused by name", lambda: says(
         guarded[1], "roundhouse://local/node/3, (or another in its chain) has expired"))
     assert 1 not in node.status()["reachablePeers"]
+    loads = node.log.read_text().count("loaded peer certificate")
     make_certificates(guarded.directory, "local", [3], "--renew")
     # No signal: the node notices by itself.
-    wait_until("noticed", lambda: says(node, "loaded peer certificate"))
+    wait_until("noticed", lambda: node.log.read_text().count("loaded peer certificate") > loads)
     wait_until("connected", lambda: 1 in node.status()["reachablePeers"])
     assert node.pid() == pid
     assert metric(node, "roundhouse_peer_certificate_days_left") > 800

@@ -125,7 +125,7 @@ def test_the_leader_hands_over_before_its_rows_are_replaced(desk):
     for node in desk.cluster.nodes:
         node.wait_ready()
     wait_until("it is repaired", lambda: is_repaired(desk, first, before), 40)
-    assert "snapshot installed" in first.log.read_text()
+    first.wait_logged("snapshot installed")
     assert len({status["digest"] for status in desk.cluster.wait_level()}) == 1
 
 
@@ -194,7 +194,7 @@ def test_a_node_alone_with_a_cut_log_serves_on_and_says_what_to_do(new_cluster):
     wait_until("it says so", lambda: node.status()["storageNotes"], 20)
     [note] = node.status()["storageNotes"]
     assert "cannot be repaired" in note and "restore" in note
-    assert note in node.log.read_text()
+    node.wait_logged(note)
     with urllib.request.urlopen(f"http://{node.operations}/readyz", timeout=5) as ready:
         assert ready.status == 200 and "cannot be repaired" in ready.read().decode()
     desk.write(new_user(), "It serves on")

@@ -129,7 +129,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
         assert status == 503 and str(node.data) in text and "free up space" in text
         assert metric(node, "disk_room") == 2 and metric(node, "disk_free_bytes") < 8 * MIB
         wait_until("the reserve goes", lambda: not (node.data / "reserve").exists(), 10)
-        assert "is full" in node.log.read_text()
+        node.wait_logged("is full")
         shown = subprocess.run(
             [binary("roundhouse"), "status",
              *[word for each in desk.cluster.nodes for word in ("--operations", each.operations)]],
@@ -144,7 +144,7 @@ def test_a_follower_with_a_full_disk_refuses_and_the_others_go_on(desk, disks):
     finally:
         make_room()
     until_acknowledged(desk, *refused, node)
-    assert "disk space recovered" in node.log.read_text()
+    node.wait_logged("disk space recovered")
 
 
 @pytest.mark.alone
@@ -155,7 +155,7 @@ def test_a_leader_with_little_room_lets_another_lead(desk, disks):
     try:
         wait_until("it is low", lambda: room(leader) == "low", 10)
         wait_until("another leads", lambda: desk.cluster.wait_leader() in others, 10)
-        assert "transferring leadership" in leader.log.read_text()
+        leader.wait_logged("transferring leadership")
         # It serves on, and says what an operator should know.
         status, text = read(leader, "/readyz")
         assert status == 200 and "is low on space" in text

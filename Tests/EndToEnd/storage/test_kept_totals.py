@@ -123,7 +123,8 @@ def test_undo_and_reply_targets_before_and_after_retention(new_cluster, standin)
     assert "replyTarget" not in desk.admin.get(f"{project}/numbers")["all"]
     desk.admin.put(project, {"replyTargetSeconds": 3600})
     desk.open_console("Ana")
-    start, session = moment(), begin(desk, user)
+    session = begin(desk, user)
+    start = session["openedAt"]
     ana, wei = desk.browser("Ana"), desk.browser("Wei")
     desk.standin.customer_writes(desk.bot, user, "/start")
     ana.post(f"/api/v1/sessions/{session['id']}/reply", {"text": "Hi"})

@@ -153,5 +153,5 @@ def test_a_node_that_lost_its_data_displaces_no_backup(node, shim, folder):
     shim.set_clock(4 * HOUR)
     node.start()
     wait_until("a failure", lambda: metrics(node)[FAILURES] == 1)
-    assert "is ahead of this node's data" in node.log.read_text()
+    node.wait_logged("is ahead of this node's data")
     assert contents(folder) == before

@@ -128,7 +128,7 @@ def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_clust
     complete(desk, again)
     for node in cluster.running():
         wait_until("it is deleted too", lambda n=node: rows(n) == {})
-        wait_until("its words are removed", lambda n=node: words_in_search(n) == [], 40)
+        wait_until("its words are removed", lambda n=node: words_in_search(n) == [], 120)
 
     # One node catches up from a snapshot, and another reloads its rows.
     last, other = int(cluster[1].status()["last"]), new_user()
@@ -188,7 +188,9 @@ def test_only_expired_sessions_without_pending_replies_are_deleted(single):
 
 
 def test_a_backlog_of_several_batches_is_deleted(new_cluster):
-    desk = Desk(new_cluster(nodes=1), None, ["Ana"], permissions=ALL)
+    # This also limits the search index's rest after a slow sweep.
+    cluster = new_cluster(nodes=1, changes={"limits": {"clickSweepSeconds": 5}})
+    desk = Desk(cluster, None, ["Ana"], permissions=ALL)
     talkative, node = new_user(), desk.cluster[1]
     users = [new_user() for _ in range(450)]
     with concurrent.futures.ThreadPoolExecutor(8) as pool:

@@ -97,7 +97,7 @@ def test_a_node_that_was_away_through_a_compaction_comes_back_by_a_snapshot(desk
         wait_until("traffic goes on", lambda: len(traffic.acknowledged) > before + 50)
     assert traffic.refused == 0
     expect_level(desk, away)
-    assert "snapshot installed" in away.log.read_text()
+    away.wait_logged("snapshot installed")
     assert len(list(away.data.glob("state-*.db"))) == 1 and not (away.data / "state.db").exists()
     assert all(path.stat().st_mode & 0o077 == 0 for path in away.data.iterdir())
     updates = {m for s in desk.admin.at(away.url).export_sessions() for m in s["messages"]}
@@ -180,7 +180,7 @@ def test_a_transfer_that_breaks_goes_on_where_it_was(new_cluster):
     away.signal(signal.SIGCONT)
     wait_until("it goes on", lambda: "snapshot installed" in away.log.read_text(), 60)
     expect_level(desk, away)
-    assert "resuming snapshot transfer" in away.log.read_text()
+    away.wait_logged("resuming snapshot transfer")
     assert leader.log.read_text().count("state.db copied") == 1
     desk.close()
 

@@ -1,7 +1,9 @@
 """A project with its agents on a running cluster, as the tests speak of it."""
 
+import contextlib
 import itertools
 import secrets
+import weakref
 
 from driver import telegram
 from driver.api import Seen, request
@@ -9,7 +11,11 @@ from driver.seeding import SECRET, administrator, seed, sign_in_all, wait_receiv
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 
+# Node settings for a test that needs one leader to last through stalls of a busy machine.
+STEADY_LEADER = {"limits": {"electionTimeoutMilliseconds": 1500}}
+
 _numbers = itertools.count(1)
+_desks = weakref.WeakSet()
 
 
 class Desk:
@@ -41,6 +47,7 @@ class Desk:
         self.browsers = dict(zip(names, sign_in_all(cluster.nodes[0].url, self.seeded, tls)))
         self.ids = {name: agent["id"] for name, agent in zip(names, self.seeded.agents)}
         self.feeds = {}
+        _desks.add(self)
         if standin:
             standin.post("/standin/bots", {"token": self.token, "username": self.bot})
         self.wait_known()
@@ -127,6 +134,14 @@ class Desk:
     def exported(self):
         """What the administrator's export has of this project."""
         return [s for s in self.admin.export_sessions() if s["project"] == self.id]
+
+
+def keep_consoles_open():
+    """A node closes a console after 35 seconds of silence, and a module's desk can last longer."""
+    for desk in _desks:
+        for feed in desk.feeds.values():
+            with contextlib.suppress(OSError):
+                feed.socket.keep_alive()
 
 
 def new_update_id():

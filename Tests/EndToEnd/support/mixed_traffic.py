@@ -146,7 +146,8 @@ class MixedTraffic:
 
             assert [each["text"] for each in messages("customer")] == self.inbound[user]
             wait_until("the outbox is empty", lambda: not any(
-                each["delivery"] in ("queued", "sending") for each in messages("agent")), 60, 0.2)
+                each["delivery"] in ("queued", "sending", "uncertain")
+                for each in messages("agent")), 60, 0.2)
             expected = sorted(self.outbound[user])
             assert sorted((each["text"], each["delivery"]) for each in messages("agent")) == [
                 (text, "sent") for text in expected]
