@@ -61,6 +61,8 @@ extension Raft {
         public var promotionDistance = 1_024
         /// How long a leader goes on telling a removed member, which may be away, that it is out.
         public var farewell: Duration = .seconds(5)
+        /// How long a connected voter may be silent before a request that needs it is refused.
+        public var stallPatience: Duration = .milliseconds(1_500)
         /// Whether a majority of the founders may start a new cluster without the rest.
         public var allowsMissingFounders = false
         /// How long one or two founders with new directories listen for an existing cluster first.

@@ -161,6 +161,14 @@ extension Raft {
         return progress[at].isLinked && counts(member)
             && now < progress[at].lastHeard.advanced(by: electionTimeout)
     }
+
+    /// Whether a connected voter fell silent so recently that it may only have stalled.
+    public var hasStalledVoter: Bool {
+        progress.contains {
+            configuration.voters.contains($0.peer) && $0.isLinked && counts($0.peer)
+                && !isAlive($0.peer) && now < $0.lastHeard.advanced(by: limits.stallPatience)
+        }
+    }
 }
 
 extension Raft.PlacedConfiguration {

@@ -145,10 +145,12 @@ extension Replica {
                 _ = try raft.membershipRequested(change)
                 return .underWay
             } catch {
+                if error == .wouldLoseQuorum, raft.hasStalledVoter { return .refused(nil) }
                 return .refused(Answer.Why(error))
             }
         case .transfer(let target):
             guard let why = raft.transferRequested(to: target) else { return .underWay }
+            if why == .unreachable, raft.hasStalledVoter { return .refused(nil) }
             return .refused(Answer.Why(why))
         case .raise(let target): return beginRaise(to: target)
         case .syncClock: return beginClockSync()

@@ -184,6 +184,31 @@ import Wire
         #expect(alone.answer(1) == .refused(.unreachable))
     }
 
+    @Test(arguments: [true, false], [true, false])
+    func `A request waits for a voter that stalls, but not for one that stays silent`(
+        isRemoval: Bool, recovers: Bool
+    ) {
+        var desk = Desk()
+        let leader = desk.elect()
+        let (silent, other) = (leader % 3 + 1, (leader + 1) % 3 + 1)
+        desk.cut = [NodeID(silent)]
+        desk.run(.milliseconds(400))
+        if isRemoval {
+            desk.change(.remove(NodeID(other)), 1, at: leader)
+        } else {
+            desk.transfer(to: silent, 1, at: other)
+        }
+        desk.run(.milliseconds(400))
+        #expect(desk.answer(1) == nil)
+        if recovers { desk.cut = [] }
+        desk.run(.seconds(1))
+        if recovers {
+            #expect(desk.done(1) == Int64(isRemoval ? other : silent))
+        } else {
+            #expect(desk.answer(1) == .refused(isRemoval ? .wouldLoseQuorum : .unreachable))
+        }
+    }
+
     @Test func `No request is lost in a hand-over`() {
         var desk = Desk()
         let old = desk.elect()
