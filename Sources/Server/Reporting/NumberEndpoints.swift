@@ -79,7 +79,7 @@ extension APIServer {
         _ call: APICall, _ project: Project
     ) throws(Problem) -> StatisticsQuery {
         let now = logTime
-        let to = try call.moment("to") ?? now.milliseconds
+        let to = try call.moment("to") ?? now.milliseconds + 1
         let from = try call.moment("from") ?? to - APIServer.numbersHours * 3_600_000
         guard from < to else {
             throw .invalidParameter("from", .order, "must be earlier than the parameter to.")
