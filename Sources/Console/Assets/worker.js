@@ -4,6 +4,8 @@
 
 /** A page that is not a console does not answer, and is left alone after this many milliseconds. */
 const ANSWER_TIMEOUT = 1_000;
+/** How long a busy page may take to answer if its own node does not respond. */
+const LATE_ANSWER_TIMEOUT = 10_000;
 const OFFLINE_SCRIPT = '/offline.js';
 
 /** The IDs of pages that are still loading. They cannot answer yet, and are no guests. */
@@ -42,8 +44,14 @@ const isRelayed = (path, { destination }) => path.startsWith('/assets/')
     || (path.startsWith('/api/') && destination !== '');
 
 async function relay(request, path, clientId) {
-    const { host, headers } = await ask(await self.clients.get(clientId));
-    if (!host) return fetch(request);
+    const client = await self.clients.get(clientId);
+    let { host, headers } = await ask(client, ANSWER_TIMEOUT);
+    if (!host) {
+        const own = await fetch(request).catch(() => Response.error());
+        if (own.type !== 'error' && own.status < 500) return own;
+        ({ host, headers } = await ask(client, LATE_ANSWER_TIMEOUT));
+        if (!host) return own;
+    }
     if (request.headers.has('Range')) headers.Range = request.headers.get('Range');
     const response = await fetch(host + path, { headers, credentials: 'omit' });
     // A new response has the page's own origin, against which a module resolves its imports.
@@ -51,12 +59,12 @@ async function relay(request, path, clientId) {
 }
 
 /** Asks a page which node it uses. The browser stops an idle worker, so it cannot remember. */
-function ask(client) {
+function ask(client, timeout) {
     return new Promise((resolve) => {
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = ({ data }) => resolve(data);
         client?.postMessage({ type: 'node' }, [port2]);
-        setTimeout(resolve, ANSWER_TIMEOUT, {});
+        setTimeout(resolve, timeout, {});
     });
 }
 

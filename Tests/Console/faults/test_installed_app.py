@@ -20,6 +20,17 @@ UPDATE_WORKER = """async () => {
     await (await navigator.serviceWorker.ready).update();
 }"""
 
+# The page is busy while the worker asks it which node it uses.
+OPEN_ACCOUNT_AND_STALL = """() => {
+    const { postMessage } = MessagePort.prototype;
+    MessagePort.prototype.postMessage = function (...values) {
+        MessagePort.prototype.postMessage = postMessage;
+        for (const end = Date.now() + 1500; Date.now() < end;);
+        postMessage.apply(this, values);
+    };
+    location.hash = '#/admin/account';
+}"""
+
 
 class Proxy(http.server.BaseHTTPRequestHandler):
     """A load balancer whose node can be down, or can have a newer version of every script."""
@@ -103,7 +114,8 @@ def test_the_app_fits_a_phone_and_stays_on_its_origin_when_its_node_dies(new_off
     page.set_viewport_size({"width": 390, "height": 844})
     browser = page.context.new_cdp_session(page)
     browser.send("Emulation.setSafeAreaInsetsOverride", {"insets": {"top": 47, "bottom": 34}})
-    page.reload()
+    with page.expect_response("**/api/v1/me/move"):
+        page.reload()
     page.wait_for_function(HAS_WORKER)
     # A forced reload bypasses the worker, which must take the page over again.
     with page.expect_response("**/api/v1/me/move"), page.expect_event("load"):
@@ -121,7 +133,7 @@ def test_the_app_fits_a_phone_and_stays_on_its_origin_when_its_node_dies(new_off
     until(page, "the reply arrives", lambda: any(
         each.get("text") == "Still here" for _, user in office.chats for each in office.chat(user)))
     # This page's modules are not loaded yet.
-    page.evaluate("location.hash = '#/admin/account'")
+    page.evaluate(OPEN_ACCOUNT_AND_STALL)
     expect(page.get_by_role("heading", name="Account", level=1)).to_be_visible()
     assert page.url.startswith(office.url)
 
