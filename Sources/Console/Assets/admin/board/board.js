@@ -43,7 +43,7 @@ export function openBoard(page) {
             limit = MANY;
             live.now();
         },
-        reassign: (session) => reassign(session, latest.agents, live.now),
+        reassign: (session) => reassign(session, latest.agents, dialogClosed),
     });
     const content = h('div.liveboard', figures, h('div.boardcolumns',
         h('section.card', h('h2', t('board.agents')), rule, team.node), panel.node));
@@ -51,6 +51,12 @@ export function openBoard(page) {
     function select(id) {
         [chosen, limit] = [id, FEW];
         setParameters({ agent: id });
+    }
+
+    async function dialogClosed() {
+        await live.now();
+        // A refresh may have removed the row while its dialog had the focus.
+        if (document.activeElement === document.body) panel.focus({ preventScroll: true });
     }
 
     async function choose(id) {

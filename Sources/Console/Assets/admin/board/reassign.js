@@ -13,7 +13,7 @@ const BARRING = ['deactivated', 'cannotReply', 'overSeat'];
 /** The refusals that mean that the session changed while the dialog was open. */
 const OUTDATED = ['version_conflict', 'wrong_state', 'owned'];
 
-/** Opens the dialog. `members` are the board's, and `done` is called after a change. */
+/** Opens the dialog. `members` are the board's, and `done` is called when it closes. */
 export function reassign(session, members, done) {
     const { owner, customer: { name } } = session;
     const verb = t(owner ? 'board.transfer' : 'board.assign');
@@ -55,12 +55,12 @@ export function reassign(session, members, done) {
             if (!OUTDATED.includes(problem.code)) throw problem;
             inform(t('board.outdated'), { detail: t('board.outdatedHint') });
         }
-        done();
         return true;
     }
 
     const node = formDialog(t(owner ? 'board.transferNamed' : 'board.assignNamed', { name }),
         [choices, field(t('board.note'), remark, t('board.noteHint')), warning], { verb, submit });
+    node.addEventListener('close', done);
     choices.querySelector('input').focus();
 }
 

@@ -51,7 +51,7 @@ export function sessionPanel({ showQueue, showMore, reassign }) {
         if (focused && !focused.offsetParent) title.focus({ preventScroll: true });
     }
 
-    return { node, update, focus: () => title.focus() };
+    return { node, update, focus: (options) => title.focus(options) };
 }
 
 /** One agent's sessions: the unanswered ones, longest wait first, and then the others. */

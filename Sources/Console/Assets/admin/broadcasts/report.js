@@ -122,9 +122,15 @@ export function broadcastReport({ project, reopen }, first) {
         updateChildren(results, ...figures(project, latest));
     }
 
+    /** Not `disabled`, which would take the focus away. */
+    function setBusy(value) {
+        isBusy = value;
+        for (const each of Object.values(buttons)) set(each, { 'aria-disabled': String(value) });
+    }
+
     async function run(change) {
         if (isBusy) return;
-        isBusy = true;
+        setBusy(true);
         try {
             await change();
         } catch (problem) {
@@ -132,7 +138,7 @@ export function broadcastReport({ project, reopen }, first) {
             else alertOf(problem);
         }
         await live.now();
-        isBusy = false;
+        setBusy(false);
     }
 
     async function cancel() {
