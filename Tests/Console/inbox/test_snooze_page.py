@@ -41,7 +41,7 @@ def test_a_snoozed_session_is_listed_apart_until_it_wakes(office):
     page.get_by_role("link", name="Snoozed 1").click()
     expect(page.locator(".session")).to_contain_text("Snoozed until")
     page.get_by_role("link", name="Mine").click()
-    soon = (datetime.now(UTC) + timedelta(seconds=2)).isoformat(timespec="milliseconds")
+    soon = (datetime.now(UTC) + timedelta(seconds=6)).isoformat(timespec="milliseconds")
     office.admin.post(f"/api/v1/sessions/{session['id']}/snooze",
                       {"version": session["version"], "until": soon})
     expect(page.locator(".toast")).to_contain_text("Snooze ended: Marta Kowalska", timeout=15_000)
@@ -72,6 +72,16 @@ def test_a_snooze_buries_no_message_and_ends_by_hand(office):
     page.get_by_role("button", name="Wake").click()
     expect(page.locator(".session")).to_contain_text("Marta Kowalska")
     expect(page.get_by_role("link", name="Snoozed")).to_have_count(0)
+
+
+def test_a_message_that_the_agent_has_read_does_not_prevent_a_snooze(office):
+    chat = Chat(office)
+    chat.send(text="No hurry")
+    expect(chat.page.locator(".log")).to_contain_text("No hurry")
+    expect(chat.page.locator(".session")).to_contain_text("No hurry")
+    snooze_dialog(chat.page).get_by_role("button", name="Tomorrow").click()
+    expect(chat.page.locator(".head")).to_contain_text("Snoozed until")
+    expect(chat.page.locator(".notice").get_by_role("button", name="Undo")).to_be_visible()
 
 
 def test_a_snooze_buries_no_edit(office):

@@ -295,7 +295,8 @@ function actionButton(each, action) {
         onclick: async ({ currentTarget: button, detail }) => {
             if (detail > 1) return;
             button.disabled = true;
-            await act(each, action.verb);
+            // New messages change the session without redrawing this button.
+            await act(session(each.id) ?? each, action.verb);
             if (button.isConnected) button.disabled = false;
         },
     }, icon(action.icon), h('span', action.name));
