@@ -22,7 +22,7 @@ import { LISTS, changed, onlyBroadcasts, reset, state, watch } from './state/sto
 import { settleCarried } from './lib/theme.js';
 import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
-import { describeLosses } from './state/unsent.js';
+import { afterReplies, describeLosses } from './state/unsent.js';
 
 const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
 const page = document.getElementById('page');
@@ -141,6 +141,12 @@ function leave(message, mustEnrol = false) {
 
 async function signOut() {
     if (!await mayLeave()) return;
+    try {
+        await afterReplies();
+    } catch (problem) {
+        if (state.me) alertOf(problem, t('signin.notSignedOut'));
+        return;
+    }
     await flushDeferred();
     // The node's event can end the sign-in before its response arrives.
     isSigningOut = true;

@@ -31,6 +31,71 @@ def delay_response(page, address):
     return held
 
 
+def hold_first_of_two_replies(page):
+    """Sends "One" and "Two", and returns the route of "One"."""
+    held = []
+    page.route("**/reply", lambda route: held.append(route), times=1)
+    for text in ("One", "Two"):
+        send(page, text)
+    expect(page.locator(".message.pending .text")).to_have_text(["One", "Two"])
+    until(page, "the first reply is held", lambda: held)
+    return held[0]
+
+
+def expect_received(page, office, texts):
+    def received():
+        return [each.get("text") for each in office.chat(FIRST) if each["from"] == "bot"]
+    until(page, "all arrive", lambda: len(received()) == len(texts))
+    assert received() == texts
+
+
+@pytest.mark.parametrize("following", ["reply", "file", "Complete", "Sign out"])
+def test_nothing_overtakes_a_slow_reply(desk, office, following):
+    first = hold_first_of_two_replies(desk)
+    if following == "file":
+        desk.get_by_label("Files to send").set_input_files(
+            {"name": "a.txt", "mimeType": "text/plain", "buffer": b"A file"})
+    if following == "Sign out":
+        desk.get_by_role("button", name="settings and sign-out").click()
+    is_message = following in ("reply", "file")
+    if is_message:
+        send(desk, "Three")
+    else:
+        desk.get_by_role("button", name=following, exact=True).click()
+    # Time for a request that does not wait.
+    desk.wait_for_timeout(300)
+    first.continue_()
+    expect_received(desk, office, ["One", "Two", "Three"] if is_message else ["One", "Two"])
+    if following == "Complete":
+        until(desk, "it is completed", lambda: office.session_of(FIRST)["state"] == "completed")
+    if following == "Sign out":
+        expect(desk.locator("#login")).to_be_visible()
+
+
+@pytest.mark.parametrize("is_refused", [False, True])
+def test_what_waits_for_a_failed_reply_fails_too(desk, office, is_refused):
+    first = hold_first_of_two_replies(desk)
+    desk.get_by_role("button", name="Complete", exact=True).click()
+    if is_refused:
+        first.fulfill(status=503, json={"code": "no_quorum"})
+    else:
+        first.abort()
+    expect(desk.locator(".message.pending").last).to_contain_text("An earlier reply")
+    expect(desk.locator(".notice", has_text="not completed")).to_contain_text("An earlier reply")
+    for text in ("One", "Two"):
+        desk.locator(".message.pending", has=desk.get_by_text(text, exact=True)).get_by_role(
+            "button", name="Send again").click()
+    expect_received(desk, office, ["One", "Two"])
+    assert office.session_of(FIRST)["state"] == "assigned"
+
+
+def test_a_reply_does_not_wait_for_the_response_to_one_that_is_stored(desk):
+    delay_response(desk, "**/reply")
+    for text in ("One", "Two"):
+        send(desk, text)
+    expect(desk.locator(".message.ours .delivery")).to_have_text(["Sent"] * 2)
+
+
 def test_canned_replies_are_offered_for_the_session_that_asked(desk, office):
     tell_desk(office, cannedReplies=[{"name": "Thanks", "text": "Thank you {customer}"}])
     let_go = hold(desk, "**/canned")

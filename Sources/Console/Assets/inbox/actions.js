@@ -15,6 +15,7 @@ import {
     absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
     listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
+import { afterReplies } from '../state/unsent.js';
 
 const ICONS = {
     claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
@@ -81,6 +82,7 @@ export async function act(session, verb) {
 
 /** Sends an action for the session's version as shown; returns the new state, if visible. */
 async function carryOut({ id, version }, verb, fields) {
+    await afterReplies(id);
     const { data, index } = await post(`/sessions/${id}/${verb}`, { version, ...fields });
     if (data?.id && maySee(data)) absorbSession(data, index);
     else if (data?.id) forgetSession(data.id);

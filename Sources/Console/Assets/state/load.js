@@ -1,6 +1,6 @@
 // Brings what the page shows: lists, conversations, and the live events that keep them current.
 
-import { call, get, newKey, probe } from '../lib/api.js';
+import { call, get, probe } from '../lib/api.js';
 import { loadCounts } from './counts.js';
 import { t } from '../lib/i18n.js';
 import { Live } from './live.js';
@@ -10,8 +10,7 @@ import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
     LISTS, absorbAgent, absorbItem, absorbMe, absorbProject, absorbSession, beginList, changed,
     clearSessions, dropSessionsBefore, forgetSession, isAlerted, isEdited, isEditedLate, isIdle,
-    isMine, itemsOf, newer,
-    project, session, state, talk, watch,
+    isMine, newer, project, state, talk, watch,
 } from './store.js';
 import { Watching } from './watching.js';
 
@@ -339,39 +338,6 @@ async function check() {
         state.isReadOnly = isReadOnly;
         changed();
     }
-}
-
-/**
- * Sends an answer, which shows at once; `more` is { entities, original, replyTo, confirm }.
- * One that may have arrived is sent again under its old `key`, so that it comes once.
- */
-export async function reply(id, text, { key: oldKey, ...more } = {}) {
-    const key = oldKey ?? newKey();
-    const one = talk(id);
-    const newest = itemsOf(one).at(-1);
-    const pending = {
-        key, text, state: 'posting', isInDoubt: Boolean(oldKey), ...more,
-        at: new Date().toISOString(), after: Number(newest?.ordinal ?? -1),
-    };
-    one.pending.push(pending);
-    changed();
-    try {
-        // A waiting session is claimed with it: as it is shown here, or not at all.
-        const etag = session(id)?.version;
-        const words = { text, ...more };
-        const { data } = await call('POST', `/sessions/${id}/reply`, words, { etag, key });
-        pending.outbox = data.outbox;
-        pending.state = 'accepted';
-        const isShown = itemsOf(one).some((item) => item.outbox === pending.outbox);
-        if (isShown) one.pending = one.pending.filter((each) => each !== pending);
-    } catch (problem) {
-        pending.state = problem.isUncertain ? 'unknown' : 'refused';
-        pending.problem = problem;
-        pending.isInDoubt ||= problem.isUncertain;
-        if (problem.isUncertain && state.link === 'live') settle(one);
-    }
-    changed();
-    return pending.problem ?? null;
 }
 
 /** Asks for a message to be sent again; its new state comes with the events. */

@@ -19,7 +19,7 @@ import { takeUnsettled } from './outcome.js';
 import { unsaved } from './preferences.js';
 import { isInstalled } from './serviceworker.js';
 import { changed, isWritable, state, watch } from './store.js';
-import { draftsToTake, hasAttachments, isBusy, losses } from './unsent.js';
+import { draftsToTake, hasAttachments, hasWaitingReplies, isBusy, losses } from './unsent.js';
 
 // Times are in milliseconds.
 const CHECK_EVERY = 200;
@@ -243,7 +243,7 @@ export function leaveFor(url) {
 // A move does not ask, because the next page reports what was lost.
 addEventListener('beforeunload', (event) => {
     const isMoving = performance.now() - navigatedAt < UNUSABLE_AFTER;
-    if (!isMoving && hasAttachments()) event.preventDefault();
+    if (!isMoving && (hasAttachments() || hasWaitingReplies())) event.preventDefault();
 });
 
 const referrer = () => document.referrer && new URL(document.referrer).origin;

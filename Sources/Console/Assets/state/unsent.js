@@ -1,9 +1,10 @@
 // What would be lost if the page were replaced now.
 
+import { Problem } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
 import { hasUnsavedEdits } from '../lib/unsaved.js';
 import { drafts } from './drafts.js';
-import { session, state } from './store.js';
+import { session, state, watch } from './store.js';
 
 /** An agent counts as typing for this many milliseconds after a key. */
 const TYPING_PAUSE = 3_000;
@@ -20,6 +21,34 @@ for (const type of ['keydown', 'input']) {
 }
 addEventListener('compositionstart', ({ target }) => { composing = target; }, true);
 addEventListener('compositionend', () => { composing = null; }, true);
+
+const isPosting = (reply) => reply.state === 'posting';
+
+/** The replies without a row in the history, in one session or in all. */
+const pendingReplies = (id) => (id ? state.talks.get(id)?.pending ?? []
+    : [...state.talks.values()].flatMap((one) => one.pending));
+
+/** Whether a reply is still in this page because it waits for an earlier one. */
+export const hasWaitingReplies = () => [...state.talks.values()]
+    .some((one) => one.pending.filter(isPosting).length > 1);
+
+/**
+ * Waits until the replies now being posted, in one session or in all, are stored. Any other
+ * request could overtake them. Throws if one of them fails, so that the agent can keep the order.
+ */
+export async function afterReplies(id) {
+    const replies = pendingReplies(id).filter(isPosting);
+    if (!replies.length) return;
+    await new Promise((resolve, reject) => {
+        const unwatch = watch(() => {
+            const left = pendingReplies(id).filter((each) => replies.includes(each));
+            if (left.some(isPosting)) return;
+            unwatch();
+            if (state.me && !left.some((each) => each.problem)) resolve();
+            else reject(new Problem(0, { code: 'earlierReply' }));
+        });
+    });
+}
 
 /** The drafts that fit into a URL, the open conversation's first. */
 export function draftsToTake() {
@@ -52,7 +81,7 @@ function immovable() {
 
 /** Whether the agent is typing, or has work that only this page holds. */
 export const isBusy = () => performance.now() - typedAt < TYPING_PAUSE
-    || Boolean(composing?.isConnected) || immovable().length > 0;
+    || Boolean(composing?.isConnected) || hasWaitingReplies() || immovable().length > 0;
 
 /** The kinds of loss that leaving may cause. No page receives keys while the next one loads. */
 export function losses() {

@@ -4,6 +4,7 @@ import { call, newKey } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { absorbSession, state } from '../../state/store.js';
+import { afterReplies } from '../../state/unsent.js';
 import { reasonTexts } from '../../lib/words.js';
 
 await loadTexts('bulk');
@@ -39,6 +40,7 @@ export async function runForEach(sessions, requestOf, goesOn) {
 
 /** Every attempt has the same idempotency key, so the action takes effect at most once. */
 async function send({ id }, { verb, body }) {
+    await afterReplies(id);
     const key = newKey();
     let uncertain = null;
     for (let attempt = 1; ; attempt++) {

@@ -18,6 +18,7 @@ import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
     changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk, translates,
 } from '../../state/store.js';
+import { afterReplies } from '../../state/unsent.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { presenceName, reachOf } from '../../lib/words.js';
 
@@ -108,7 +109,8 @@ export function openComposer({ onSent }) {
         one.replyTo = null;
         const message = { ...isCaption && words, replyTo: replyTo?.ordinal };
         redraft(to, EMPTY);
-        let { problem, isCaptionSent } = await attachments.send(to, message);
+        let { problem, isCaptionSent } = await afterReplies(to)
+            .then(() => attachments.send(to, message), (failure) => ({ problem: failure }));
         if (problem?.code === 'confirm_text' && await isSureOf(problem)) {
             ({ problem, isCaptionSent } = await attachments.send(to, message, true));
         }

@@ -1,14 +1,15 @@
 // Sends a reply, with the confirmation that a moderation rule may require, and sends again or
 // discards one that failed.
 
-import { call } from '../../lib/api.js';
+import { call, newKey } from '../../lib/api.js';
 import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
 import { ruleName } from '../../lib/words.js';
-import { loadTalk, reply } from '../../state/load.js';
+import { loadTalk, settle } from '../../state/load.js';
 import { alertOf, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
-import { changed, talk } from '../../state/store.js';
+import { changed, itemsOf, session, state, talk } from '../../state/store.js';
+import { afterReplies } from '../../state/unsent.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
@@ -18,6 +19,40 @@ export function ruleWarning(problem) {
 /** Asks whether to send a text that matches a moderation rule. */
 export const isSureOf = (problem) => ask(
     t('composer.rule.title'), ruleWarning(problem), t('composer.rule.send'));
+
+/**
+ * Shows a reply at once and posts it; `more` is { entities, original, replyTo, confirm }.
+ * A reply that may have arrived is posted again under its old `key`, so that it arrives once.
+ */
+async function reply(id, text, { key: oldKey, ...more } = {}) {
+    const key = oldKey ?? newKey();
+    const one = talk(id);
+    const earlier = afterReplies(id);
+    const pending = {
+        key, text, state: 'posting', isInDoubt: Boolean(oldKey), ...more,
+        at: new Date().toISOString(), after: Number(itemsOf(one).at(-1)?.ordinal ?? -1),
+    };
+    one.pending.push(pending);
+    changed();
+    try {
+        // A reply claims a waiting session only in the version that the agent saw.
+        const etag = session(id)?.version;
+        await earlier;
+        const words = { text, ...more };
+        const { data } = await call('POST', `/sessions/${id}/reply`, words, { etag, key });
+        pending.outbox = data.outbox;
+        pending.state = 'accepted';
+        const isShown = itemsOf(one).some((item) => item.outbox === pending.outbox);
+        if (isShown) one.pending = one.pending.filter((each) => each !== pending);
+    } catch (problem) {
+        pending.state = problem.isUncertain ? 'unknown' : 'refused';
+        pending.problem = problem;
+        pending.isInDoubt ||= problem.isUncertain;
+        if (problem.isUncertain && state.link === 'live') settle(one);
+    }
+    changed();
+    return pending.problem ?? null;
+}
 
 /** Sends a reply; returns the final problem, or null. */
 export async function answer(id, text, more) {
