@@ -20,7 +20,8 @@ def violations(page, rules: list[str] | None = None) -> list[str]:
     # A notice that fades in has too little contrast.
     page.emulate_media(reduced_motion="reduce")
     expect(page.locator("h1").first).to_be_attached()
-    expect(page.locator('[aria-busy="true"]')).to_have_count(0)
+    # A form stays busy while its confirmation is open.
+    expect(page.locator('body:not(:has(dialog[open])) [aria-busy="true"]')).to_have_count(0)
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE + ";undefined")
     # By default, axe-core also describes every element that passes.

@@ -1,8 +1,9 @@
 """A support team for a test: a real cluster, one project, agents in browsers, and customers."""
 
 import itertools
+import json
 
-from driver.api import Api, Seen
+from driver.api import Api, Seen, request
 from driver.seeding import SECRET, administrator
 from playwright.sync_api import Page, expect
 
@@ -63,10 +64,13 @@ class Office:
         Returns the customer's Telegram ID. The fake Bot API accepts replies to the customer.
         """
         user, project = user or next(self.numbers), project or self.project
+        first, _, last = name.partition(" ")
         if (project, user) not in self.chats:
             self.chats.add((project, user))
+            # If the bot has a webhook, this `/start` arrives too, perhaps after the message.
+            request(self.standin.url, "PUT", f"/standin/customers/{user}",
+                    body=json.dumps({"first_name": first, "last_name": last}).encode())
             self.standin.customer_writes(self.bots[project], user, "/start")
-        first, _, last = name.partition(" ")
         self.webhook({"message": {
             "message_id": next(self.numbers), "date": 1_770_000_000,
             "chat": {"id": user, "type": "private", "first_name": first},

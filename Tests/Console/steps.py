@@ -3,7 +3,13 @@
 from playwright.sync_api import expect
 
 
+def wait_connected(page):
+    """Waits for the live connection, without which the reply box ignores Enter."""
+    expect(page.locator(".belief")).not_to_have_attribute("data-seen", "unknown")
+
+
 def send(page, text):
+    wait_connected(page)
     page.get_by_role("textbox", name="Reply", exact=True).fill(text)
     page.get_by_role("textbox", name="Reply", exact=True).press("Enter")
 

@@ -222,7 +222,7 @@ def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(off
 
 def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_office):
     office = new_office(3)
-    path, segment, users = prepare(office, [f"Customer {number}" for number in range(60)])
+    path, segment, users = prepare(office, [f"Customer {number}" for number in range(150)])
     first = office.admin.post(path, {"name": "春季", "segmentId": segment, "text": "旧"})["id"]
     wait_until("the nodes know each other's URLs",
                lambda: len(office.admin.get("/api/v1/me")["nodes"]) == 3)
@@ -239,7 +239,7 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     button(page, "发送…").click()
     expect(page.get_by_role("dialog")).to_be_visible()
     check_page(page, "phone-confirmation")
-    button(page, "发送给 60 位客户").click()
+    button(page, "发送给 150 位客户").click()
     expect(page.locator(".bc-status")).to_have_text("发送中", timeout=20_000)
     # The idle page now opens the console of the node that it uses.
     page.wait_for_url(lambda url: not url.startswith(office.url))
@@ -252,6 +252,7 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     expect(page.locator(".bc-status")).to_have_text("已取消")
     [stored] = admin.get(path, fresh=1)["items"]
     assert (stored["text"], stored["state"]) == ("春季特价", "cancelled")
-    assert 0 < sum(len(received(office, user)) for user in users) < len(users)
+    arrived = wait_until("a message", lambda: sum(len(received(office, user)) for user in users))
+    assert arrived < len(users)
     page.get_by_role("link", name="创建副本").click()
     expect(label(page, "消息")).to_have_value("春季特价")

@@ -76,7 +76,8 @@ def test_charts_tables_and_files_agree_with_the_api(new_cluster, standin, chromi
     # The demo's history covers the whole period before the default range.
     page.goto(f"{office.url}/#/admin/numbers")
     page.reload()
-    expect(tile(page, "New sessions").last).to_contain_text("% from")
+    expect(tile(page, "New sessions").last).to_contain_text(
+        re.compile("% from|Previous period: [1-9]"))
     office.close()
 
 

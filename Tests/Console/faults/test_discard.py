@@ -104,6 +104,7 @@ def test_a_reply_is_cancelled_or_reported_as_sent(desk, office):
     # A proxy's error says nothing about the request that it has passed on.
     held = Held(office, desk, "**/reply")
     send(desk, "Once")
+    until(desk, "the request is held", lambda: held.request)
     desk.route("**/reply", lambda route: route.fulfill(status=502, body="Bad Gateway"), times=1)
     for _ in range(2):
         with desk.expect_response("**/reply"):

@@ -80,6 +80,7 @@ def test_preferences_move_along_at_level_2_and_an_unready_node_costs_no_draft(ne
     assert page.evaluate("firstPaint") == ["dark", "zh-Hans"]
 
 
+@pytest.mark.alone
 def test_an_election_a_hiccup_and_a_lost_quorum_move_no_page(new_office):
     office = new_office(3)
     page = console(office)

@@ -2,7 +2,7 @@
 
 import pytest
 from playwright.sync_api import expect
-from steps import open_session, send, style
+from steps import open_session, send, style, wait_connected
 
 REPLY = ".composer rich-text"
 STORED = "JSON.stringify(localStorage).includes('half a thought')"
@@ -73,6 +73,7 @@ def test_a_second_tab_follows_a_draft_unless_it_goes_to_another_node(desk):
     tab = desk.context.new_page()
     tab.goto(desk.url)
     expect(tab.locator(REPLY)).to_have_js_property("value", "half a thought")
+    wait_connected(tab)
     tab.locator(REPLY).press("Enter")
     expect(desk.locator(REPLY)).to_have_js_property("value", "")
 

@@ -1,6 +1,7 @@
 """Sounds, toasts and desktop notifications."""
 
 from accessibility import violations
+from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import open_session
 
@@ -22,12 +23,19 @@ window.Notification = class extends EventTarget {
 LOSE_FOCUS = "document.hasFocus = () => false; dispatchEvent(new Event('blur'))"
 
 
+def start_audio(page):
+    """A sound is skipped if the audio output is slow to start, as it is on a busy machine."""
+    wait_until("audio runs", lambda: page.evaluate(
+        "async () => (await import('/assets/lib/sound.js')).canPlay()"))
+
+
 def spied(office, at=""):
     page = office.page(at=at)
     page.context.add_init_script(SPIES)
     page.reload()
     office.sign_in(page, office.agents["Ana"], f"{office.agents['Ana']}-password")
     expect(page.locator(".belief")).to_have_text("Online")
+    start_audio(page)
     return page
 
 
@@ -68,12 +76,14 @@ def test_a_burst_makes_one_toast_and_one_sound_in_all_tabs(office):
     expect(second.locator(".belief")).to_have_text("Online")
     for page in (first, second):
         page.locator(".navbrand").click()
+        start_audio(page)
         page.clock.set_fixed_time(1_800_000_000)
     for number in range(5):
         office.customer_writes(f"Customer {number}", "Hello")
     for page in (first, second):
         expect(page.locator(".toast")).to_contain_text(["5 sessions need attention"])
-    assert first.evaluate("pitches") + second.evaluate("pitches") == [659, 880]
+    pitches = wait_until("a sound", lambda: first.evaluate("pitches") + second.evaluate("pitches"))
+    assert pitches == [659, 880]
 
 
 def test_channels_can_be_tested_and_switched_off(office):

@@ -15,6 +15,8 @@ def test_a_manager_is_told_who_gets_no_first_reply_and_finds_the_session(office)
     ana, mia = office.desk_of("Ana"), office.desk_of("Mia")
     session = office.session_of(office.customer_writes("Marta Kowalska", "Hello?"))["id"]
     notice = mia.locator(".toast", has_text="No first reply: Marta Kowalska")
+    # A toast stays while the pointer is over it.
+    notice.hover()
     expect(notice).to_contain_text("Hello?")
     expect(mia.locator(".tabs .alerted .count")).to_have_text("1")
     notice.get_by_role("button", name="View").click()

@@ -42,7 +42,7 @@ def test_a_search_finds_customers_and_messages_and_leads_to_their_session(office
 
     page.route("**/search?*", lambda route: route.abort(), times=1)
     page.keyboard.press("Alt+s")
-    page.keyboard.type("hello")
+    page.keyboard.insert_text("hello")
     page.locator(".list").get_by_role("button", name="Try again").click()
     expect(results).to_contain_text("Tiền Okafor")
     box.fill("?!")

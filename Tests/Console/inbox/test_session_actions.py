@@ -71,8 +71,8 @@ def test_a_waiting_session_is_claimed_by_button_or_by_reply(office):
 
 
 def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(office):
-    page, (marta, tom) = desk_with(office, MARTA, TOM)
     office.add_agent("Wei")
+    page, (marta, tom) = desk_with(office, MARTA, TOM)
     action(page, "Transfer").click()
     dialog = page.get_by_role("dialog")
     dialog.get_by_role("button", name="Transfer").click()
