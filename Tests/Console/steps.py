@@ -10,6 +10,8 @@ def wait_connected(page):
 
 def send(page, text):
     wait_connected(page)
+    # Behind a dialog that is about to close, `fill` does nothing.
+    expect(page.locator("dialog[open]")).to_have_count(0)
     page.get_by_role("textbox", name="Reply", exact=True).fill(text)
     page.get_by_role("textbox", name="Reply", exact=True).press("Enter")
 

@@ -6,7 +6,7 @@ from accessibility import COLOUR_RULES, violations
 from driver import menus
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session
+from steps import hold, open_session
 
 MARTA = "Marta Kowalska"
 OFFER = "Hello {customer}, <b>sale</b>!"
@@ -182,9 +182,11 @@ def test_lost_responses_and_a_second_tab_neither_repeat_nor_lose_a_broadcast(off
     button(other, "Schedule…").click()
     expect(other.locator(".ps-error")).to_have_text("Choose a time in the future.")
     label(other, "Date and time").fill("2090-07-01T09:00")
+    let_go = hold(other, "**/time-zone?*")
     label(other, "Time zone").select_option("Asia/Shanghai")
     button(other, "Schedule…").click()
     expect(other.get_by_role("dialog")).to_contain_text("1 Jul 2090, 09:00:00 (Asia/Shanghai)")
+    let_go()
     button(other, "Schedule").click()
     expect(other.locator(".bc-status")).to_have_text("Scheduled")
     assert office.admin.get(path)["items"][0]["startAt"].startswith("2090-07-01T01:00:00")

@@ -70,7 +70,8 @@ function startFields(editor) {
         value: draft.startAt ? toLocal(Date.parse(draft.startAt)) : '', 'data-field': 'startAt',
         oninput: read,
     });
-    const later = h('div.mn-pair', { hidden: !draft.isLater },
+    // `zoneField` calls back only after a request, and the draft may be saved before that.
+    const later = h('div.mn-pair', { hidden: !draft.isLater, onchange: read },
         field(t('broadcast.when.time'), time),
         zoneField(() => {
             read();
