@@ -5,6 +5,7 @@ import json
 
 from driver.api import request
 from driver.waiting import wait_until
+from playwright.sync_api import expect
 from steps import open_session
 
 # One grey pixel.
@@ -38,6 +39,8 @@ class Chat:
         request(self.standin.url, "PUT", f"/standin/customers/{self.user}", body=names)
         self.first = self.send(text=text)
         open_session(self.page, name)
+        # A history that loads after further messages opens at the first unread one.
+        expect(self.page.locator(".log li").first).to_be_attached()
 
     def act(self, action, **content):
         return self.standin.post(

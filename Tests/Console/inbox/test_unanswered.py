@@ -91,7 +91,9 @@ def test_every_view_follows_edits_and_deletions(office):
 
     chat.page.keyboard.press("Alt+e")
     expect(other.locator(".session")).to_have_count(0)
-    chat.page.evaluate("location.hash = '#/completed'")
+    # An edit that the list already contains is not announced.
+    with chat.page.expect_response(lambda response: "list=completed" in response.url):
+        chat.page.evaluate("location.hash = '#/completed'")
     expect(chat.page.locator(".session:not([aria-current])")).to_be_visible()
     chat.act("edit", message_id=chat.first, text="Send it to Main Street 9")
     expect(chat.page.locator(".session.fresh")).to_contain_text("Main Street 9")
