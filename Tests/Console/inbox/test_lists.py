@@ -240,6 +240,29 @@ def test_who_joins_a_project_or_leaves_it_sees_that_without_a_reload(office):
     expect(projects).to_be_hidden()
 
 
+# The change is made in the page, because a press protects its element for only a second.
+RAISE_COUNT_WHEN_PRESSED = """async () => {
+    const { state, listChanged } = await import('/assets/state/store.js');
+    addEventListener('mousedown', () => {
+        state.counts.items = [{ all: 7 }];
+        listChanged();
+        requestAnimationFrame(() => setTimeout(() => { window.isRedrawn = true; }));
+    }, { once: true });
+}"""
+
+
+@pytest.mark.alone
+def test_a_tab_whose_count_changes_while_it_is_pressed_still_opens(office):
+    office.add_agent("Ana", permissions=("view", "reply"))
+    page = office.desk_of("Ana")
+    tab(page, "All").hover()
+    page.evaluate(RAISE_COUNT_WHEN_PRESSED)
+    page.mouse.down()
+    page.wait_for_function("() => window.isRedrawn")
+    page.mouse.up()
+    expect(tab(page, "All")).to_have_attribute("aria-current", "page")
+
+
 def test_who_leaves_a_project_keeps_none_of_its_sessions(office):
     agent = office.add_agent("Ana")
     office.add_agent("Mia", permissions=("view", "reply"))

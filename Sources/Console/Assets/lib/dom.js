@@ -50,6 +50,29 @@ export function setText(node, text) {
 
 const kept = new WeakMap();
 
+/** How long a pressed control is kept without a click, in milliseconds. */
+const LONGEST_PRESS = 1_000;
+/** The link or button under a pressed pointer. Replacing it would lose the click. */
+let pressed = null;
+let pressTimer = null;
+/** The calls of `reconcile` to repeat after the press, by parent. */
+const postponed = new Map();
+
+function notePress(control, duration) {
+    pressed = control;
+    clearTimeout(pressTimer);
+    pressTimer = setTimeout(() => {
+        pressed = null;
+        const calls = [...postponed];
+        postponed.clear();
+        for (const [parent, repeat] of calls) if (parent.isConnected) repeat();
+    }, duration);
+}
+
+addEventListener('pointerdown',
+    ({ target }) => notePress(target.closest?.('a, button') ?? null, LONGEST_PRESS), true);
+addEventListener('click', () => notePress(null, 0), true);
+
 /**
  * Makes the children of `parent` be `rows`, in order. A row is { key, stamp, ... }; its element is
  * made again only when the stamp changed, and keyboard focus stays on the row that had it.
@@ -63,9 +86,12 @@ export function reconcile(parent, rows, make) {
         for (const [key, entry] of old) if (entry.node.contains(active)) focusedKey = key;
     }
     let at = parent.firstChild;
+    postponed.delete(parent);
     for (const row of rows) {
         let entry = old.get(row.key);
-        if (!entry || entry.stamp !== row.stamp) {
+        if (entry && entry.stamp !== row.stamp && entry.node.contains(pressed)) {
+            postponed.set(parent, () => reconcile(parent, rows, make));
+        } else if (!entry || entry.stamp !== row.stamp) {
             const node = make(row);
             if (entry) {
                 if (entry.node === at) at = node;

@@ -296,7 +296,7 @@ function actionButton(each, action) {
             if (detail > 1) return;
             button.disabled = true;
             // New messages change the session without redrawing this button.
-            await act(session(each.id) ?? each, action.verb);
+            await act({ ...session(each.id) ?? each, version: each.version }, action.verb);
             if (button.isConnected) button.disabled = false;
         },
     }, icon(action.icon), h('span', action.name));
