@@ -42,7 +42,7 @@ OTHER_FOLDERS = ["Tests/Chaos", "Tests/Packaging"]
 CONSOLE = ["Tests/Console"]
 ENGINES = "Tests/Console/engines"
 # The Swift tests that only compute: they pass however long they wait for a processor.
-UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
+UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests|ReportBacklogTests)"
 SHOWN_FAILURE_LINES = 60
 # `make test-long` adds the tests marked `long`, and more random cases.
 IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"

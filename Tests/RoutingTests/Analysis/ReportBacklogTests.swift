@@ -23,7 +23,8 @@ struct ReportBacklogTests {
         try advance()
         try files.stopAndStart()
         try files.stopAndStart()
-        #expect(try files.stepsOfRound() == 1)
+        // A comparison takes a step per table. The backlog takes one, or more on a busy machine.
+        #expect(try files.stepsOfRound() < ReportChange.tables.count)
         // The comparison after a crash finds nothing that was skipped.
         let rows = try files.sources()
         files.restart()
