@@ -19,8 +19,10 @@ public struct FeatureLevel: RawRepresentable, Hashable, Comparable, Sendable {
     public static let third = FeatureLevel(3)
     /// The format of release 0.3.0.
     public static let fourth = FeatureLevel(4)
+    /// The format of release 0.4.0.
+    public static let fifth = FeatureLevel(5)
     /// The highest level that this release applies.
-    public static let newest = FeatureLevel.fourth
+    public static let newest = FeatureLevel.fifth
 
     /// The level after this one.
     public var next: FeatureLevel { FeatureLevel(rawValue + 1) }

@@ -60,7 +60,7 @@ public final class SimulatedCluster {
         /// The highest feature level that its release knows.
         var newestLevel = FeatureLevel.newest
         /// Whether its release tracks data directories.
-        var tracksDirectories: Bool { newestLevel == .newest }
+        var tracksDirectories: Bool { newestLevel >= .fourth }
         var incarnation: UInt64 = 0
         var isPaused = false
         var inbox: [(from: NodeID, frame: Frame)] = []

@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from driver.api import request
 from driver.processes import binary
-from held_levels import allow_newest, outcome, start_at
+from held_levels import NEWEST, allow_newest, outcome, start_at
 
 NUMBERS = itertools.count(1000)
 TAKEN = "already_exists"
@@ -33,10 +33,10 @@ def run(cluster, *words):
 
 @pytest.fixture(scope="module")
 def newest(module_cluster):
-    return start_at(4, module_cluster, nodes=3)
+    return start_at(NEWEST, module_cluster, nodes=3)
 
 
-@pytest.fixture(scope="module", params=[3, 4])
+@pytest.fixture(scope="module", params=[3, NEWEST])
 def admin(request, module_cluster):
     return (start_at(3, module_cluster) if request.param == 3
             else request.getfixturevalue("newest"))[1]

@@ -13,6 +13,7 @@ from driver.configuration import make_cluster, write_secret
 from driver.processes import Cluster, binary
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
+from held_levels import NEWEST
 from make_fixture import KEY, facts_of, facts_since_level_3, make
 
 OUTDATED = 76
@@ -22,7 +23,7 @@ NOT_NOW = 75
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
 # The level that is not released yet: what this build writes it must open.
-NEWEST = "newest"
+UNRELEASED = "newest"
 
 
 def level(node, *words):
@@ -50,7 +51,7 @@ def old_node(tmp_path, request):
     """A node over a copy of a level's data directory: that of a release that knew no levels,
     another one's, or one that the present build writes first."""
     directory = getattr(request, "param", FIXTURES / "level-1")
-    if directory is NEWEST:
+    if directory is UNRELEASED:
         (tmp_path / "made").mkdir()
         directory = make(tmp_path / "made")
     [ports] = zip(*[iter(free_ports(3))] * 3)
@@ -70,7 +71,7 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     old_node.start()
     old_node.wait_ready()
     status = old_node.status()
-    assert (status["level"], status["newestLevel"]) == (1, 4)
+    assert (status["level"], status["newestLevel"]) == (1, NEWEST)
     admin = Api(old_node.url)
     admin.sign_in("admin", "password of admin")
 
@@ -103,18 +104,18 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     assert "onlineSeconds" not in admin.get("/api/v1/agents")["items"][0]
 
     raised = level(old_node, "raise")
-    assert (raised.returncode, raised.stdout) == (0, "the cluster is at feature level 4\n")
+    assert (raised.returncode, raised.stdout) == (0, f"the cluster is at feature level {NEWEST}\n")
     assert force_offline(admin, "5")["onlineSeconds"] == 0
     write(new_user() + NEW)
     old_node.stop()
     old_node.start()
     old_node.wait_ready()
-    assert old_node.status()["level"] == 4 and sessions() == expected
+    assert old_node.status()["level"] == NEWEST and sessions() == expected
     write(new_user() + NEW)
 
 
 @pytest.mark.parametrize(
-    "old_node", [*LATER, NEWEST], ids=lambda path: getattr(path, "name", path), indirect=True)
+    "old_node", [*LATER, UNRELEASED], ids=lambda path: getattr(path, "name", path), indirect=True)
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
 def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     kept = json.loads((old_node.data / "expected.json").read_text())
@@ -159,11 +160,11 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
     wait_until("all know of each other", lambda: "unreachable" not in level(cluster[1]).stdout)
     assert level(cluster[1]).stdout.splitlines() == [
         "the cluster is at feature level 1", *(
-            f"node {n}: supports levels up to 4" for n in (1, 2, 3))]
+            f"node {n}: supports levels up to {NEWEST}" for n in (1, 2, 3))]
     done = level(cluster[2], "raise")
     assert done.returncode == 0, done
     for node in cluster.nodes:
-        wait_until(f"node {node.number} is raised", lambda: node.status()["level"] == 4)
+        wait_until(f"node {node.number} is raised", lambda: node.status()["level"] == NEWEST)
     force_offline(desk.admin, desk.ids["Ana"])
     desk.write(new_user(), "Hello", 3)
     assert len({status["digest"] for status in cluster.wait_level()}) == 1
@@ -172,11 +173,11 @@ def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
 
 def test_a_new_cluster_is_at_the_newest_level(cluster):
     for node in cluster.nodes:
-        assert node.status()["level"] == node.status()["newestLevel"] == 4
-        assert [m["newestLevel"] for m in node.status()["membership"]] == [4, 4, 4]
+        assert node.status()["level"] == node.status()["newestLevel"] == NEWEST
+        assert [m["newestLevel"] for m in node.status()["membership"]] == [NEWEST] * 3
     metrics = request(f"http://{cluster[1].operations}", "GET", "/metrics").body.decode()
-    assert "\nroundhouse_feature_level 4\nroundhouse_feature_level_newest 4\n" in "\n".join(
-        line for line in metrics.splitlines() if not line.startswith("#"))
+    for name in ("roundhouse_feature_level", "roundhouse_feature_level_newest"):
+        assert f"{name} {NEWEST}" in metrics.splitlines()
 
 
 def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster):
@@ -189,7 +190,7 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(node, 1)
     node.start()
     assert node.child.wait(20) == OUTDATED
-    node.wait_logged("is at feature level 4, but this node supports levels up to 1")
+    node.wait_logged(f"is at feature level {NEWEST}, but this node supports levels up to 1")
     hold_back(node, None)
     node.start()
     node.wait_ready()
@@ -205,9 +206,9 @@ def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster
     hold_back(joiner, 1)
     joiner.start()
     assert joiner.child.wait(20) == OUTDATED
-    joiner.wait_logged("the cluster is at feature level 4, but this node supports")
+    joiner.wait_logged(f"the cluster is at feature level {NEWEST}, but this node supports")
     wait_until("a member logs it", lambda: any(
-        "node 4 supports feature levels up to 1, but the cluster is at level 4"
+        f"node 4 supports feature levels up to 1, but the cluster is at level {NEWEST}"
         in each.log.read_text()
         for each in cluster.nodes if each is not joiner))
     desk.write(new_user(), "Hello", 1)

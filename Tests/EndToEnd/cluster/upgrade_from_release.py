@@ -13,6 +13,7 @@ from desk import Desk, new_user
 from driver.api import request
 from driver.processes import ROOT, Node, binary
 from driver.waiting import free_ports, pause, wait_until
+from held_levels import NEWEST
 from load_balancers import KINDS, configure
 from mixed_traffic import MixedTraffic
 
@@ -21,7 +22,6 @@ SETTLE_SECONDS = 5
 DRAIN_SECONDS = 10
 RELEASES = (ROOT / "cluster" / "releases.txt").read_text().splitlines()
 LEVELS = {line.split()[0]: int(line.split()[2]) for line in RELEASES if not line.startswith("#")}
-NEWEST = 4
 
 
 def roundhouse(*words: object) -> None:

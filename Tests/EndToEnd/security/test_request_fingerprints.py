@@ -5,7 +5,7 @@ import json
 
 import pytest
 from desk import Desk, new_user
-from held_levels import allow_newest, outcome, start_at
+from held_levels import NEWEST, allow_newest, outcome, start_at
 from test_key_rotation import key_file, new_key, reload, rotate, roundhouse
 
 ACCOUNT = {"login": "ana", "name": "Ana", "password": "hunter2hunter2"}
@@ -29,7 +29,7 @@ def test_a_password_cannot_be_guessed_from_the_files(new_cluster, level):
 
 
 def test_a_retry_is_recognised_at_every_node_after_a_key_rotation(new_cluster):
-    cluster, admin = start_at(4, new_cluster, nodes=3)
+    cluster, admin = start_at(NEWEST, new_cluster, nodes=3)
     first = admin.send("POST", "/api/v1/agents", ACCOUNT, KEY).json()["id"]
     old, new = key_file(cluster[1]).read_text().strip(), new_key()
     for node in cluster.nodes:

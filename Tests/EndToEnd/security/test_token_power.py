@@ -7,7 +7,7 @@ import pytest
 from driver.api import Api
 from driver.authenticator import Authenticator
 from driver.processes import binary
-from held_levels import outcome, start_at
+from held_levels import NEWEST, outcome, start_at
 
 API = "/api/v1"
 PASSWORD = "known to the token"
@@ -49,7 +49,7 @@ def new_account(**fields):
 
 @pytest.fixture(scope="module")
 def shared(module_cluster):
-    return Office(4, module_cluster)
+    return Office(NEWEST, module_cluster)
 
 
 def created(office):
@@ -124,7 +124,7 @@ def test_a_token_cannot_end_the_delay_after_wrong_codes(shared):
 
 
 def test_the_restriction_lasts_until_a_person_sets_the_password(new_cluster):
-    office = Office(4, new_cluster)
+    office = Office(NEWEST, new_cluster)
     first, second, untouched = created(office), created(office), office.account(isAdmin=True)
     office.by_token("PUT", f"/agents/{untouched['id']}", {"isAdmin": True, "isActive": True})
     office.cluster.stop()

@@ -8,10 +8,13 @@ from driver.processes import Cluster
 from driver.seeding import administrator
 from driver.waiting import wait_until
 
+# The same as `FeatureLevel.newest`.
+NEWEST = 5
+
 
 def start_at(level: int, make: Callable[..., Cluster], nodes: int = 1) -> tuple[Cluster, Api]:
-    """A started cluster at level 3 or at the newest (4), and its administrator."""
-    cluster = make(nodes=nodes, changes={"newestLevel": level} if level < 4 else {})
+    """A started cluster at a level from 3 to `NEWEST`, and its administrator."""
+    cluster = make(nodes=nodes, changes={"newestLevel": level} if level < NEWEST else {})
     return cluster, signed_in(cluster)
 
 
