@@ -63,6 +63,7 @@ extension Refusal {
             writer.varint(UInt64(level.rawValue))
         case .cancelled: writer.u8(13)
         case .evicted: writer.u8(14)
+        case .customerWrote: writer.u8(15)
         }
     }
 
@@ -87,6 +88,7 @@ extension Refusal {
             self = .needsLevel(FeatureLevel(UInt32(try reader.count(limit: Int(UInt32.max)))))
         case 13: self = .cancelled
         case 14: self = .evicted
+        case 15: self = .customerWrote
         default: throw WireError(.unknownTag(UInt64(tag)), offset: start)
         }
     }

@@ -96,7 +96,7 @@ import Wire
             .refused(.alreadyExists), .refused(.forbidden), .refused(.ownedBy(AgentID(7))),
             .refused(.versionConflict(owner: nil, version: 3)),
             .refused(.versionConflict(owner: AgentID(4), version: .max)), .refused(.wrongState),
-            .refused(.cancelled),
+            .refused(.cancelled), .refused(.customerWrote),
             .refused(.notHead(SessionID(9))), .refused(.refusedBy([.away, .offline])),
             .refused(.needsConfirmation(.atCapacity)), .refused(.noCandidate),
             .refused(.invalid("name")), .blocked,

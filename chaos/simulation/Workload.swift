@@ -443,6 +443,9 @@ final class Workload {
     }
     private func complete() throws {
         guard let (session, owner) = owned() else { return }
+        if let view, view.state.level >= .fifth, cluster.chance.happens(permille: 500) {
+            return try finishIfSeen(session, by: owner)
+        }
         try submit(.complete(session.id, by: owner, version: session.version))
     }
     private func giveBack() throws {

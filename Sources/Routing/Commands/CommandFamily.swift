@@ -52,6 +52,7 @@ public struct FamilyCommand: Hashable, Sendable {
         RequestCommand.self,
         RetentionCommand.self,
         SecurityCommand.self,
+        SeenCommand.self,
         SegmentCommand.self,
         SnoozeCommand.self,
         TotalsCommand.self,

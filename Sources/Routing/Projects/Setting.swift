@@ -68,7 +68,7 @@ public struct Setting: Hashable, Comparable, Sendable {
 extension Command {
     /// The command without the condition that it has.
     var unconditional: Command {
-        if case .ifUnchanged(_, let command) = self { command } else { self }
+        if case .ifUnchanged(_, let command) = self { command } else { asSeen?.action ?? self }
     }
 
     /// Whether a version can be asked for before it: once, and inside a token's.

@@ -286,6 +286,7 @@ extension RoutingState {
         session.isAnswered = false
         session.answer = nil
         session.unread &+= 1
+        noteWriting(in: &session)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
         // Once there is a boundary, it must also advance while the bot is switched off.
@@ -361,7 +362,14 @@ extension RoutingState {
         let writtenAt = message.extras.context?.writtenAt
         let isKept = !isFloodingAside(&session, writtenAt: writtenAt, in: slot)
         // An edit beyond the flood limit still ends the answer: a replay cannot repeat the limit.
+        noteWriting(in: &session)
         guard isKept || session.isAnswered || session.answer != nil else {
+            if level >= .fifth {
+                // The flood counter in `session` has changed and is not to be stored.
+                var stored = sessions[id]!
+                noteWriting(in: &stored)
+                store(stored)
+            }
             return .done(id: id.rawValue)
         }
         if isKept {

@@ -93,6 +93,7 @@ extension Session {
         static let profile = Extras(rawValue: 1 << 11)
         static let routingTag = Extras(rawValue: 1 << 12)
         static let menu = Extras(rawValue: 1 << 13)
+        static let writtenIndex = Extras(rawValue: 1 << 14)
         static let rating = Extras(rawValue: 1 << 15)
         static let broadcast = Extras(rawValue: 1 << 24)
         static let previousAgent = Extras(rawValue: 1 << 20)
@@ -122,6 +123,7 @@ extension Session {
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
         if translatedThrough != 0 { extras.insert(.translated) }
+        if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
         return extras
     }
@@ -147,6 +149,7 @@ extension Session {
         if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
         if translatedThrough != 0 { writer.put(translatedThrough) }
+        if writtenIndex != 0 { writer.put(writtenIndex) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -171,6 +174,7 @@ extension Session {
         if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
         if found.contains(.translated) { translatedThrough = try reader.zigzag() }
+        if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)

@@ -42,6 +42,8 @@ public enum Refusal: Hashable, Sendable {
     case cancelled
     /// Level 4: the command needs an evicted session. Its sender restores that and retries.
     case evicted
+    /// Level 5: the customer wrote or edited a message that the agent has not seen.
+    case customerWrote
 }
 
 /// Why an agent is refused a session: every reason that applies.

@@ -172,7 +172,7 @@ struct Rehearsal: Sendable {
             noteNotRepeated(in: chat)
             return _ = apply(.advance, at: entry.place)
         }
-        let command = entry.command.done(with: session, by: by)
+        let command = (entry.command.asSeen?.action ?? entry.command).done(with: session, by: by)
         if !apply(command, at: entry.place).isDone { noteNotRepeated(in: chat) }
         look(at: chat)
     }

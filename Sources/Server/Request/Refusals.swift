@@ -60,6 +60,12 @@ extension APICall {
         case .invalid(let reason): return InvalidRefusal.problem(reason)
         case .needsLevel: return .needsLevel
         case .evicted: return .overloaded
+        case .customerWrote:
+            return Problem(
+                409, "customer_wrote", "New message from the customer",
+                detail: "The customer wrote or edited a message after the log index in the field "
+                    + "seen. Nothing was changed.",
+                hint: "Read the session's history, then try again.")
         case .cancelled:
             return Problem(
                 409, "cancelled", "Request cancelled",

@@ -44,8 +44,8 @@ extension APIServer {
         }
         change("take-over", &routes) { .takeOver($0, by: $1, version: $2) }
         change("give-back", &routes) { .giveBack($0, by: $1, version: $2) }
-        change("complete", &routes) { .complete($0, by: $1, version: $2) }
-        change("return-to-bot", &routes) { .bot(.returnToBot($0, by: $1, version: $2)) }
+        changeIfSeen("complete", &routes) { .complete($0, by: $1, version: $2, seen: $3) }
+        changeIfSeen("return-to-bot", &routes) { .returnToBot($0, by: $1, version: $2, seen: $3) }
         change("reopen", &routes) { .reopen($0, by: $1, version: $2) }
         api(.post, "/api/v1/sessions/*/transfer", &routes) { server, call throws(Problem) in
             try server.transfer(call)
@@ -82,6 +82,22 @@ extension APIServer {
             call.submit(command(session, call.caller.agent, version)) { _ in
                 server.respondSession(session, call)
             }
+        }
+    }
+
+    /// A route of a change that may also carry the log index up to which its caller has read.
+    private func changeIfSeen(
+        _ verb: String, _ routes: inout Router,
+        _ make: @escaping (SessionID, AgentID, UInt64, Int64) -> SeenCommand
+    ) {
+        api(.post, "/api/v1/sessions/*/\(verb)", &routes) { server, call throws(Problem) in
+            let session = try server.visibleSession(call)
+            let body = try call.body(APICall.SeenBody.self)
+            let version = try call.version(body.version)
+            let command = try call.command(ifSeen: body.seen) {
+                make(session, call.caller.agent, version, $0)
+            }
+            call.submit(command) { _ in server.respondSession(session, call) }
         }
     }
 

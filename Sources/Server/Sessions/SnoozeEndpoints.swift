@@ -10,6 +10,7 @@ import Wire
 extension APIServer {
     private struct SnoozeBody: Decodable {
         var version: Int64?
+        var seen: String?
         var until: String
     }
 
@@ -22,10 +23,13 @@ extension APIServer {
                     "until", .format,
                     "must be a time such as 2026-12-31T09:00:00Z or 2026-12-31T09:00:00+01:00.")
             }
-            let command = SnoozeCommand.snooze(
-                session, by: call.caller.agent, version: try call.version(body.version),
-                until: LogTime(milliseconds: until))
-            call.submit(.snoozing(command)) { _ in server.respondSession(session, call) }
+            let version = try call.version(body.version)
+            let command = try call.command(ifSeen: body.seen) {
+                .snooze(
+                    session, by: call.caller.agent, version: version, seen: $0,
+                    until: LogTime(milliseconds: until))
+            }
+            call.submit(command) { _ in server.respondSession(session, call) }
         }
         api(.post, "/api/v1/sessions/*/wake", &routes) { server, call throws(Problem) in
             let session = try server.visibleSession(call)

@@ -154,6 +154,7 @@ extension Session {
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
         (session.packedOutcomes, session.translatedThrough) = ([], 0)
+        session.writtenIndex = 0
         (session.menuProgress, session.ratingBox) = (nil, .none)
         return session
     }

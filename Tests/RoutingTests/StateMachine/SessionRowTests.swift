@@ -52,6 +52,7 @@ import Wire
         session.rating = SessionRating(repliedBy: AgentID(29), dueAt: time(15_000), questions: 2)
         session.outcomes = [.sample]
         session.translatedThrough = 7
+        session.writtenIndex = 32
         let receipt = BroadcastReceipt(
             broadcast: BroadcastID(30), at: time(17_000), session: SessionID(31), isAnswered: true)
         session.broadcastMark = BroadcastMark(receipt: receipt, press: "a", pressedAt: time(18_000))

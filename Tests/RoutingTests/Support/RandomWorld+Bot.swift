@@ -42,7 +42,7 @@ extension RandomWorld {
         if !open.isEmpty, dice.once(in: 2) {
             let id = dice.pick(open)
             let by = world.owner(id) ?? dice.pick(agents)
-            return .bot(.returnToBot(id, by: by, version: world.version(id)))
+            return perhapsIfSeen(.bot(.returnToBot(id, by: by, version: world.version(id))))
         }
         let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
         let request = HandoverRequest(

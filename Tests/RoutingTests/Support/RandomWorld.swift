@@ -548,13 +548,16 @@ struct RandomWorld {
         let session = dice.pick(sessions)
         let version = world.version(session) - (dice.once(in: 10) ? 1 : 0)
         let by = dice.once(in: 3) ? dice.pick(agents) : world.owner(session) ?? dice.pick(agents)
-        if isNewest, dice.once(in: 6) { return snoozeOrMention(in: session, by: by) }
+        if isNewest, dice.once(in: 6) {
+            let command = snoozeOrMention(in: session, by: by)
+            return perhapsIfSeen(command)
+        }
         switch dice.roll(1...8) {
         case 1: return .claim(session, by: by, version: version)
         case 2: return .giveBack(session, by: by, version: version)
         case 4 where isNewest && dice.once(in: 3):
             return .takeOver(session, by: agents[0], version: version)
-        case 3, 4: return .complete(session, by: by, version: version)
+        case 3, 4: return perhapsIfSeen(.complete(session, by: by, version: version))
         case 5: return .reopen(session, by: by, version: version)
         case 6:
             return .transfer(

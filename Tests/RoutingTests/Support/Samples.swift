@@ -120,6 +120,7 @@ enum Samples {
             clickIDs,
             sends,
             zonesAndBots,
+            seenConditions,
         ]
         return parts.flatMap { $0 }
     }
