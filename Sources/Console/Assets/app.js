@@ -22,7 +22,7 @@ import { LISTS, changed, onlyBroadcasts, reset, state, watch } from './state/sto
 import { settleCarried } from './lib/theme.js';
 import { fragment, guardNumberFields } from './lib/typed.js';
 import { holdsRoute, mayLeave } from './lib/unsaved.js';
-import { afterReplies, describeLosses } from './state/unsent.js';
+import { afterSending, describeLosses } from './state/unsent.js';
 
 const isPasswordLink = () => /^(welcome|invite)\//i.test(fragment().path);
 const page = document.getElementById('page');
@@ -142,7 +142,7 @@ function leave(message, mustEnrol = false) {
 async function signOut() {
     if (!await mayLeave()) return;
     try {
-        await afterReplies();
+        await afterSending();
     } catch (problem) {
         if (state.me) alertOf(problem, t('signin.notSignedOut'));
         return;

@@ -6,6 +6,7 @@ import { h, icon, loadStyles, set } from '../lib/dom.js';
 import { duration, full, number } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { tell } from '../lib/notice.js';
+import { drawEach } from '../lib/placeholder.js';
 import { pageHead, pill, table, tiles } from './page.js';
 import { refreshing, updateChildren, updateRows } from './refresh.js';
 
@@ -49,7 +50,7 @@ export function openCluster(page) {
         shownElections = JSON.stringify(cluster.elections);
         elections.replaceChildren(table(t('cluster.elections'),
             [t('cluster.time'), t('cluster.elected'), { name: t('cluster.term'), isNumeric: true }],
-            cluster.elections.map((each) =>
+            drawEach(cluster.elections, (each) =>
                 [full(each.at), nodeName(each.leader), number(each.term)]),
             [t('cluster.noElections'), t('cluster.noElectionsHint')]));
     }

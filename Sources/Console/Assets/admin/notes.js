@@ -5,6 +5,7 @@ import { h, loadStyles } from '../lib/dom.js';
 import { full } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
+import { drawEach } from '../lib/placeholder.js';
 import { empty, pageHead } from './page.js';
 
 await loadStyles('/assets/admin/notes.css');
@@ -42,7 +43,7 @@ export async function openNotes(page) {
             `${customer}\n${text}`.toLowerCase().includes(wanted)));
         filter.hidden = !notes.length;
         more.hidden = !next;
-        if (found.length) list.replaceChildren(h('ul.card.mynotes', found.map(row)));
+        if (found.length) list.replaceChildren(h('ul.card.mynotes', drawEach(found, row, 'UL')));
         else if (!notes.length) list.replaceChildren(empty(t('notes.none'), t('notes.noneHint')));
         else list.replaceChildren(empty(t('notes.noMatch'), next && t('notes.noMatchHint')));
     }

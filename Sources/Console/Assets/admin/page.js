@@ -5,6 +5,7 @@ import { h } from '../lib/dom.js';
 import { labelled } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { alertOf } from '../lib/notice.js';
+import { placeholder } from '../lib/placeholder.js';
 import { isInUse, manages, state } from '../state/store.js';
 
 /** Reloads a page after a change, and warns if the data shown stays out of date. */
@@ -40,16 +41,17 @@ export function tabs(label, links) {
 
 /**
  * A table. A column is its name, or { name, isNumeric }; a column without a name holds actions.
- * `whenEmpty` has the arguments of `empty`.
+ * A row is its cells, or a placeholder from `drawEach`. `whenEmpty` has the arguments of `empty`.
  */
 export function table(label, columns, rows, whenEmpty) {
     if (!rows.length) return empty(...whenEmpty);
     const cell = (tag, at) => (columns[at]?.isNumeric ? `${tag}.numeric` : tag);
     const names = columns.map((column, at) => h(cell('th', at), { scope: 'col' },
         (column.name ?? column) || h('span.unseen', t('common.actions'))));
+    const row = (cells) => (Array.isArray(cells)
+        ? h('tr', cells.map((content, at) => h(cell('td', at), content))) : placeholder('TBODY'));
     return h('div.tablebox', { role: 'region', 'aria-label': label, tabindex: '0' },
-        h('table', h('thead', h('tr', names)), h('tbody', rows.map((cells) =>
-            h('tr', cells.map((content, at) => h(cell('td', at), content)))))));
+        h('table', h('thead', h('tr', names)), h('tbody', rows.map(row))));
 }
 
 /** The projects that the signed-in agent manages. */

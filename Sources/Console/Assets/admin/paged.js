@@ -4,6 +4,7 @@ import { get } from '../lib/api.js';
 import { h, icon } from '../lib/dom.js';
 import { t } from '../lib/i18n.js';
 import { alertOf, trouble } from '../lib/notice.js';
+import { drawEach } from '../lib/placeholder.js';
 import { table } from './page.js';
 import { csvAddress } from './zone.js';
 
@@ -27,7 +28,7 @@ export function pagedTable({ label, columns, row, whenEmpty, source, filename, l
         if (mine !== list) return;
         mine.next = data.next;
         loaded?.(data);
-        const added = table(label, columns, data.items.map(row), whenEmpty);
+        const added = table(label, columns, drawEach(data.items, row), whenEmpty);
         const shown = body.querySelector('tbody');
         if (shown) shown.append(...added.querySelectorAll('tbody > tr'));
         else body.replaceChildren(added);

@@ -4,6 +4,7 @@ import { h, reconcile, setText } from '../lib/dom.js';
 import { clock } from '../lib/format.js';
 import { t } from '../lib/i18n.js';
 import { trouble } from '../lib/notice.js';
+import { updateGuarded } from '../lib/placeholder.js';
 
 /** The pause between two requests, in milliseconds. */
 const PAUSE = 2_000;
@@ -84,7 +85,10 @@ export function updateRows(parent, items, keyOf, make) {
         updaters.set(node, update);
         return node;
     });
-    for (const [at, item] of items.entries()) updaters.get(parent.children[at])(item);
+    for (const [at, item] of items.entries()) {
+        const node = parent.children[at];
+        updateGuarded(node, () => updaters.get(node)(item));
+    }
 }
 
 /** Replaces the children of an element only if they differ, which keeps a text selection. */

@@ -6,6 +6,7 @@ import { h, icon } from '../lib/dom.js';
 import { full } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { alertOf, tell } from '../lib/notice.js';
+import { drawEach } from '../lib/placeholder.js';
 import { state } from '../state/store.js';
 import { again, pageHead, pill, table } from './page.js';
 
@@ -26,7 +27,8 @@ export async function openTokens(page) {
         list.replaceChildren(table(t('nav.page.tokens'),
             [t('common.name'), t('tokens.account'), t('tokens.scopes'), t('tokens.created'),
                 t('tokens.expires'), ''],
-            tokens.map((each) => row(each, reload)), [t('tokens.none'), t('tokens.noneHint')]));
+            drawEach(tokens, (each) => row(each, reload)),
+            [t('tokens.none'), t('tokens.noneHint')]));
         if (hadFocus) add.focus();
     }
 

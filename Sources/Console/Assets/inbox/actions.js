@@ -1,7 +1,7 @@
 // The actions on a session: claim, take over, transfer, unassign, snooze, return to the bot,
 // complete and reopen.
 
-import { post } from '../lib/api.js';
+import { post, Problem } from '../lib/api.js';
 import { cancel, defer, DEFERRED, deferred } from '../state/deferred.js';
 import { ask } from '../lib/dialog.js';
 import { dayAndTime } from '../lib/format.js';
@@ -9,13 +9,14 @@ import { t } from '../lib/i18n.js';
 import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
-import { alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
+import { about, alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
 import { startRecording } from './outcomes/record.js';
 import {
     absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
     listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
-import { afterReplies } from '../state/unsent.js';
+import { afterSending, isUploading } from '../state/unsent.js';
+import { noteSeen } from './unseen.js';
 
 const ICONS = {
     claim: 'claim', 'take-over': 'person', transfer: 'transfer', 'give-back': 'back',
@@ -23,6 +24,24 @@ const ICONS = {
 };
 /** Routing accepts no session whose customer is unreachable for one of these reasons. */
 const OUT_OF_REACH = ['blockedBot', 'deactivated'];
+
+/** For this many milliseconds after a session opens by itself, a repeated key cannot end it. */
+const REPEAT_GUARD = 1_000;
+
+/** The session that opened by itself: { id, at }. It is null once the agent has chosen one. */
+let autoOpened = null;
+/** The sessions with an action that has not finished. */
+const busy = new Set();
+
+addEventListener('click', ({ target }) => {
+    if (target.closest?.('a.session, a.result')) autoOpened = null;
+});
+addEventListener('hashchange', () => {
+    if (state.route.id !== autoOpened?.id) autoOpened = null;
+});
+
+const hasJustOpened = ({ id }) => id === autoOpened?.id
+    && performance.now() - autoOpened.at < REPEAT_GUARD;
 
 const isOnline = (agent) => state.agents.get(agent?.id)?.presence === 'receiving';
 
@@ -67,7 +86,10 @@ export function actionsFor(session) {
 export async function act(session, verb) {
     if (verb === 'record-outcome') return startRecording(session);
     const action = actionsFor(session).find((each) => each.verb === verb);
-    if (!action || action.isOff || !isWritable()) return;
+    if (!action || action.isOff || !isWritable() || busy.has(session.id)) return;
+    // The other actions that open the next session ask in a dialog first.
+    if (DEFERRED.includes(verb) && hasJustOpened(session)) return;
+    busy.add(session.id);
     try {
         if (verb === 'transfer') await transfer(session, action.name);
         else if (verb === 'snooze') await snooze(session);
@@ -77,12 +99,29 @@ export async function act(session, verb) {
         else await take(session, verb);
     } catch (problem) {
         refused(problem, verb, session);
+    } finally {
+        busy.delete(session.id);
     }
 }
 
+/** Waits for the agent's replies and files in a session, and says so if that may take long. */
+function afterOwnMessages({ id, customer: { name } }) {
+    if (isUploading(id)) inform(t('action.awaitingUpload', { name }));
+    return afterSending(id);
+}
+
+/** The same in a dialog. Returns false if the agent closed the dialog during an upload. */
+async function isStillWanted(session, dialog) {
+    const isSlow = isUploading(session.id);
+    await afterOwnMessages(session);
+    return dialog.open || !isSlow;
+}
+
+const newMessage = () => new Problem(409, { code: 'customer_wrote' });
+
 /** Sends an action for the session's version as shown; returns the new state, if visible. */
 async function carryOut({ id, version }, verb, fields) {
-    await afterReplies(id);
+    await afterSending(id);
     const { data, index } = await post(`/sessions/${id}/${verb}`, { version, ...fields });
     if (data?.id && maySee(data)) absorbSession(data, index);
     else if (data?.id) forgetSession(data.id);
@@ -91,23 +130,40 @@ async function carryOut({ id, version }, verb, fields) {
 }
 
 function refused(problem, verb, session) {
+    if (!state.me) return;
     const { code, body } = problem;
+    const { id, customer: { name } } = session;
+    const what = t(`action.failed.${verb}`);
     // A session that has gone to a colleague may no longer be visible.
-    if (!['version_conflict', 'owned', 'not_found'].includes(code)) {
-        alertOf(problem, t(`action.failed.${verb}`));
+    if (!['version_conflict', 'owned', 'not_found', 'customer_wrote'].includes(code)) {
+        alertOf(problem, what, name);
         return;
     }
-    const agent = body.owner?.name ?? body.owner;
-    inform(t(`action.failed.${verb}`), {
-        detail: agent ? t('action.ownedBy', { agent }) : t('action.changed'),
-    });
-    loadTalk(session.id);
+    if (code === 'customer_wrote') {
+        const run = () => show(isMine(session) ? 'mine' : 'all', id);
+        inform(what, {
+            detail: t('action.newMessage', { name }),
+            action: id !== state.route.id && { name: t('notify.view'), run },
+        });
+    } else {
+        const agent = body.owner?.name ?? body.owner;
+        inform(about(name, what),
+            { detail: agent ? t('action.ownedBy', { agent }) : t('action.changed') });
+    }
+    loadTalk(id);
 }
 
 /** Shows a session, ready for a reply. */
-function show(area, id) {
+function show(area, id, { byItself = false } = {}) {
+    autoOpened = byItself ? { id, at: performance.now() } : null;
     location.hash = `#/${area}/${id}`;
     dispatchEvent(new CustomEvent('compose'));
+}
+
+/** Goes back to the list from a session that the agent has handed on and can no longer see. */
+function leaveIfHidden(id, result) {
+    const isHidden = !result?.id || !maySee(result);
+    if (isHidden && state.route.id === id) location.replace(`#/${state.route.area}`);
 }
 
 /** Claims, takes over or reopens a session. */
@@ -127,35 +183,46 @@ async function take(session, verb) {
 async function transfer(session, title) {
     const { openTransfer } = await import('./conversation/transfer.js');
     if (document.querySelector('dialog[open]')) return;
-    openTransfer(session, title, async (fields) => {
+    openTransfer(session, title, async (fields, dialog) => {
+        if (!await isStillWanted(session, dialog)) return false;
+        // A manager who assigns other sessions stays with the one that they are looking at.
+        const moveOn = isMine(session) && state.route.area !== 'all' && moveOnFrom(session);
         try {
-            await carryOut(session, 'transfer', fields);
+            const result = await carryOut(session, 'transfer', fields);
+            const isKept = result?.id && isMine(result);
+            if (isKept || !moveOn || !moveOn()) leaveIfHidden(session.id, result);
             return true;
         } catch (problem) {
             if (problem.code !== 'version_conflict') throw problem;
             refused(problem, 'transfer', session);
             return false;
         }
-    });
+    }, (problem) => refused(problem, 'transfer', session));
 }
 
-/** Notes the session's place in the list; returns a function that opens the next one to work on. */
+/**
+ * Notes the session's place in the list. Returns a function that opens the next one to work on, and
+ * returns whether it did.
+ */
 function moveOnFrom(session) {
     const { route } = state;
     const ids = LISTS.includes(route.area) ? listed(route.area).map(({ id }) => id) : [];
     const at = ids.indexOf(session.id);
     return () => {
-        if (at < 0 || state.route.id !== session.id || state.route.area !== route.area) return;
+        const isOpen = state.route.id === session.id && state.route.area === route.area;
+        if (at < 0 || !isOpen) return false;
         const open = new Set(listed(route.area)
             .filter((each) => each.state !== 'completed' && !deferred(each.id))
             .map(({ id }) => id));
         const next = longestWait(route.area, session.id)
             ?? [...ids.slice(at + 1), ...ids.slice(0, at).reverse(), ...open]
                 .find((id) => id !== session.id && open.has(id));
-        if (next) show(route.area, next);
+        if (next) show(route.area, next, { byItself: true });
+        return Boolean(next);
     };
 }
 
+const tooLate = (name, detail) => inform(about(name, t('action.tooLate')), { detail });
 const offerUndo = (title, run) => tell(title, { action: { name: t('common.undo'), run } });
 
 async function snooze(session) {
@@ -163,7 +230,9 @@ async function snooze(session) {
         .catch(alertNotLoaded) ?? {};
     if (!openSnooze || document.querySelector('dialog[open]')) return;
     const { name } = session.customer;
-    openSnooze(session, async (until) => {
+    const { hasNews } = noteSeen(session);
+    openSnooze(session, async (until, dialog) => {
+        if (!await isStillWanted(session, dialog)) return;
         const moveOn = moveOnFrom(session);
         const snoozed = await carryOut(session, 'snooze', { until }).catch((problem) => {
             if (problem.code !== 'version_conflict') throw problem;
@@ -172,13 +241,13 @@ async function snooze(session) {
         if (!snoozed) return;
         const undo = () => wake(snoozed).catch((problem) => refused(problem, 'wake', session));
         // A message that arrived while the dialog was open has not been read.
-        if (hasWrittenSince(session, snoozed)) {
-            inform(t('action.failed.snooze'), { detail: t('action.newMessage', { name }) });
+        if (hasNews(snoozed)) {
+            refused(newMessage(), 'snooze', session);
             return undo();
         }
         moveOn();
         offerUndo(t('action.snoozed', { name, time: dayAndTime(until) }), undo);
-    });
+    }, (problem) => refused(problem, 'snooze', session));
 }
 
 async function wake(session) {
@@ -193,16 +262,27 @@ async function wake(session) {
 /** Completes the agent's own session at once, because reopening restores it. */
 async function complete(session) {
     const moveOn = moveOnFrom(session);
-    const completed = await carryOut(session, 'complete') ?? session;
+    const { name } = session.customer;
+    const { seen, hasNews } = noteSeen(session);
+    await afterOwnMessages(session);
+    if (hasNews()) throw newMessage();
+    const completed = await carryOut(session, 'complete', { seen }) ?? session;
+    // Below feature level 5, the cluster ignores `seen`.
+    if (completed.state === 'completed' && hasWrittenSince(session, completed)) {
+        await carryOut(completed, 'reopen').then(
+            () => refused(newMessage(), 'complete', session),
+            (problem) => refused(problem, 'reopen', session));
+        return;
+    }
     moveOn();
-    offerUndo(t('action.completed', { name: session.customer.name }), async () => {
+    offerUndo(t('action.completed', { name }), async () => {
         try {
             if (!isMine(latest(session.id) ?? completed)) await carryOut(completed, 'reopen');
             show('mine', session.id);
         } catch (problem) {
             const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
-            if (isLate) inform(t('action.tooLate'), { detail: t('action.tooLate.reopened') });
-            else alertOf(problem, t('action.failed.reopen'));
+            if (isLate) tooLate(name, t('action.tooLate.reopened'));
+            else alertOf(problem, t('action.failed.reopen'), name);
         }
     });
 }
@@ -216,25 +296,27 @@ function actLater(session, verb) {
     const { area } = state.route;
     const moveOn = moveOnFrom(session);
     // New messages do not change the version, and neither an agent nor the bot would answer them.
-    const isObsolete = () => verb !== 'give-back'
-        && hasWrittenSince(session, latest(id) ?? session);
+    const { seen, hasNews } = verb === 'give-back' ? {} : noteSeen(session);
+    const isObsolete = () => Boolean(hasNews?.());
     let isKept = false;
+    const keep = () => deferred(id)?.undo === undo && Boolean(cancel(id));
     const undo = () => {
-        isKept ||= deferred(id)?.undo === undo && Boolean(cancel(id));
+        isKept ||= keep();
         if (isKept || isObsolete()) show(area, id);
-        else inform(t('action.tooLate'), { detail: t(`action.tooLate.${verb}`) });
+        else tooLate(name, t(`action.tooLate.${verb}`));
     };
-    const send = async () => {
-        if (isObsolete()) {
-            inform(t(`action.failed.${verb}`), { detail: t('action.newMessage', { name }) });
-            return;
-        }
-        await carryOut(session, verb).catch((problem) => {
-            isKept = true;
-            refused(problem, verb, session);
-        });
+    const fail = (problem) => {
+        isKept = true;
+        refused(problem, verb, session);
     };
-    defer(id, { verb, version, send, undo, isObsolete });
+    // A reply or file that fails during the delay stops the action too.
+    const sent = afterSending(id);
+    sent.catch((problem) => keep() && fail(problem));
+    const send = () => sent.then(async () => {
+        if (isObsolete()) throw newMessage();
+        leaveIfHidden(id, await carryOut(session, verb, { seen }));
+    }).catch(fail);
+    defer(id, { verb, version, seen, send, undo, isObsolete });
     moveOn();
     offerUndo(t(`action.deferred.${verb}`, { name }), undo);
 }

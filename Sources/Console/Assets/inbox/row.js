@@ -4,6 +4,7 @@ import { face, h, icon, set } from '../lib/dom.js';
 import { clock, dayAndTime, since } from '../lib/format.js';
 import { parts, t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
+import { updateGuarded } from '../lib/placeholder.js';
 import {
     isAlerted, isEdited, isEditedLate, isMine, isProfileOnly, isUnanswered, newsOf, project, state,
 } from '../state/store.js';
@@ -35,13 +36,18 @@ export function rowModel(each, area) {
 /** Fills a row's link. The link itself stays, and with it the focus and a click under way. */
 export function fillRow(link, model) {
     const { each, area, isOpen, isUnread } = model;
-    const { customer, lastMessage } = each;
-    const waitsSince = each.waitingSince ?? each.unansweredSince;
     link.className = isUnread ? 'session fresh' : 'session';
     link.setAttribute('href', `#/${area}/${each.id}`);
     const checked = model.isSelected?.toString();
     set(link, { role: checked && 'checkbox', 'aria-checked': checked });
     link.ariaCurrent = isOpen ? 'true' : null;
+    updateGuarded(link, () => fillContent(link, model));
+}
+
+function fillContent(link, model) {
+    const { each } = model;
+    const { customer, lastMessage } = each;
+    const waitsSince = each.waitingSince ?? each.unansweredSince;
     link.replaceChildren(
         face(customer.name, customer.id),
         h('span.lines',
@@ -90,7 +96,7 @@ export function standingOf(each) {
 
 /** Whether the customer waits again because the last reply failed or may not have arrived. */
 const isUndelivered = (each) => isUnanswered(each) && !isEdited(each)
-    && each.lastMessage.from === 'agent' && each.lastMessage.kind !== 'deleted';
+    && each.lastMessage?.from === 'agent' && each.lastMessage.kind !== 'deleted';
 
 function labels({ each, area, hasAlert, projectName }) {
     const standing = (area === 'all' || area === 'alerted') && standingOf(each);

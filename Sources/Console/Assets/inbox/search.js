@@ -7,10 +7,11 @@ import { folded, highlighted, wordsOf } from './highlight.js';
 import { t } from '../lib/i18n.js';
 import { inlineLines } from '../lib/lines.js';
 import { trouble } from '../lib/notice.js';
+import { guarded } from '../lib/placeholder.js';
 import { enclosureName } from './conversation/places.js';
 import { standingOf } from './row.js';
 import { openFilters } from './searchfilters.js';
-import { isErased, listed, project, session, state } from '../state/store.js';
+import { isErased, listed, nameCustomer, project, session, state } from '../state/store.js';
 
 await loadStyles('/assets/inbox/search.css');
 
@@ -60,6 +61,7 @@ export function openSearch({ input, toggle, onChanged }) {
         if (search.next) query.set('cursor', search.next);
         try {
             const { data } = await get(`/search?${query}`);
+            for (const found of data.items) guarded(() => nameCustomer(found.session));
             search.found.push(...data.items);
             search.next = data.next;
         } catch (problem) {
@@ -127,8 +129,8 @@ const searchTexts = new WeakMap();
 
 function searchText(each) {
     if (!searchTexts.has(each)) {
-        const { name, username } = each.customer;
-        const texts = [name, username, each.source?.name, ...each.tags ?? []];
+        const { name, username } = each.customer ?? {};
+        const texts = [name, username, each.source?.name, each.tags].flat();
         searchTexts.set(each, folded(texts.join(' ')));
     }
     return searchTexts.get(each);
@@ -152,7 +154,7 @@ function grouped({ found: all, words }) {
         if (state.gone.has(each.id) || (isErased(each) && !isErased(found.session))) continue;
         const isCustomer = found.match === 'customer' || found.match === 'profile';
         const group = isCustomer ? 'customer' : found.item ? found.match : 'session';
-        const key = group === 'customer' ? `customer ${each.project} ${each.customer.id}`
+        const key = group === 'customer' ? `customer ${each.project} ${each.customer?.id}`
             : `${group} ${each.id} ${found.item?.ordinal}`;
         const isOpen = each.id === state.route.id;
         const stamp = [each.id, each.version, isOpen, state.route.area, words].join();

@@ -24,9 +24,9 @@ export function dialog(title, ...content) {
 /**
  * A form in a dialog. `submit` may throw a Problem, which is shown in the form; the dialog closes
  * when it returns anything but false. `reload` shows anew what was edited, if somebody else has
- * changed it meanwhile.
+ * changed it meanwhile. `late` gets a problem that arrives after the dialog was closed.
  */
-export function formDialog(title, fields, { verb, submit, reload, isDanger = false }) {
+export function formDialog(title, fields, { verb, submit, reload, late, isDanger = false }) {
     const said = h('p.said', { role: 'alert' });
     const button = h(isDanger ? 'button.danger' : 'button.primary', { type: 'submit' }, verb);
     const form = h('form', {
@@ -37,6 +37,7 @@ export function formDialog(title, fields, { verb, submit, reload, isDanger = fal
             try {
                 if (await submit({ form, button, said }) !== false) node.close();
             } catch (problem) {
+                if (!node.open) late?.(problem);
                 notSaved(said, problem, () => {
                     node.close();
                     reload?.();

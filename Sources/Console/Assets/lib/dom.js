@@ -1,6 +1,7 @@
 // Elements, keyed rows and icons. Text only ever enters the page as text nodes.
 
 import { firstCharacters } from './text.js';
+import { guarded, placeholder } from './placeholder.js';
 
 const PROPERTIES = new Set(['value', 'checked', 'disabled', 'selected', 'htmlFor']);
 
@@ -75,7 +76,8 @@ addEventListener('click', () => notePress(null, 0), true);
 
 /**
  * Makes the children of `parent` be `rows`, in order. A row is { key, stamp, ... }; its element is
- * made again only when the stamp changed, and keyboard focus stays on the row that had it.
+ * made again only when the stamp changed, and keyboard focus stays on the row that had it. A row
+ * for which `make` throws is drawn as a placeholder.
  */
 export function reconcile(parent, rows, make) {
     const old = kept.get(parent) ?? new Map();
@@ -92,7 +94,8 @@ export function reconcile(parent, rows, make) {
         if (entry && entry.stamp !== row.stamp && entry.node.contains(pressed)) {
             postponed.set(parent, () => reconcile(parent, rows, make));
         } else if (!entry || entry.stamp !== row.stamp) {
-            const node = make(row);
+            const broken = () => placeholder(parent.tagName);
+            const node = row.isBroken ? broken() : guarded(() => make(row), broken);
             if (entry) {
                 if (entry.node === at) at = node;
                 entry.node.replaceWith(node);

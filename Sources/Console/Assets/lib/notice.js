@@ -55,11 +55,14 @@ export function warn(title, detail) {
     show('lasting', title, detail);
 }
 
-/** Something failed: `what` was wanted, the problem says why and what to do. */
-export function alertOf(problem, what) {
+/** A notice's title, after the name of the customer whom it concerns, if there is one. */
+export const about = (name, text) => (name ? t('common.aboutCustomer', { name, text }) : text);
+
+/** Something failed: `what` was wanted for the customer `name`, and the problem says why. */
+export function alertOf(problem, what, name) {
     // A title such as "File not sent" would claim more than the page knows.
     const title = problem.code === 'mayArrive' ? null : what;
-    show('bad', title ?? problem.title, explain(problem, Boolean(title)));
+    show('bad', about(name, title ?? problem.title), explain(problem, Boolean(title)));
 }
 
 /** Reports a module that did not load. A guest must not reload, because its own node is away. */

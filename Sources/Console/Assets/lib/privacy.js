@@ -49,7 +49,7 @@ async function unblock(target) {
         tell(t('privacy.unblocked', { name: target.customer.name }));
         target.changed();
     } catch (problem) {
-        alertOf(problem, t('privacy.notUnblocked'));
+        alertOf(problem, t('privacy.notUnblocked'), target.customer.name);
     }
 }
 
@@ -74,7 +74,7 @@ async function download(target, button) {
         const text = JSON.stringify(await readExport(target), null, 2);
         saveFile(`customer-${target.customer.id}.json`, 'application/json', text);
     } catch (problem) {
-        alertOf(problem, t('privacy.notExported'));
+        alertOf(problem, t('privacy.notExported'), target.customer.name);
     }
     button.disabled = false;
 }

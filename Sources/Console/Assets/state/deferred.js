@@ -2,8 +2,9 @@
 
 import { post } from '../lib/api.js';
 import { credentials, nodeURL } from '../lib/node.js';
-import { alertOf } from '../lib/notice.js';
 import { changed, isWritable, state, watch } from './store.js';
+import { alertsAbout } from './alerts.js';
+import { isSending } from './unsent.js';
 
 /** How long an action can be undone, in milliseconds. The toast with Undo stays as long. */
 const DELAY = 6_000;
@@ -20,8 +21,8 @@ const running = new Set();
 export const deferred = (id) => waiting.get(id);
 
 /**
- * Delays `action`: { verb, version, send, undo, isObsolete }. `send` makes the request and reports
- * its own errors. It is replaced by a bare request if the page closes first.
+ * Delays `action`: { verb, version, seen, send, undo, isObsolete }. `send` makes the request and
+ * reports its own errors. It is replaced by a bare request if the page closes first.
  */
 export function defer(id, action) {
     const timer = setTimeout(() => run(id), DELAY);
@@ -50,9 +51,12 @@ export async function flushDeferred() {
     await Promise.all(running);
 }
 
+/** Whether an action may outlive the page. A reply or file that it waits for would be lost. */
+const mayOutlive = (id, action) => !action.isObsolete() && !isSending(id);
+
 /** The waiting actions, for a page that moves to another node. */
-export const unsentActions = () => [...waiting].filter(([, action]) => !action.isObsolete())
-    .map(([id, { verb, version }]) => ({ id, verb, version }));
+export const unsentActions = () => [...waiting].filter(([id, action]) => mayOutlive(id, action))
+    .map(([id, { verb, version, seen }]) => ({ id, verb, version, seen }));
 
 /** Sends the result of `unsentActions` as soon as this node accepts changes. */
 export function resumeActions(actions) {
@@ -60,10 +64,11 @@ export function resumeActions(actions) {
     const unwatch = watch(() => {
         if (!isWritable()) return;
         unwatch();
-        for (const { id, verb, version } of known) {
+        for (const { id, verb, version, seen } of known) {
+            const alert = alertsAbout(id);
             // A conflict means that the previous node applied it, or that the session moved on.
-            post(`/sessions/${encodeURIComponent(id)}/${verb}`, { version })
-                .catch((problem) => [404, 409].includes(problem.status) || alertOf(problem));
+            post(`/sessions/${encodeURIComponent(id)}/${verb}`, { version, seen })
+                .catch((problem) => [404, 409].includes(problem.status) || alert(problem));
         }
     });
 }
@@ -72,12 +77,12 @@ export function resumeActions(actions) {
 function flushOnExit() {
     for (const id of [...waiting.keys()]) {
         const action = cancel(id);
-        if (!action || action.isObsolete()) continue;
+        if (!action || !mayOutlive(id, action)) continue;
         // After a failure the session stays as it is, and no page is left to report that.
         fetch(nodeURL(`/api/v1/sessions/${id}/${action.verb}`), {
             method: 'POST', keepalive: true,
             headers: { 'Content-Type': 'application/json', ...credentials() },
-            body: JSON.stringify({ version: action.version }),
+            body: JSON.stringify({ version: action.version, seen: action.seen }),
         }).catch(() => {});
     }
 }

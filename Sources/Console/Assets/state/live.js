@@ -2,6 +2,7 @@
 // growing, random pauses and asks for what it missed.
 
 import { currentTicket, guestAt, nodeURL } from '../lib/node.js';
+import { guarded } from '../lib/placeholder.js';
 import { state } from './store.js';
 
 const FIRST_PAUSE = 400;
@@ -171,7 +172,7 @@ export class Live {
             this.report();
         }
         if (message.type === 'draining') this.leaveNode();
-        this.on.message(message);
+        guarded(() => this.on.message(message));
         if (message.type !== 'hello' && message.index !== undefined) {
             const index = Number(message.index);
             // Much may have one index: only a later one shows that all of it has come.

@@ -4,7 +4,6 @@ import { call, get, probe } from '../lib/api.js';
 import { loadCounts } from './counts.js';
 import { t } from '../lib/i18n.js';
 import { Live } from './live.js';
-import { alertOf } from '../lib/notice.js';
 import { conclusively } from './outcome.js';
 import { inTurn, loadList, loadRestOfMine, watched } from './sessions.js';
 import {
@@ -13,6 +12,7 @@ import {
     isMine, newer, project, state, talk, watch,
 } from './store.js';
 import { Watching } from './watching.js';
+import { alertsAbout } from './alerts.js';
 
 const PAGE = 50;
 const MAX_EXTRA_PAGES = 20;
@@ -152,13 +152,14 @@ async function loadHistory(one, more = {}) {
 export async function loadOlder(id, limit = PAGE, onFailure = null) {
     const one = talk(id);
     if (!one.next || one.isLoading) return;
+    const alert = alertsAbout(id);
     one.isLoading = true;
     changed();
     try {
         await loadHistory(one, { before: one.next, limit });
     } catch (problem) {
         onFailure?.();
-        alertOf(problem, t('list.olderNotLoaded'));
+        alert(problem, t('list.olderNotLoaded'));
     } finally {
         loaded(one);
     }
@@ -255,7 +256,7 @@ function sessionChanged(session, index) {
     const action = customerAction(before, session);
     // After an edit of an earlier message, the preview does not show the edited text.
     const isOtherText = action === 'edited'
-        && session.lastMessage.text === before?.lastMessage?.text;
+        && session.lastMessage?.text === before?.lastMessage?.text;
     const news = isOtherText ? { ...session, lastMessage: null } : session;
     if (action === 'edited' && isEditedLate(session)) onArrival(action, news);
     if (isMine(session) && !session.snoozedUntil) {

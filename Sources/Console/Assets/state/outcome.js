@@ -3,9 +3,10 @@
 
 import { newKey, post, Problem } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
-import { warn } from '../lib/notice.js';
+import { about, warn } from '../lib/notice.js';
 import { shortened } from '../lib/text.js';
 import { changed, state, talk } from './store.js';
+import { customerName } from './alerts.js';
 
 const STORED = 'unsettled';
 // Times are in milliseconds.
@@ -14,7 +15,7 @@ const RETRY_PAUSE = 500;
 const PATIENCE = 10_000;
 const QUOTED_LENGTH = 80;
 
-/** The changes whose outcome is not known yet: { key, session, kind, text }. */
+/** The changes whose outcome is not known yet: { key, name, session, kind, text }. */
 const unsettled = new Set();
 const cancelledKeys = new Set();
 
@@ -55,8 +56,8 @@ async function settle(change) {
  * { id } for a change that took effect, and otherwise throws a problem. Unless that `isUncertain`,
  * the change will never take effect.
  */
-export async function conclusively({ key = newKey(), ...about }, request) {
-    const change = { key, ...about };
+export async function conclusively({ key = newKey(), ...facts }, request) {
+    const change = { key, name: customerName(facts.session), ...facts };
     // A sender repeats its key after an uncertain result, which may have been cancelled since.
     while (cancelledKeys.has(change.key)) change.key += '+';
     unsettled.add(change);
@@ -76,10 +77,10 @@ export async function conclusively({ key = newKey(), ...about }, request) {
 }
 
 /** Reports an outcome that no sender waits for. Text that was sent is no longer a draft. */
-function report({ key, session, kind, text = '' }, outcome) {
+function report({ key, name, session, kind, text = '' }, outcome) {
     const detail = shortened(text, QUOTED_LENGTH);
-    if (!outcome) return warn(t(`outcome.mayArrive.${kind}`), detail);
-    if (outcome.isCancelled) return warn(t(`outcome.notSent.${kind}`), detail);
+    if (!outcome) return warn(about(name, t(`outcome.mayArrive.${kind}`)), detail);
+    if (outcome.isCancelled) return warn(about(name, t(`outcome.notSent.${kind}`)), detail);
     const one = session && talk(session);
     if (kind === 'note' && one.about.startsWith(text)) {
         one.about = one.about.slice(text.length).trimStart();
@@ -88,7 +89,7 @@ function report({ key, session, kind, text = '' }, outcome) {
         if (one.draft === text) Object.assign(one, { draft: '', draftEntities: [] });
     }
     changed();
-    return warn(t(`outcome.sent.${kind}`), detail);
+    return warn(about(name, t(`outcome.sent.${kind}`)), detail);
 }
 
 /** Hands the unsettled changes over to the page that replaces this one. */

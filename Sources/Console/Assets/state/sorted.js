@@ -1,9 +1,10 @@
 // A list of sessions that stays sorted as single sessions change.
 
-/** Compares sort keys, which are arrays of numbers. */
+/** Compares sort keys, which are arrays of numbers. An unreadable time, NaN, counts as 0. */
 function compare(a, b) {
     for (let at = 0; at < a.length; at++) {
-        if (a[at] !== b[at]) return a[at] < b[at] ? -1 : 1;
+        const [one, other] = [a[at] || 0, b[at] || 0];
+        if (one !== other) return one < other ? -1 : 1;
     }
     return 0;
 }

@@ -2,6 +2,7 @@
 // events may arrive in any order: the newer wins.
 
 import { t } from '../lib/i18n.js';
+import { guarded } from '../lib/placeholder.js';
 import { ReadMarks } from './seen.js';
 import { SortedSessions } from './sorted.js';
 
@@ -106,7 +107,7 @@ export function listChanged() {
         const scope = { isListOnly };
         isAnnounced = false;
         isListOnly = true;
-        for (const callback of watchers) callback(scope);
+        for (const callback of watchers) guarded(() => callback(scope));
     });
 }
 
@@ -153,7 +154,13 @@ export const translates = (id) => Boolean(session(id) && project(session(id).pro
 
 /** Whether a session's customer was erased: a pseudonym is a negative number. */
 export function isErased(session) {
-    return session.customer.id.startsWith('-');
+    return Number(session.customer?.id) < 0;
+}
+
+/** Gives a name to a customer who was erased, or whom the API knows only by ID. */
+export function nameCustomer(each) {
+    if (isErased(each)) each.customer.name = t('list.erasedCustomer');
+    each.customer.name ||= t('privacy.user', each.customer);
 }
 
 /** Takes a session as of a log index; gives what was known before, or null if this is old news. */
@@ -163,9 +170,7 @@ export function absorbSession(session, index) {
     // A list that was asked for before it went may arrive after the word that it is gone.
     if (state.gone.get(session.id) > index) return null;
     state.gone.delete(session.id);
-    if (isErased(session)) session.customer.name = t('list.erasedCustomer');
-    // A customer whose profile was set through the API may never have written.
-    session.customer.name ||= t('privacy.user', session.customer);
+    guarded(() => nameCustomer(session));
     state.sessions.set(session.id, { session, index });
     const before = known?.session ?? null;
     for (const order of orders.values()) order.replace(before, session);
@@ -193,7 +198,7 @@ function outdateCounts(index) {
 }
 
 function concernsOpenSession({ id, customer }) {
-    return id === state.route.id || customer.id === session(state.route.id)?.customer.id;
+    return id === state.route.id || customer?.id === session(state.route.id)?.customer?.id;
 }
 
 /** Drops the sessions that were last confirmed before a log index, except the open one. */
@@ -277,9 +282,13 @@ export const isUnanswered = (each) => Boolean(each.unansweredSince);
 /** Since when a session needs its agent, for a reply or after a snooze; null if it does not. */
 export const waitOf = (each) => each.unansweredSince ?? each.wokeAt ?? null;
 
-/** The time of the last message or of a later edit by the customer, which read marks store. */
-export function newsOf({ lastMessage, editedAt }) {
-    return editedAt > lastMessage?.at ? editedAt : lastMessage?.at;
+/**
+ * The time of the last message or of a later edit by the customer, which read marks store. A
+ * session that a button opened has no message.
+ */
+export function newsOf({ lastMessage, editedAt, openedAt }) {
+    const at = lastMessage?.at ?? openedAt;
+    return editedAt > at ? editedAt : at;
 }
 
 /** Whether the customer's latest action is an edit that nobody has answered. */

@@ -50,6 +50,41 @@ export async function afterReplies(id) {
     });
 }
 
+/** What the composer is sending: { id, isSent }, where `isSent` is a promise. */
+const uploads = new Set();
+
+const uploadsOf = (id) => [...uploads].filter((each) => !id || each.id === id);
+
+/** Makes `afterSending` wait for a promise, which gives false if a session's file was not sent. */
+export function trackUpload(id, sending) {
+    const upload = { id, isSent: sending.finally(() => uploads.delete(upload)) };
+    uploads.add(upload);
+}
+
+/** Whether files are on their way to the node, in one session or in all. */
+export const isUploading = (id) => uploadsOf(id).length > 0;
+
+/** Whether replies or files are on their way to the node, in one session or in all. */
+export const isSending = (id) => isUploading(id) || pendingReplies(id).some(isPosting);
+
+/**
+ * Waits until nothing is being sent any more, in one session or in all. An action that ends the
+ * agent's right to reply must await this. Throws if a reply or a file fails meanwhile.
+ */
+export async function afterSending(id) {
+    const failed = () => pendingReplies(id).filter((each) => each.problem);
+    const failedBefore = failed();
+    // A text that is too long for a caption is posted after its files.
+    while (isSending(id)) {
+        await Promise.all([afterReplies(id), ...uploadsOf(id).map(async ({ isSent }) => {
+            if (await isSent === false) throw new Problem(0, { code: 'earlierFile' });
+        })]);
+        if (failed().some((each) => !failedBefore.includes(each))) {
+            throw new Problem(0, { code: 'earlierReply' });
+        }
+    }
+}
+
 /** The drafts that fit into a URL, the open conversation's first. */
 export function draftsToTake() {
     const isOpen = ([id]) => id === state.route.id;

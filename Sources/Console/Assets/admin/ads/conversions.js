@@ -7,6 +7,7 @@ import { h, icon, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { has, loadTexts, t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { line } from '../projects/controls.js';
 import { facts, section } from '../projects/form.js';
 import { showHistory } from '../projects/hookhistory.js';
@@ -104,7 +105,7 @@ export async function conversionsTab(view) {
         adders.disabled = items.length >= MAX_DESTINATIONS;
         reminder.hidden = Boolean(parameter) || !items.some(({ type }) => type === 'postback');
         return items.length
-            ? items.map((each) => destinationCard(each, { path, types, refresh: again }))
+            ? drawEach(items, (each) => destinationCard(each, { path, types, refresh: again }))
             : [empty(t('ads.none'), t('ads.noneText'))];
     });
     const save = async (changes) => {

@@ -4,6 +4,7 @@ import { get } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
 import { alertOf } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { table } from '../page.js';
 import { zone, zoned } from '../zone.js';
 import { deviceName } from './linkparts.js';
@@ -35,7 +36,7 @@ export async function clickList(link) {
             ...['source', 'campaign', 'referrer', 'device', 'language']
                 .map((name) => t(`link.by.${name}`)),
             t('link.click.address'), t('link.click.query'), t('link.by.node')];
-        body.replaceChildren(table(t('link.tab.clicks'), columns, clicks.map(row),
+        body.replaceChildren(table(t('link.tab.clicks'), columns, drawEach(clicks, row),
             [t('link.click.none'), t('link.click.noneHint')]));
     }
 

@@ -6,6 +6,7 @@ import { h, icon, loadStyles } from '../../lib/dom.js';
 import { full, labelled, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { project as projectOf, state } from '../../state/store.js';
 import { listAll } from '../agents/accounts.js';
 import { listedStatus, noneListed, statusFilter } from '../lifecycle.js';
@@ -43,7 +44,7 @@ export async function openLinks(page, item, tab) {
             [t('common.name'), t('common.project'), t('common.status'), t('link.expires'),
                 { name: t('link.people'), isNumeric: true },
                 { name: t('link.starts'), isNumeric: true }, ''],
-            links.map((each) => row(each, () => again(fill))),
+            drawEach(links, (each) => row(each, () => again(fill))),
             status === 'active' ? [t('link.none'), t('link.noneHint')] : noneListed()));
         if (focused) list.querySelector(`[data-toggle="${focused}"]`)?.focus();
     }

@@ -5,6 +5,7 @@ import { h, icon, loadStyles, set } from '../../lib/dom.js';
 import { duration, full } from '../../lib/format.js';
 import { has, loadTexts, parts, t } from '../../lib/i18n.js';
 import { alertOf, trouble } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { pill } from '../page.js';
 
 await Promise.all([loadStyles('/assets/admin/projects/checkup.css'), loadTexts('checkup')]);
@@ -42,7 +43,8 @@ export function openCheckup(id) {
             const checks = [...clocks, ...data.checks, data.botProgram, data.deliveries]
                 .filter(Boolean)
                 .sort((a, b) => rank(a) - rank(b));
-            list.replaceChildren(...checks.map((check) => row(check, id, register)));
+            list.replaceChildren(...drawEach(checks, (check) => row(check, id, register),
+                list.tagName));
             said.textContent = t('checkup.summary', {
                 count: checks.filter(({ verdict }) => verdict === 'ok').length,
                 total: checks.length, time: full(data.at),

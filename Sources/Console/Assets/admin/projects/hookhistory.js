@@ -6,6 +6,7 @@ import { dialog } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
 import { has, loadTexts, t } from '../../lib/i18n.js';
+import { drawEach } from '../../lib/placeholder.js';
 
 await loadTexts('deliveries');
 
@@ -59,7 +60,7 @@ export async function showHistory({ path, text, gone, ...wording }, onClose) {
         if (JSON.stringify(items) === shown) return;
         shown = JSON.stringify(items);
         body.replaceChildren(items.length
-            ? h('ol', items.map((each, at) => attemptRow(each, at === 0, wording)))
+            ? h('ol', drawEach(items, (each, at) => attemptRow(each, at === 0, wording), 'OL'))
             : empty(t('deliveries.none'), t('deliveries.noneText')));
     }
 

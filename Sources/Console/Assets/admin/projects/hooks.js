@@ -7,6 +7,7 @@ import { h, icon } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
 import { has, t } from '../../lib/i18n.js';
 import { alertOf, tell } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { facts, section } from './form.js';
 import { deleteHook, editHook, renewSecret } from './hookdialogs.js';
 import { showHistory } from './hookhistory.js';
@@ -44,7 +45,7 @@ function deliveryTable(hook, button) {
     return table(t('projects.hooks.pendingFor', hook), [
         t('projects.hooks.event'), t('projects.hooks.created'), t('common.status'),
         { name: t('projects.hooks.attempts'), isNumeric: true }, '',
-    ], hook.pending.map((each, at) => [
+    ], drawEach(hook.pending, (each, at) => [
         eventName(each.event), full(each.at), stateOf(at === 0),
         number(at === 0 ? hook.failures : 0),
         h('div.ps-inline', button(each.id, t('projects.hooks.skip'), () => skip(each))),
@@ -97,7 +98,7 @@ export async function hooksTab({ project }) {
 
     const { list, refresh } = await liveList(read, (hooks, again) => {
         add.disabled = hooks.length >= MAX_HOOKS;
-        return hooks.length ? hooks.map((hook) => hookCard(project, hook, again, showMore))
+        return hooks.length ? drawEach(hooks, (hook) => hookCard(project, hook, again, showMore))
             : [empty(t('projects.hooks.none'), t('projects.hooks.noneText'))];
     });
     return h('div.ps-stack',

@@ -7,6 +7,7 @@ import { h, icon } from '../../lib/dom.js';
 import { duration } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { tell } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { DAY, iconButton, line, period, tagsError, tagsIn } from './controls.js';
 import { section, settingsDialog } from './form.js';
 import { reject, textError } from './validation.js';
@@ -87,7 +88,7 @@ export async function poolsTab({ project }) {
         list.replaceChildren(table(t('projects.tab.pools'), [
             t('common.name'), t('projects.team.members'), t('projects.label.poolTags'),
             t('projects.label.untilSeconds'), '',
-        ], pools.map((pool) => [
+        ], drawEach(pools, (pool) => [
             pool.name, memberNames(pool), (pool.only.tags ?? []).map((tag) => [pill(tag), ' ']),
             pool.untilSeconds === null ? t('projects.never') : duration(pool.untilSeconds),
             h('div.ps-inline',

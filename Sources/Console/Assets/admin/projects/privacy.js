@@ -6,6 +6,7 @@ import { face, h } from '../../lib/dom.js';
 import { full, number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { digits } from '../../lib/typed.js';
 import { card, pill, table } from '../page.js';
@@ -81,7 +82,7 @@ function erasureTable(erasures) {
     return table(t('privacy.erasures'),
         [t('privacy.progress'), t('privacy.requested'), t('privacy.requestedBy'),
             { name: t('privacy.sessions'), isNumeric: true }],
-        erasures.map((each) => [
+        drawEach(erasures, (each) => [
             erasureProgress(each), full(each.askedAt), each.by.name, number(each.sessions),
         ]),
         [t('privacy.noErasures'), t('privacy.noErasuresHint')]);

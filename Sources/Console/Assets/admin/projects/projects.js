@@ -7,6 +7,7 @@ import { get } from '../../lib/api.js';
 import { face, h, icon, loadStyles } from '../../lib/dom.js';
 import { number } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { isInUse, state } from '../../state/store.js';
 import { openProject } from './project.js';
 
@@ -71,7 +72,7 @@ export async function openProjects(page, id, tab) {
         const shown = projects.filter((each) => each.status === listedStatus());
         if (shown.length) {
             list.replaceChildren(
-                h('ul.ps-projects', shown.map((each) => projectCard(each, observer))));
+                h('ul.ps-projects', drawEach(shown, (each) => projectCard(each, observer), 'UL')));
         } else {
             list.replaceChildren(listedStatus() !== 'active' ? empty(...noneListed())
                 : h('section.ps-welcome', icon('bot'),

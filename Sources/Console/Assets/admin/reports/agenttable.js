@@ -3,6 +3,7 @@
 import { h } from '../../lib/dom.js';
 import { labelled, number } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { SHARE, shown, TIME, WORK } from '../charts/units.js';
 import { pill, table } from '../page.js';
 import { zoned } from '../zone.js';
@@ -20,7 +21,7 @@ export function agentTable(agents) {
         t('report.bounces'),
     ].map((name) => ({ name, isNumeric: true }));
     return table(t('report.agents'), [t('common.agent'), ...numeric, t('report.lastSignIn')],
-        agents.map(row), [t('report.noAgents'), t('report.noAgentsHint')]);
+        drawEach(agents, row), [t('report.noAgents'), t('report.noAgentsHint')]);
 }
 
 const noted = (value, note) => [value, ' ', note && h('span.hint', note)];

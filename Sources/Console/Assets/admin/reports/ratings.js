@@ -4,6 +4,7 @@ import { field, select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { labelled, number } from '../../lib/format.js';
 import { loadTexts, t } from '../../lib/i18n.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { timeChart } from '../charts/timechart.js';
 import { COUNT, SCORE, SHARE, shown } from '../charts/units.js';
 import { empty, managedProjects, pageHead, projectFilter, table, tiles } from '../page.js';
@@ -85,7 +86,7 @@ function figureTable(label, subject, rows) {
     const numeric = ['average', 'satisfaction', 'responseRate', 'asked']
         .map((key) => t(`ratings.figure.${key}`)).concat(SCORES.map(stars));
     return table(label, [subject, ...numeric.map((name) => ({ name, isNumeric: true }))],
-        rows.map(([name, figures]) => [
+        drawEach(rows, ([name, figures]) => [
             name, shown(SCORE, figures.average), shown(SHARE, figures.satisfaction),
             shown(SHARE, figures.responseRate), number(figures.asked),
             ...figures.scores.map((count) => number(count))]),

@@ -5,6 +5,7 @@ import { h, loadStyles } from '../../lib/dom.js';
 import { full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { alertOf, tell, trouble } from '../../lib/notice.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { card, pill } from '../page.js';
 
 await loadStyles('/assets/admin/security/security.css');
@@ -62,7 +63,7 @@ export function signInCard(onLoad) {
         try {
             const { items } = (await get('/me/sign-ins')).data;
             items.reverse().sort((a, b) => b.current - a.current);
-            body.replaceChildren(h('ul.security-signins', items.map(row)));
+            body.replaceChildren(h('ul.security-signins', drawEach(items, row, 'UL')));
             if (items.length < 2) return;
             body.append(h('footer', h('button', {
                 type: 'button', onclick: () => end('/me/sign-ins', t('signIns.endedOthers')),

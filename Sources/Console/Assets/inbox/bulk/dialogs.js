@@ -6,8 +6,9 @@ import { h, icon } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { inform } from '../../lib/notice.js';
 import { runForEach } from './run.js';
-import { hasWrittenSince, project, session as latest, state } from '../../state/store.js';
+import { project, state } from '../../state/store.js';
 import { presenceName } from '../../lib/words.js';
+import { noteSeen } from '../unseen.js';
 
 await loadTexts('bulk');
 
@@ -53,11 +54,14 @@ export function tagAll(sessions, onDone) {
 /** Completes the sessions. */
 export function completeAll(sessions, onDone) {
     // New messages do not change the version, and completing would bury them.
-    const hasNews = (each) => hasWrittenSince(each, latest(each.id) ?? each);
+    const marks = new Map(sessions.map((each) => [each.id, noteSeen(each)]));
+    const requestOf = ({ id, version }) => {
+        const { seen, hasNews } = marks.get(id);
+        return hasNews() ? { failure: t('bulk.failure.newMessage') }
+            : { verb: 'complete', body: { version, seen } };
+    };
     ask(t('bulk.completeTitle', { count: sessions.length }), h('p', t('bulk.completeText')),
-        t('action.name.complete'), sessions, onDone, () => (each) => (hasNews(each)
-            ? { failure: t('bulk.failure.newMessage') }
-            : { verb: 'complete', body: { version: each.version } }));
+        t('action.name.complete'), sessions, onDone, () => requestOf);
 }
 
 /** Shows a form. `plan` reads its fields, and returns the `requestOf` for `runForEach`. */

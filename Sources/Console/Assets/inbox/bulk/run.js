@@ -4,7 +4,7 @@ import { call, newKey } from '../../lib/api.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { explain } from '../../lib/notice.js';
 import { absorbSession, state } from '../../state/store.js';
-import { afterReplies } from '../../state/unsent.js';
+import { afterSending } from '../../state/unsent.js';
 import { reasonTexts } from '../../lib/words.js';
 
 await loadTexts('bulk');
@@ -23,10 +23,14 @@ const isOutage = (problem) => problem.isUncertain || problem.status === 503;
 export async function runForEach(sessions, requestOf, goesOn) {
     const results = [];
     let isStopped = false;
+    // A file may fail while the sessions before its own are handled.
+    const sendFailures = new Map(sessions.map(({ id }) => (
+        [id, afterSending(id).catch((problem) => explain(problem))])));
     for (const session of sessions) {
+        const unsent = !isStopped && await sendFailures.get(session.id);
         isStopped ||= !goesOn(results.length);
         const request = isStopped ? { failure: t('bulk.failure.stopped') } : requestOf(session);
-        let failure = request.failure ?? null;
+        let failure = unsent || request.failure || null;
         try {
             if (!failure) await send(session, request);
         } catch (problem) {
@@ -40,7 +44,6 @@ export async function runForEach(sessions, requestOf, goesOn) {
 
 /** Every attempt has the same idempotency key, so the action takes effect at most once. */
 async function send({ id }, { verb, body }) {
-    await afterReplies(id);
     const key = newKey();
     let uncertain = null;
     for (let attempt = 1; ; attempt++) {
@@ -61,6 +64,7 @@ function describe(problem) {
     const { code, body, field, isUncertain } = problem;
     if (isUncertain) return t('bulk.failure.uncertain');
     if (code === 'version_conflict') return t('bulk.failure.changed');
+    if (code === 'customer_wrote') return t('bulk.failure.newMessage');
     if (code === 'wrong_state') return t('bulk.failure.wrongState');
     if (code === 'not_found') return t('bulk.failure.gone');
     if (code === 'forbidden' || code === 'owned') return t('bulk.failure.forbidden');

@@ -18,9 +18,10 @@ import { doesEnterSend, isSendKey } from './sendkey.js';
 import {
     changed, isErased, isMine, isProfileOnly, isWritable, may, session, state, talk, translates,
 } from '../../state/store.js';
-import { afterReplies } from '../../state/unsent.js';
+import { afterReplies, trackUpload } from '../../state/unsent.js';
 import { loadTranslation, translation } from '../translation/feature.js';
 import { presenceName, reachOf } from '../../lib/words.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 /** Telegram's limit for one message; longer answers are split. */
 const MESSAGE = 4_096;
@@ -66,8 +67,15 @@ export function openComposer({ onSent }) {
         submit(false);
     }
 
-    async function submit(isUntranslated) {
-        if (attachments.isRecording() && !await attachments.finishRecording()) return;
+    function submit(isUntranslated) {
+        const hasFiles = attachments.isRecording() || !attachments.isEmpty();
+        const sent = sendDraft(isUntranslated);
+        if (hasFiles) trackUpload(id, sent);
+    }
+
+    /** Resolves to false if a file was not sent. */
+    async function sendDraft(isUntranslated) {
+        if (attachments.isRecording() && !await attachments.finishRecording()) return false;
         const words = trimmed(editor.value());
         if (!isWritable() || !session(id)) return;
         if (words.entities.length > ENTITY_LIMIT) {
@@ -89,17 +97,19 @@ export function openComposer({ onSent }) {
             if (!message) return;
             const draft = { words, preview: isUntranslated ? null : talk(id).preview };
             if (translator?.preview.contains(document.activeElement)) text.focus();
-            if (!attachments.isEmpty()) sendFiles(message, draft);
-            else if (message.text) send(message, draft);
+            if (!attachments.isEmpty()) return sendFiles(message, draft);
+            if (message.text) send(message, draft);
         }
     }
 
     /**
      * Sends the files with the words as a caption, or before the words if those are too long.
-     * If the words did not go, the `draft` that they came from returns.
+     * If the words did not go, the `draft` that they came from returns. Resolves to whether
+     * the files were sent.
      */
     async function sendFiles(words, draft) {
-        if (sending.has(id)) return;
+        if (sending.has(id)) return true;
+        const alert = alertsAbout(id);
         const isCaption = fitsCaption(words);
         const to = id;
         const one = talk(to);
@@ -119,12 +129,13 @@ export function openComposer({ onSent }) {
         if (!isCaptionSent) one.replyTo ??= replyTo;
         changed();
         drawHint();
-        onSent();
+        if (to === id) onSent();
         if (problem) {
             if (!isCaption || !isCaptionSent) restore(to, draft);
-            alertOf(problem, t('composer.fileNotSent'));
+            alert(problem, t('composer.fileNotSent'));
         } else if (isCaption) follow(to);
         else sendText(to, words, null, draft);
+        return !problem;
     }
 
     /** Makes texts the draft of a session, which need not be the one that is shown by now. */
@@ -163,9 +174,10 @@ export function openComposer({ onSent }) {
 
     async function sendText(to, words, replyTo, draft) {
         const entities = words.entities.length ? words.entities : undefined;
+        const alert = alertsAbout(to);
         const sent = answer(to, words.text,
             { entities, original: words.original, replyTo: replyTo?.ordinal });
-        onSent();
+        if (to === id) onSent();
         const problem = await sent;
         if (problem?.code === 'confirm_text') {
             // Thought better of: the words are a draft again, before what was written since.
@@ -174,8 +186,10 @@ export function openComposer({ onSent }) {
             restore(to, draft);
             return;
         }
-        if (problem && !problem.isUncertain) alertOf(problem, t('composer.notSent'));
         if (!problem) follow(to);
+        else if (!problem.isUncertain) alert(problem, t('composer.notSent'));
+        // In the open conversation, the reply's bubble says this.
+        else if (to !== state.route.id) alert(new Problem(0, { code: 'mayArrive' }));
     }
 
     /** What an answer claimed is among one's own now; where a manager steps in, it waits. */

@@ -10,6 +10,7 @@ import { nameOf } from './events.js';
 import { releaseFiles } from './files.js';
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { explain, trouble } from '../../lib/notice.js';
+import { guarded, updateGuarded } from '../../lib/placeholder.js';
 import { mayRecord } from '../outcomes/permissions.js';
 import { startRecording } from '../outcomes/record.js';
 import { markOpened } from './opened.js';
@@ -135,9 +136,9 @@ export function openConversation({ togglePanel }) {
         const one = talk(id);
         const isPrepared = position.prepare(one, each);
         scroller.keep(() => {
-            drawHead(each);
+            guarded(() => drawHead(each), () => drawHead(undefined));
             drawLog(one, each, isPrepared);
-            composer.draw(each, one);
+            updateGuarded(composer.node, () => composer.draw(each, one));
         });
         position.apply(one);
         if (translates(id)) loadTranslation();
@@ -160,7 +161,7 @@ export function openConversation({ togglePanel }) {
         const isBlank = !isPrepared && position.isOpening;
         older.hidden = isBlank || (!one.next && !hasEarlier(one, each));
         older.disabled = one.isLoading || Boolean(one.isReadingBack);
-        const names = [each?.customer.name, each?.owner?.id];
+        const names = [each?.customer?.name, each?.owner?.id];
         if (isBlank || (one.isGone && one.hidesMessages)) reconcile(log, [], null);
         else if (isPrepared) {
             const rows = [...earlierRows(one, names), ...timelineRows(one, names, position.unread)];

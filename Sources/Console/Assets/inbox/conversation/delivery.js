@@ -2,9 +2,9 @@
 
 import { h, icon } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
-import { alertOf } from '../../lib/notice.js';
 import { resend } from '../../state/load.js';
 import { isWritable } from '../../state/store.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 const DELIVERIES = {
     queued: 'clock', sending: 'up', sent: 'check', failed: 'warn', uncertain: 'info',
@@ -40,12 +40,13 @@ export function trouble(item) {
     return h('p.aftermath', deliveryAdvice(item), ' ', item.outbox && h('button.quiet', {
         type: 'button', disabled: !isSendable,
         onclick: async (click) => {
+            const alert = alertsAbout();
             const button = click.currentTarget;
             button.disabled = true;
             try {
                 await resend(item);
             } catch (problem) {
-                alertOf(problem, t('delivery.notResent'));
+                alert(problem, t('delivery.notResent'));
                 button.disabled = !isWritable();
             }
         },

@@ -1,10 +1,10 @@
 // What the customer and the desk said in sessions before this one: shown above it, to read alone.
 
 import { t } from '../../lib/i18n.js';
-import { alertOf } from '../../lib/notice.js';
 import { historyPage } from '../../state/load.js';
 import { changed, session, talk } from '../../state/store.js';
 import { timelineRows } from './timeline.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 const PAGE = 50;
 
@@ -32,6 +32,7 @@ export async function loadEarlier(id) {
     const one = talk(id);
     const wanted = nextOf(one, session(id));
     if (!wanted || one.isReadingBack) return;
+    const alert = alertsAbout(id);
     one.isReadingBack = true;
     changed();
     try {
@@ -42,7 +43,7 @@ export async function loadEarlier(id) {
     } catch (problem) {
         // The earlier session was deleted after this one was loaded.
         if (problem.code === 'not_found') one.hasNoEarlier = true;
-        else alertOf(problem, t('talk.earlierFailed'));
+        else alert(problem, t('talk.earlierFailed'));
     } finally {
         one.isReadingBack = false;
         changed();

@@ -9,6 +9,7 @@ import { t } from '../../lib/i18n.js';
 import { revise, ruleWarning } from './sending.js';
 import { isSendKey } from './sendkey.js';
 import { translation } from '../translation/feature.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 /** Edits a session's message at an API path, starting from its current { text, entities }. */
 export function editMessage(session, path, current) {
@@ -24,7 +25,7 @@ export function editMessage(session, path, current) {
         field(t('message.edit.text'), words, t('message.edit.hint')),
         h('div.edit-tools', editor.toolbar), translator?.node,
     ], {
-        verb: t('common.save'),
+        verb: t('common.save'), late: alertsAbout(session),
         submit: async ({ button, said }) => {
             const written = trimmed(editor.value());
             said.textContent = linkError(written) ?? '';

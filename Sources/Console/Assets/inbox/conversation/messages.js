@@ -5,11 +5,12 @@ import { ask } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { paragraph } from './format.js';
-import { alertNotLoaded, alertOf } from '../../lib/notice.js';
+import { alertNotLoaded } from '../../lib/notice.js';
 import { revise } from './sending.js';
 import { replyButton } from './quotes.js';
 import { isWritable, state, translates } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 /** What became of messages: by their ordinal, { shown, isDeleted, items }. */
 export function revisionsOf(items) {
@@ -93,6 +94,7 @@ export async function changeDialog(item, now, session) {
 }
 
 async function deleteMessage(album, session, isSent) {
+    const alert = alertsAbout(session);
     const isSure = await (isSent
         ? ask(t('message.delete.title'), t('message.delete.text'), t('common.delete'))
         : ask(t('message.withdraw.title'), t('message.withdraw.text'), t('message.withdraw')));
@@ -100,6 +102,6 @@ async function deleteMessage(album, session, isSent) {
     try {
         for (const item of album) await revise(address(item, session));
     } catch (problem) {
-        alertOf(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
+        alert(problem, isSent ? t('message.notDeleted') : t('message.notWithdrawn'));
     }
 }

@@ -3,6 +3,7 @@
 
 import { loadOlder, loadTalk } from '../../state/load.js';
 import { changed, itemsOf, state } from '../../state/store.js';
+import { isFromCustomer } from '../unseen.js';
 
 /** History items per request while going back. It is the API's limit. */
 const PAGE = 200;
@@ -10,10 +11,6 @@ const PAGE = 200;
 const UNREAD_ITEMS = 1000;
 /** The pixels of earlier content that stay visible above the unread messages. */
 const UNREAD_MARGIN = 48;
-
-/** A live location reports each of its moves as an edit. */
-const isFromCustomer = (item) => (item.kind === 'edited' && !item.location)
-    || (item.kind === 'message' && item.from === 'customer');
 
 /**
  * The ordinal of the customer's first message or edit after the read mark and the last reply. It is

@@ -6,10 +6,11 @@ import { ask } from '../../lib/dialog.js';
 import { t } from '../../lib/i18n.js';
 import { ruleName } from '../../lib/words.js';
 import { loadTalk, settle } from '../../state/load.js';
-import { alertOf, warn } from '../../lib/notice.js';
+import { about, warn } from '../../lib/notice.js';
 import { cancelRequest, conclusively } from '../../state/outcome.js';
 import { changed, itemsOf, session, state, talk } from '../../state/store.js';
 import { afterReplies } from '../../state/unsent.js';
+import { alertsAbout, customerName } from '../../state/alerts.js';
 
 /** Describes a `confirm_text` problem. */
 export function ruleWarning(problem) {
@@ -100,11 +101,17 @@ export async function sendAgain(id, pending) {
         if (outcome === 'cancelled' || problem.status !== 429) key = undefined;
     }
     drop(id, pending);
-    await answer(id, text, { entities, original, replyTo, confirm, key });
+    const alert = alertsAbout(id);
+    const next = await answer(id, text, { entities, original, replyTo, confirm, key });
+    // In the open conversation, the reply's bubble shows the problem.
+    if (next && id !== state.route.id) {
+        alert(next, next.isUncertain ? null : t('composer.notSent'));
+    }
 }
 
 /** Cancels a reply that a node may still hold: 'cancelled', 'sent', 'unsupported' or 'failed'. */
 async function cancel(id, pending) {
+    const [name, alert] = [customerName(id), alertsAbout(id)];
     pending.isCancelling = true;
     changed();
     try {
@@ -113,10 +120,10 @@ async function cancel(id, pending) {
         if (outcome.isCancelled) return 'cancelled';
         drop(id, pending);
         loadTalk(id);
-        warn(t('delivery.alreadySent.title'), t('delivery.alreadySent.text'));
+        warn(about(name, t('delivery.alreadySent.title')), t('delivery.alreadySent.text'));
         return 'sent';
     } catch (problem) {
-        alertOf(problem, t('delivery.notCancelled'));
+        alert(problem, t('delivery.notCancelled'));
         return 'failed';
     } finally {
         pending.isCancelling = false;

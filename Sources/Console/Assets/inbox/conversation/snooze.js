@@ -32,8 +32,8 @@ const QUICK = {
 const localValue = (date) => (
     new Date(date - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16));
 
-/** Shows the dialog. `send` takes the chosen time, and may throw a Problem. */
-export function openSnooze(session, send) {
+/** Shows the dialog. `send` takes the chosen time and the dialog, and may throw a Problem. */
+export function openSnooze(session, send, late) {
     const time = h('input', { type: 'datetime-local', value: localValue(QUICK.tomorrow()) });
     let quick = null;
     const choices = h('div.snooze-choices', Object.entries(QUICK).map(([name, timeOf]) => (
@@ -51,7 +51,8 @@ export function openSnooze(session, send) {
         quick = null;
         const ahead = until - Date.now();
         try {
-            if (ahead > 0 && ahead <= MAX_DAYS * 24 * HOUR) return await send(until.toISOString());
+            const isInRange = ahead > 0 && ahead <= MAX_DAYS * 24 * HOUR;
+            if (isInRange) return await send(until.toISOString(), node);
         } catch (problem) {
             if (problem.field !== 'until') throw problem;
         }
@@ -62,7 +63,7 @@ export function openSnooze(session, send) {
 
     const node = formDialog(t('snooze.title', { name: session.customer.name }),
         [h('p.hint', t('snooze.hint')), choices, field(t('snooze.custom'), time)],
-        { verb: t('action.name.snooze'), submit });
+        { verb: t('action.name.snooze'), submit, late });
     // A half-typed date must not block the quick choices.
     node.querySelector('form').noValidate = true;
     choices.firstChild.focus();

@@ -9,6 +9,7 @@ import { withMenuPaths } from './menupath.js';
 import { revisionsOf, wordsNow } from './messages.js';
 import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, explain } from '../../lib/notice.js';
+import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
 import { discard, sendAgain } from './sending.js';
 import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
@@ -52,16 +53,19 @@ export function timelineRows(one, names, unread = null) {
     const hidden = new Set(itemsOf(one)
         .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
         .map((item) => String(Number(item.ordinal) - 1)));
-    const history = translatedItems(one);
+    // If one of these steps fails, the items are shown without what it adds.
+    const history = guarded(() => translatedItems(one), () => itemsOf(one));
     const revisions = revisionsOf(history);
     if (history.some(needsBotModule)) loadBotMessages();
-    const items = withMenuPaths(bot?.withBotMessages(history, revisions) ?? history);
+    const items = guarded(
+        () => withMenuPaths(bot?.withBotMessages(history, revisions) ?? history), () => history);
     const albums = albumsOf(items, revisions);
     const quoted = quoter(history, hidden);
-    for (const item of items) {
-        if (item.replyTarget?.met) continue; // Only reports show the targets that were met.
+
+    function addRows(item) {
+        if (item.replyTarget?.met) return; // Only reports show the targets that were met.
         const parts = albums.get(item.ordinal);
-        if (parts === null) continue; // It is in the bubble of its album's first part.
+        if (parts === null) return; // It is in the bubble of its album's first part.
         const today = day(item.at);
         if (today !== lastDay) {
             rows.push({ key: `day ${today}`, stamp: today, today });
@@ -107,6 +111,10 @@ export function timelineRows(one, names, unread = null) {
             });
             before = null;
         }
+    }
+
+    for (const item of items) {
+        guarded(() => addRows(item), () => rows.push(brokenRow(`broken ${item.ordinal}`)));
     }
     for (const each of one.pending) {
         rows.push({

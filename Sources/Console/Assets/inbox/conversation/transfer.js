@@ -7,8 +7,11 @@ import { tell } from '../../lib/notice.js';
 import { project, state } from '../../state/store.js';
 import { presenceName, reasonTexts } from '../../lib/words.js';
 
-/** Asks for the receiving agent and a note. `send` takes the fields and returns its success. */
-export function openTransfer(session, verb, send) {
+/**
+ * Asks for the receiving agent and a note. `send` takes the fields and the dialog, and returns its
+ * success. `late` gets a problem that arrives after the dialog was closed.
+ */
+export function openTransfer(session, verb, send, late) {
     const { name } = session.customer;
     const isWaiting = !session.owner;
     const people = colleagues(session);
@@ -22,20 +25,21 @@ export function openTransfer(session, verb, send) {
     const node = formDialog(title, [
         choices, field(t('transfer.note'), note, t('transfer.noteHint')),
     ], {
-        verb,
+        verb, late,
         submit: async ({ form, button, said }) => {
             const to = new FormData(form).get('to');
             const agent = people.find((each) => each.id === to)?.name;
             try {
                 const isDone = await send({
                     to, remark: note.value.trim() || undefined, confirm: warning ? true : undefined,
-                });
+                }, node);
                 if (isDone) {
                     tell(agent ? t('transfer.done', { name, agent })
                         : t('transfer.doneAnyone', { name }));
                 }
                 return true;
             } catch (problem) {
+                if (!node.open) throw problem;
                 if (problem.code === 'no_candidate') said.textContent = t('transfer.noCandidate');
                 else if (problem.code === 'needs_confirmation') {
                     warning = confirmation(agent, problem.body.reasons ?? []);

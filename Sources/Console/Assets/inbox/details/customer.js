@@ -5,6 +5,7 @@ import { face, h } from '../../lib/dom.js';
 import { full, labelled, languageName } from '../../lib/format.js';
 import { locale, t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
+import { drawEach } from '../../lib/placeholder.js';
 import { erasureProgress, followErasures, privacyButtons } from '../../lib/privacy.js';
 import { reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
@@ -96,7 +97,7 @@ function earlier(context) {
                 && h('span.panel-preview', { dir: 'auto' }, inlineLines(said(lastMessage)))));
     const isPartial = context.hasMore || context.earlier.some((each) => !each.canOpen);
     return h('section.card', h('h2', t('panel.earlier')),
-        h('ul.panel-earlier', context.earlier.map(row)),
+        h('ul.panel-earlier', drawEach(context.earlier, row, 'UL')),
         isPartial && h('p.hint', t('panel.earlierHint')));
 }
 

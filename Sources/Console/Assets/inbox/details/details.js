@@ -2,6 +2,7 @@
 
 import { h, reconcile } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
+import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { causeText, modeName } from '../../lib/words.js';
 import { isErased, state, talk } from '../../state/store.js';
 import { decisionCard } from '../decision.js';
@@ -26,10 +27,13 @@ export function openDetails(body, redraw) {
         }
         if (!each) return;
         const one = talk(each.id);
-        const { profile, earlier, privacy } = shown.customer(each);
+        const card = (key, rowOf) => guarded(() => rowOf(each), () => brokenRow(key));
+        const { profile, earlier, privacy } = guarded(
+            () => shown.customer(each), () => ({ profile: brokenRow('customer') }));
         reconcile(body, [
-            shown.waiting.row(each), profile, shown.outcomes.row(each), shown.fields.row(each),
-            !one.isGone && !isErased(each) && aboutRow(each), earlier,
+            card('waiting', shown.waiting.row), profile, card('outcomes', shown.outcomes.row),
+            card('profile', shown.fields.row),
+            !one.isGone && !isErased(each) && card('about', aboutRow), earlier,
             one.decision && {
                 key: 'decision', part: () => decisionPart(each, one.decision, shown),
                 stamp: JSON.stringify([one.decision.index, each.owner, each.state]),

@@ -4,9 +4,9 @@ import { Problem, call, newKey, post } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { mentionPicker, mentionsIn } from './mentioning.js';
-import { alertOf } from '../../lib/notice.js';
 import { conclusively } from '../../state/outcome.js';
 import { absorbSession, isWritable, may, project, talk } from '../../state/store.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 /** The card's row in the panel; it is kept while one types. */
 export function aboutRow(each) {
@@ -44,6 +44,7 @@ function tagList(each) {
     const toggle = (tag, isSet) => h(isSet ? 'button.tag.set' : 'button.tag', {
         type: 'button', 'aria-pressed': String(isSet), disabled: !mayTag || !isWritable(),
         onclick: async (click) => {
+            const alert = alertsAbout(each.id);
             const button = click.currentTarget;
             button.disabled = true;
             try {
@@ -51,7 +52,7 @@ function tagList(each) {
                 const { data, index } = await post(`/sessions/${each.id}/tags`, change);
                 if (data) absorbSession(data, index);
             } catch (problem) {
-                alertOf(problem, t('notes.notTagged'));
+                alert(problem, t('notes.notTagged'));
                 button.disabled = !isWritable();
             }
         },
@@ -105,6 +106,7 @@ const cannotMention = ({ name }) => new Problem(422, {
 
 /** Sends a note or remark; words that may have arrived are sent again under their old key. */
 async function send(one, kind, words, each) {
+    const alert = alertsAbout(one.id);
     const stamp = `${kind} ${words}`;
     const key = one.unsure?.stamp === stamp ? one.unsure.key : newKey();
     one.unsure = null;
@@ -120,7 +122,7 @@ async function send(one, kind, words, each) {
     } catch (problem) {
         if (problem.isUncertain) one.unsure = { stamp, key };
         redraft(one, [words, one.about].filter(Boolean).join('\n'));
-        alertOf(problem, t('notes.notSaved'));
+        alert(problem, t('notes.notSaved'));
     }
     one.notes.splice(one.notes.indexOf(words), 1);
 }

@@ -2,8 +2,8 @@
 
 import { h, icon, reconcile, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
-import { alertOf } from '../../lib/notice.js';
-import { changed, state } from '../../state/store.js';
+import { changed } from '../../state/store.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 await loadTexts('profile');
 
@@ -45,6 +45,7 @@ export function tagEditor(save) {
     }
 
     async function toggle(tag, isSet) {
+        const alert = alertsAbout();
         const change = { isSet };
         pending.set(tag, change);
         show(false);
@@ -53,7 +54,7 @@ export function tagEditor(save) {
         try {
             await save({ [isSet ? 'addTags' : 'removeTags']: [tag] }, tag);
         } catch (problem) {
-            if (state.me) alertOf(problem, t('profile.notTagged', { tag }));
+            alert(problem, t('profile.notTagged', { tag }));
         }
         if (pending.get(tag) === change) pending.delete(tag);
         changed();

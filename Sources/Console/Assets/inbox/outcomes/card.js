@@ -5,6 +5,7 @@ import { h, icon, reconcile, set, setText } from '../../lib/dom.js';
 import { full, labelled } from '../../lib/format.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { moneyText } from '../../lib/money.js';
+import { updateGuarded } from '../../lib/placeholder.js';
 import { changed, isWritable, itemsOf, state, talk } from '../../state/store.js';
 import { changes, correctOutcome, recordOutcome, toggleVoided } from './dialogs.js';
 import { mayCorrect, mayRecord } from './permissions.js';
@@ -115,7 +116,8 @@ export function outcomesCard({ id, project: projectID, customer }) {
             return row.node;
         });
         for (const [at, each] of shown.entries()) {
-            rows.get(list.children[at]).draw(each, mayCorrect(each, projectID));
+            const row = rows.get(list.children[at]);
+            updateGuarded(row.node, () => row.draw(each, mayCorrect(each, projectID)));
         }
         set(node, { 'aria-busy': String(!outcomes && !hasFailed) });
         set(add, { hidden: !mayRecord(session), disabled: !isWritable() });

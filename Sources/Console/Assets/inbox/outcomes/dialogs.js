@@ -5,12 +5,13 @@ import { field, formDialog } from '../../lib/dialog.js';
 import { h, loadStyles, set } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { CURRENCIES, readAmount } from '../../lib/money.js';
-import { alertOf, tell } from '../../lib/notice.js';
+import { tell } from '../../lib/notice.js';
 import { choice, choose } from '../../lib/theme.js';
 import { plain } from '../../lib/typed.js';
 import { conclusively } from '../../state/outcome.js';
 import { changed } from '../../state/store.js';
 import { outcomeText } from './words.js';
+import { alertsAbout } from '../../state/alerts.js';
 
 await Promise.all([loadTexts('sales'), loadStyles('/assets/inbox/outcomes/outcomes.css')]);
 
@@ -23,6 +24,7 @@ export const changes = { count: 0 };
  */
 function changeDialog(title, content, { request, done, refused, ...options }) {
     let key = newKey();
+    const alert = alertsAbout();
     let isInDoubt = false;
 
     async function submit({ said }) {
@@ -40,7 +42,7 @@ function changeDialog(title, content, { request, done, refused, ...options }) {
             // An attempt that may still arrive shares its key with all later ones.
             isInDoubt ||= problem.isUncertain;
             if (!isInDoubt) key = newKey();
-            if (!node.open) alertOf(problem, t('sales.notSaved', { outcome: text }));
+            if (!node.open) alert(problem, t('sales.notSaved', { outcome: text }));
             else if (!refused?.(problem, said)) throw problem;
             return false;
         }
