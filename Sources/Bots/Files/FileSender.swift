@@ -290,11 +290,14 @@ package final class FileSender: Job {
         let asDocuments = held[file.key]?.isRejectedAsPhoto == true
         let items = zip(files, messages).map { BotUpload.Item($0, of: $1, asDocument: asDocuments) }
         let hasPhoto = items.contains { $0.kind == .photo }
-        let upload = BotUpload(
+        var upload = BotUpload(
             chat: message.chat.rawValue, items, topic: node.delivery.topic(of: message),
             replyTo: message.replyTo?.messageID)
+        upload.markup = message.keyboard?.markup
         let boundary = BotUpload.boundary(SecureRandom.uint64(), SecureRandom.uint64())
-        let makeForm: @Sendable () -> [UInt8] = { upload.body(contents, boundary: boundary) }
+        let makeForm: @Sendable () -> [UInt8] = { [upload] in
+            upload.body(contents, boundary: boundary)
+        }
         let send = { [weak self] (form: [UInt8]) in
             guard let self, !node.isRetired else { return }
             client.upload(upload, form: form, boundary: boundary, token: token) {

@@ -50,6 +50,7 @@ extension RoutingState {
                 noteActivity(in: &session, slot)
                 store(session)
             }
+            if level >= .fifth, ButtonPress(data: data) == nil { closeCommentPrompt(of: chat) }
             isForBot = !BotButton.isReserved(data)
         case .blocked, .unsupported: isForBot = true
         }

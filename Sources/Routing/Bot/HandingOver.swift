@@ -135,7 +135,7 @@ extension RoutingState {
             while budget > 0, let first = botSessions[project]?.byActivity.first {
                 budget -= decisionCost(in: slot)
                 var session = sessions[first.session]!
-                route(&session, Handover(.disabled), in: slot)
+                handOverFromMenu(&session, .disabled)
                 store(session)
             }
             scheduleBot(slot)

@@ -61,6 +61,8 @@ public enum PressResult: Int64, Hashable, Sendable {
     case accepted = 1
     /// The same press took effect before, as with a double tap.
     case repeated = 2
+    /// The customer has exceeded `messagesPerMinute` (level 5).
+    case limited = 3
 }
 
 extension RoutingState {

@@ -55,6 +55,7 @@ extension RoutingState {
             if place == parts.count - 1 {
                 (message.keyboard, message.feature) = (prompt.keyboard, prompt.feature)
             }
+            session.removeContactButton(with: &message)
             keep(message)
             record(message.historyWhat, in: &session)
             last = message.id
@@ -70,6 +71,20 @@ extension RoutingState {
         case .rating: ratingPromptSettled(message)
         case .broadcast, .subscription: break
         }
+    }
+}
+
+extension Session {
+    /// Lets a new message remove the contact button of a question that has ended. Telegram allows
+    /// one kind of controls per message, and none on an album.
+    mutating func removeContactButton(with message: inout OutboxMessage) {
+        guard hasStaleContactButton, message.album == nil else { return }
+        switch message.keyboard {
+        case .inline, .forceReply: return
+        case .requestContact, .remove: break
+        case nil: message.keyboard = .remove
+        }
+        hasStaleContactButton = false
     }
 }
 

@@ -64,11 +64,7 @@ extension Menu.Action: Coded {
             writer.put(question.next)
             writer.put(question.retry)
             writer.put(question.contactLabel)
-        case .handover(let destination):
-            writer.put(destination.pool)
-            writer.put(destination.tags)
-            writer.put(destination.language)
-            writer.put(destination.whenClosed)
+        case .handover(let destination): writer.put(destination)
         case .end: break
         }
     }
@@ -82,13 +78,24 @@ extension Menu.Action: Coded {
                 Menu.Question(
                     try r.takeCase(), field: try r.take(), next: try r.take(), retry: try r.take(),
                     contactLabel: try r.take()))
-        case .handover:
-            self = .handover(
-                Menu.Destination(
-                    pool: try r.take(), tags: try r.take(), language: try r.take(),
-                    whenClosed: try r.take()))
+        case .handover: self = .handover(try r.take())
         case .end: self = .end
         }
+    }
+}
+
+extension Menu.Destination: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(pool)
+        writer.put(tags)
+        writer.put(language)
+        writer.put(whenClosed)
+    }
+
+    init(from r: inout ByteReader) throws(WireError) {
+        self.init(
+            pool: try r.take(), tags: try r.take(), language: try r.take(), whenClosed: try r.take()
+        )
     }
 }
 

@@ -29,12 +29,15 @@ extension Menu.Action {
                 })
         case .question(let question):
             .question(Menu.Question(question.answer, field: "", next: question.next.masked))
-        case .handover(let to):
-            .handover(
-                Menu.Destination(
-                    pool: to.pool, language: to.language, whenClosed: to.whenClosed.masked))
+        case .handover(let to): .handover(to.forJournal)
         case .end: .end
         }
+    }
+}
+
+extension Menu.Destination {
+    var forJournal: Menu.Destination {
+        Menu.Destination(pool: pool, language: language, whenClosed: whenClosed.masked)
     }
 }
 

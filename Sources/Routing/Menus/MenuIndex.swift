@@ -10,6 +10,9 @@ extension RoutingState {
         if let due = old?.due {
             menus[project]!.dues.remove(QueuePlace(since: due, session: session.id))
         }
+        if place == nil, old?.hasContactButton == true, level >= .fifth {
+            session.hasStaleContactButton = true
+        }
         session.menuProgress = place.map { .at($0) } ?? old?.press.map { .left($0) }
         listInMenu(session)
         guard let version = old?.version else { return }
@@ -54,7 +57,7 @@ extension RoutingState {
                 var session = sessions[first.session]!
                 if rooms[slot].project.lifecycle == .active {
                     let hasFailed = session.menuPlace?.delivery == .failed
-                    route(&session, Handover(hasFailed ? .undelivered : .timeout), in: slot)
+                    handOverFromMenu(&session, hasFailed ? .undelivered : .timeout)
                 } else {
                     complete(&session, by: nil, in: slot)
                 }

@@ -1,6 +1,6 @@
 import Wire
 
-// What a customer's messages and presses do in a project with a menu.
+// How a customer's messages start and continue a project's menu.
 extension RoutingState {
     /// The step at which a message starts the menu.
     struct MenuStart {
@@ -58,13 +58,24 @@ extension RoutingState {
     private mutating func begin(
         at start: MenuStart, _ arrival: Arrival?, _ session: inout Session, in slot: Int
     ) {
-        let known = menus[session.project]!
-        var place = MenuPlace(version: known.version)
-        place.hasAsked = session.menuPlace?.hasAsked == true || arrival?.hasWords == true
-        place.hasContactButton = session.menuPlace?.hasContactButton == true
-        place.album = arrival?.message.extras.album ?? ""
-        var run = MenuRun(menu: known.published!, place: place, slot: slot)
+        var run = newRun(of: menus[session.project]!.version, for: session, in: slot)
+        if arrival?.hasWords == true {
+            run.place.hasAsked = true
+            if level >= .fifth { run.place.hasUnreadMessage = true }
+        }
+        run.place.album = arrival?.message.extras.album ?? ""
         enter(start.step, via: start.via, text: start.command, &run, &session)
+    }
+
+    /// A run without a path. It keeps what the session's present run still owes the customer.
+    func newRun(of version: Int64, for session: Session, in slot: Int) -> MenuRun {
+        var place = MenuPlace(version: version)
+        if let old = session.menuPlace {
+            (place.hasAsked, place.hasContactButton) = (old.hasAsked, old.hasContactButton)
+            place.hasUnreadMessage = old.hasUnreadMessage || old.holdsMessages
+            place.requested = old.requested
+        }
+        return MenuRun(menu: menus[session.project]!.versions[version]!, place: place, slot: slot)
     }
 
     /// A message has joined a session in the state `bot`, in a project with a menu.
@@ -75,83 +86,23 @@ extension RoutingState {
         {
             return begin(at: start, arrival, &session, in: slot)
         }
-        if arrival.choice != nil { return route(&session, Handover(.button), in: slot) }
-        guard var run = menuRun(of: session, in: slot) else {
-            let cause: HandoverCause = session.menuPlace == nil ? .freeText : .disabled
-            return route(&session, Handover(cause), in: slot)
+        if arrival.choice != nil { return handOverFromMenu(&session, .button) }
+        guard var run = menuRun(of: session) else {
+            return handOverFromMenu(&session, session.menuPlace == nil ? .freeText : .disabled)
         }
         run.place.album = album
         if arrival.hasWords { run.place.hasAsked = true }
-        guard arrival.isFreeText else { return ask(&run, &session) }
-        let isInDoubt =
-            run.place.delivery == .uncertain && run.place.repeats < MenuPlace.mostRepeats
-        let question = run.step.action.question
-        // Any text could be a new message, but a number or an address shows that the prompt came.
-        if let question, arrival.reading?.answers.contains(question.answer) == true,
-            !isInDoubt || question.answer != .text
-        {
-            return take(arrival, answering: question, &run, &session)
-        }
-        if isInDoubt {
-            run.place.repeats += 1
-            ask(&run, &session)
-        } else if question != nil, !run.place.hadInvalidAnswer {
-            run.place.hadInvalidAnswer = true
-            ask(&run, &session, isRetry: true)
-        } else {
-            route(&session, Handover(question == nil ? .freeText : .invalidAnswer), in: slot)
-        }
-    }
-
-    private mutating func take(
-        _ arrival: Arrival, answering question: Menu.Question, _ run: inout MenuRun,
-        _ session: inout Session
-    ) {
-        // A text that moderation withholds must not show in the profile or in the path.
-        let value =
-            arrival.verdict?.action == .confirm ? nil : question.answer.value(in: arrival.message)
-        if let value { _ = storeAnswer(value, inField: question.field, of: &session) }
-        let text = value?.characterPrefix(bytes: ProfileLimits.valueBytes) ?? ""
-        run.place.press = nil
-        enter(question.next, via: .answer, text: text, field: question.field, &run, &session)
-    }
-
-    /// Takes the press of a menu's button, whose numbers are `MenuPlace.prompt` and the choice.
-    /// Only the presser's own latest session is looked at.
-    mutating func pressMenuButton(_ numbers: [Int64], from user: TelegramID, in slot: Int)
-        -> PressResult
-    {
-        let chat = Chat(project: rooms[slot].project.id, user: user)
-        guard numbers.count == 2, var session = latest[chat].flatMap({ sessions[$0] }) else {
-            return .outdated
-        }
-        let press = MenuPress(prompt: numbers[0], choice: numbers[1], at: now.time)
-        guard hasMenu(chat.project), session.menuPlace?.prompt == press.prompt else {
-            guard let last = session.lastMenuPress, last.prompt == press.prompt,
-                last.choice == press.choice,
-                now.time < last.at.adding(milliseconds: MenuPress.doubleTapMilliseconds)
-            else { return .outdated }
-            return .repeated
-        }
-        if var run = menuRun(of: session, in: slot) {
-            guard let (step, label) = run.target(of: press.choice) else { return .outdated }
-            noteActivity(in: &session, slot)
-            run.place.press = press
-            let via: MenuVisit.Via = press.choice == MenuPress.back ? .back : .button
-            enter(step, via: via, text: label, &run, &session)
-        } else {
-            route(&session, Handover(.disabled), in: slot)
-        }
-        store(session)
-        return .accepted
+        if arrival.isFreeText { return takeReply(arrival, &run, &session) }
+        if arrival.hasWords, level >= .fifth { run.place.hasUnreadMessage = true }
+        ask(&run, &session)
     }
 
     /// Nil outside a menu, and if the conversation's version is no longer kept.
-    private func menuRun(of session: Session, in slot: Int) -> MenuRun? {
+    func menuRun(of session: Session) -> MenuRun? {
         guard let place = session.menuPlace,
             let menu = menus[session.project]?.versions[place.version]
         else { return nil }
-        return MenuRun(menu: menu, place: place, slot: slot)
+        return MenuRun(menu: menu, place: place, slot: roomSlots[session.project]!)
     }
 }
 

@@ -37,6 +37,17 @@ public struct MenuPlace: Hashable, Sendable {
     public internal(set) var due: LogTime?
     /// The press that led to the step.
     var press: MenuPress?
+    /// The delivery of the step's question; nil at other steps. This and the following fields exist
+    /// from level 5 on.
+    var receipt: QuestionReceipt?
+    /// Whether the customer has written a message that was neither a command nor a valid answer.
+    /// A person must see it, so the conversation cannot end in the menu.
+    var hasUnreadMessage = false
+    /// The handover that the customer reached outside business hours.
+    var requested: Menu.Destination?
+
+    /// Whether messages wait for the confirmation of the step's question.
+    var holdsMessages: Bool { receipt?.held.isEmpty == false }
 
     /// How often an uncertain message is repeated.
     static let mostRepeats: UInt8 = 2
@@ -52,6 +63,14 @@ struct MenuPress: Hashable, Sendable {
     static let back: Int64 = 0
     /// For how long the same press counts as a double tap, and not as an old button.
     static let doubleTapMilliseconds: Int64 = 10_000
+
+    var via: MenuVisit.Via { choice == Self.back ? .back : .button }
+
+    /// Whether a later press is the second of a double tap.
+    func isRepeated(by other: MenuPress) -> Bool {
+        prompt == other.prompt && choice == other.choice
+            && other.at < at.adding(milliseconds: Self.doubleTapMilliseconds)
+    }
 }
 
 /// What a session's row has of a menu. Boxed, so that other sessions pay for one word only.
@@ -63,6 +82,8 @@ indirect enum MenuProgress: Hashable, Sendable {
     var forJournal: MenuProgress {
         guard case .at(var place) = self else { return self }
         place.album = place.album.masked
+        place.receipt = place.receipt?.forJournal
+        place.requested = place.requested?.forJournal
         return .at(place)
     }
 }
@@ -83,19 +104,39 @@ extension Session {
 }
 
 extension MenuProgress: Coded {
+    private enum Tag: UInt8 {
+        case left = 0
+        case at = 1
+        case atWithExtras = 2
+    }
+
+    private static let extras = ExtraFields<MenuPlace>([
+        .init(1, \.receipt), .init(2, \.hasUnreadMessage, default: false), .init(3, \.requested),
+    ])
+
     func encode(into writer: inout ByteWriter) {
         switch self {
         case .at(let place):
-            writer.put(true)
+            let hasExtras = !Self.extras.areDefault(in: place)
+            writer.put(hasExtras ? Tag.atWithExtras : Tag.at)
             writer.put(place)
+            if hasExtras { Self.extras.encode(place, into: &writer) }
         case .left(let press):
-            writer.put(false)
+            writer.put(Tag.left)
             writer.put(press)
         }
     }
 
     init(from r: inout ByteReader) throws(WireError) {
-        self = try r.bool() ? .at(try r.take()) : .left(try r.take())
+        let tag: Tag = try r.takeCase()
+        switch tag {
+        case .left: self = .left(try r.take())
+        case .at: self = .at(try r.take())
+        case .atWithExtras:
+            var place: MenuPlace = try r.take()
+            try Self.extras.decode(into: &place, from: &r)
+            self = .at(place)
+        }
     }
 }
 

@@ -27,9 +27,11 @@ struct MenuRun {
     }
 
     /// The controls of the current step's message.
-    func keyboard(in language: Text) -> Keyboard? {
+    func keyboard(in language: Text, at level: FeatureLevel) -> Keyboard? {
         func button(_ label: Text, _ choice: Int64) -> [BotMessage.Button] {
-            [BotMessage.Button(text: label, data: ButtonPress(.menu, [place.prompt, choice]).data)]
+            var numbers = [place.prompt, choice]
+            if level >= .fifth { numbers += [step.id, target(of: choice)!.step].map(Menu.key) }
+            return [BotMessage.Button(text: label, data: ButtonPress(.menu, numbers).data)]
         }
         switch step.action {
         case .buttons(let buttons):
@@ -65,6 +67,8 @@ extension RoutingState {
         run.place.path = run.place.path.prefix(earlier ?? .max) + [position]
         (run.place.prompt, run.place.repeats, run.place.hadInvalidAnswer) = (now.index, 0, false)
         let step = run.step
+        if run.place.holdsMessages { run.place.hasUnreadMessage = true }
+        run.place.receipt = level >= .fifth && step.action.kind == .question ? .init() : nil
         record(
             .menu(MenuVisit(step: id, kind: step.action.kind, via: via, text: text, field: field)),
             in: &session)
@@ -75,17 +79,20 @@ extension RoutingState {
             if !to.whenClosed.isEmpty, earlier == nil,
                 openTimes(of: session.project)?.isOpen(at: now.time) == false
             {
+                if level >= .fifth { (run.place.requested, run.place.hasAsked) = (to, true) }
                 return enter(to.whenClosed, via: .closed, &run, &session)
             }
             leave(run, &session)
-            let request = HandoverRequest(
-                .menu, pool: to.pool.flatMap { poolRooms[$0] == run.slot ? $0 : nil },
-                tags: to.tags.filter(deskBook(of: session.project).tags.contains),
-                language: to.language)
-            route(&session, as: request, in: run.slot)
+            route(&session, to: to, cause: .menu)
         case .end:
             leave(run, &session)
-            complete(&session, by: nil, in: run.slot)
+            if level >= .fifth, let requested = run.requested {
+                route(&session, to: requested, cause: .menu)
+            } else if run.place.hasUnreadMessage {
+                route(&session, Handover(.freeText), in: run.slot)
+            } else {
+                complete(&session, by: nil, in: run.slot)
+            }
         }
     }
 
@@ -104,16 +111,22 @@ extension RoutingState {
         if let question = run.step.action.question {
             run.place.hasContactButton = question.answer == .phone
         }
+        awaitCustomer(&run, &session)
+        if run.place.message == nil { noteMenuDelivery(.failed, in: &session) }
+    }
+
+    /// Stays at the current step, and restarts the timeout.
+    mutating func awaitCustomer(_ run: inout MenuRun, _ session: inout Session) {
         let timeout = Int64(run.menu.timeoutSeconds) * 1000
         run.place.due = run.place.hasAsked ? now.time.adding(milliseconds: timeout) : nil
         setMenuPlace(run.place, of: &session)
-        if run.place.message == nil { noteMenuDelivery(.failed, in: &session) }
     }
 
     /// Sends the message of the last step.
     private mutating func leave(_ run: MenuRun, _ session: inout Session) {
-        say(prompt(of: run, for: session), in: &session)
+        let last = say(prompt(of: run, for: session), in: &session)
         setMenuPlace(nil, of: &session)
+        if last != nil { session.hasStaleContactButton = false }
         session.menuProgress = run.place.press.map { .left($0) }
     }
 
@@ -121,20 +134,20 @@ extension RoutingState {
         let (step, language) = (run.step, session.spokenLanguage)
         return Prompt(
             text: step.text.text(for: language, or: Localized(step.text.standard)),
-            keyboard: run.keyboard(in: language), picture: step.picture)
+            keyboard: run.keyboard(in: language, at: level), picture: step.picture)
     }
 
     /// The delivery of a message that a customer is to answer has ended.
     mutating func menuPromptSettled(_ message: OutboxMessage) {
-        let delivery: MenuPlace.Delivery
-        switch message.state {
-        case .uncertain: delivery = .uncertain
-        case .failed, .withdrawn: delivery = .failed
-        case .queued, .sending, .sent: return
-        }
         guard var session = sessions[message.session], session.menuPlace?.message == message.id
         else { return }
-        noteMenuDelivery(delivery, in: &session)
+        switch message.state {
+        case .uncertain: noteMenuDelivery(.uncertain, in: &session)
+        case .failed, .withdrawn: noteMenuDelivery(.failed, in: &session)
+        case .sent(let id) where session.menuPlace?.receipt != nil:
+            noteQuestionSent(id, in: &session)
+        case .queued, .sending, .sent: return
+        }
         store(session)
     }
 
@@ -142,8 +155,9 @@ extension RoutingState {
     /// show that the customer has blocked the bot, which ends the conversation.
     mutating func noteMenuDelivery(_ delivery: MenuPlace.Delivery, in session: inout Session) {
         guard var place = session.menuPlace, place.delivery != .failed else { return }
-        place.delivery = delivery
-        if delivery == .failed { place.due = now.time.adding(milliseconds: 1) }
+        // Only a person can tell whether a held message answers a question that may be lost.
+        place.delivery = place.holdsMessages ? .failed : delivery
+        if place.delivery == .failed { place.due = now.time.adding(milliseconds: 1) }
         setMenuPlace(place, of: &session)
     }
 }

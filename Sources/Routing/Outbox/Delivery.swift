@@ -13,6 +13,7 @@ extension RoutingState {
         message.entities = entities
         if let file { message.act = .sendFile(file) }
         if isInAlbum { message.album = OutboxID(now.index * OutboxMessage.partsPerReply) }
+        session.removeContactButton(with: &message)
         keep(message)
         record(message.historyWhat, in: &session)
         if agent != .automatic { session.answer?.messages &+= 1 }

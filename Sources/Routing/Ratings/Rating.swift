@@ -6,11 +6,13 @@ public enum RatingLimits {
     public static let scores: ClosedRange<UInt8> = 1...5
     /// The shortest time between two questions to one customer.
     public static let intervalMilliseconds: Int64 = 86_400_000
-    /// How long a question accepts scores and comments.
+    /// How long a question accepts scores, and before level 5 comments.
     public static let openMilliseconds: Int64 = 7 * 86_400_000
     /// The most scores for one question. The last one counts.
     public static let changes: UInt8 = 10
-    /// The most comments for one question. A further reply is an ordinary message.
+    /// How long the comment prompt accepts its one comment (level 5).
+    public static let commentMilliseconds: Int64 = 600_000
+    /// The most comments for one question before level 5. A further reply is an ordinary message.
     public static let comments: UInt8 = 5
     /// The most sessions that one log entry examines for a question.
     static let duePerEntry = 64
@@ -92,6 +94,15 @@ struct RatingRequest: Hashable, Sendable {
     var promptID: Int64 = 0
     /// The version of the rated session when the prompt was queued in it; otherwise 0.
     var promptVersion: UInt64 = 0
+    /// When the prompt was queued (level 5).
+    var promptedAt: LogTime?
+
+    /// Whether the prompt is unanswered and recent.
+    func awaitsComment(at time: LogTime) -> Bool {
+        let since = promptedAt ?? askedAt
+        return comments == 0 && since <= time
+            && time < since.adding(milliseconds: RatingLimits.commentMilliseconds)
+    }
 
     /// Whether less than some time has passed since the question. A question is dated in the
     /// future only after `resetTime`, and then counts as old.
@@ -109,6 +120,7 @@ extension RatingRequest: Coded {
         .init(1, \.score), .init(2, \.changes, default: 0), .init(3, \.comments, default: 0),
         .init(4, \.isReported, default: false), .init(5, \.questionID, default: 0),
         .init(6, \.prompt), .init(7, \.promptID, default: 0), .init(8, \.promptVersion, default: 0),
+        .init(9, \.promptedAt),
     ])
 
     func encode(into writer: inout ByteWriter) {

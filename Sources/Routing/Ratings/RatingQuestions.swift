@@ -109,6 +109,15 @@ extension RoutingState {
         store(session)
     }
 
+    /// The customer has turned to the bot program, so their next message is meant for that.
+    mutating func closeCommentPrompt(of chat: Chat) {
+        guard var session = latest[chat].flatMap({ sessions[$0] }),
+            session.rating.request?.prompt != nil
+        else { return }
+        session.rating.request?.prompt = nil
+        store(session)
+    }
+
     /// Makes the questions due that `resetTime` left in the future.
     mutating func resetRatingTimes() {
         let present = QueuePlace(since: now.time, session: SessionID(.max))

@@ -173,6 +173,7 @@ extension RoutingState {
     mutating func makeLatest(_ session: inout Session, after previous: Session?) {
         if let previous {
             session.flood = previous.flood
+            session.hasStaleContactButton = previous.hasStaleContactButton
             session.toldClosedAt = previous.toldClosedAt
             session.reportedClickAt = previous.reportedClickAt
             session.broadcastBox = previous.broadcastBox

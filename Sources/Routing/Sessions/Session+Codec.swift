@@ -100,6 +100,7 @@ extension Session {
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
         static let translated = Extras(rawValue: 1 << 26)
+        static let staleContactButton = Extras(rawValue: 1 << 30)
     }
 
     private var extras: Extras {
@@ -118,6 +119,7 @@ extension Session {
         if hasProfile { extras.insert(.profile) }
         if routingTag != nil { extras.insert(.routingTag) }
         if case .some = menuProgress { extras.insert(.menu) }
+        if hasStaleContactButton { extras.insert(.staleContactButton) }
         if hasRating { extras.insert(.rating) }
         if hasBroadcastMark { extras.insert(.broadcast) }
         if previousAgent != nil { extras.insert(.previousAgent) }
@@ -176,6 +178,7 @@ extension Session {
         if found.contains(.translated) { translatedThrough = try reader.zigzag() }
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)
+        hasStaleContactButton = found.contains(.staleContactButton)
         guard found == extras, !found.isEmpty else {
             throw WireError(.badValue("session"), offset: start)
         }

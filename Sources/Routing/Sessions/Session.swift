@@ -161,6 +161,8 @@ public struct Session: Hashable, Sendable {
     public internal(set) var isBotOnly = false
     /// Its way through the project's menu.
     var menuProgress: MenuProgress?
+    /// Whether Telegram still shows the contact button of a menu that has ended (level 5).
+    var hasStaleContactButton = false
     /// The encoded `profile`, which most messages only copy; empty if there is none.
     var packedProfile: [UInt8] = []
     /// The encoded `outcomes`, likewise.

@@ -193,14 +193,15 @@ extension InboundUpdate {
             switch content {
             // A text that was blocked opened nothing, and is told in a history alone.
             case .message where verdict?.action == .block: .unsupported(kind: "")
-            case .message(let message): .message(message.forJournal)
+            case .message(let message): .message(message.forJournal(keepsID: reading != nil))
             case .blocked: content
             // A correction makes an answered session unanswered.
             case .edit(let message) where message.isCorrection && verdict?.action != .block:
                 .edit(
                     InboundMessage(user: message.user, name: "", messageID: 0, kind: "", text: ""))
             // The data of a menu or rating button has only numbers.
-            case .callback(_, let data) where ButtonPress(data: data) != nil: content
+            case .callback(let user, let data) where ButtonPress(data: data) != nil:
+                .callback(user: user, data: ButtonPress(data: data)!.forJournal.data)
             // They join a history, which no decision looks at, and count apart from messages.
             case .edit, .callback, .unsupported: .unsupported(kind: "")
             }
@@ -211,13 +212,14 @@ extension InboundUpdate {
 }
 
 extension InboundMessage {
-    fileprivate var forJournal: InboundMessage {
+    /// In a menu, the ID shows whether the message was written after a question.
+    fileprivate func forJournal(keepsID: Bool) -> InboundMessage {
         var payload = start
         if case .text = start { payload = .plain }
         if case .code(let code) = start { payload = .code(CodeStart(link: code.link)) }
         var message = InboundMessage(
-            user: user, name: "", language: language, messageID: 0, kind: "", text: "",
-            start: payload)
+            user: user, name: "", language: language, messageID: keepsID ? messageID : 0, kind: "",
+            text: "", start: payload)
         if let target = commentTarget { (message.kind, message.extras.replyTo) = (kind, target) }
         // The parts of an album count as one towards the flood limit.
         message.extras.album = extras.album.masked
@@ -234,9 +236,10 @@ extension InboundMessage {
 extension DeliveryResult {
     fileprivate var forJournal: DeliveryResult {
         switch self {
-        // A replay recognises a comment on a rating by the ID of its prompt.
+        // A replay recognises a comment on a rating and a menu's answer by the ID of the prompt.
         case .sent: self
-        case .sentFile, .sentAlbum: .sent(messageID: 0)
+        case .sentFile(let id, _): .sent(messageID: id)
+        case .sentAlbum: .sent(messageID: 0)
         case .failed(_, let why): .failed(reason: "", unreachable: why)
         case .retry(let notBefore, _): .retry(notBefore: notBefore, reason: "")
         case .uncertain: .uncertain(reason: "")

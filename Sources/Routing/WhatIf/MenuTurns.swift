@@ -2,10 +2,12 @@ import Wire
 
 /// What a rehearsal needs from the recording to lead customers through menus as they went.
 struct MenuTurns: Sendable {
-    /// A prompt that failed or may not have arrived.
+    /// A prompt that failed or may not have arrived, or a question that was sent.
     struct Delivery: Sendable {
         var chat: Chat
         var state: MenuPlace.Delivery
+        /// Telegram's ID of a question that was sent.
+        var messageID: Int64?
     }
 
     /// By log index. A rehearsal has no outbox, so it cannot find these itself.
@@ -15,6 +17,13 @@ struct MenuTurns: Sendable {
 
     /// Looks at an entry before it is applied.
     mutating func note(before entry: JournalEntry, in state: RoutingState) {
+        if case .finishSending(let id, let epoch, .sent(let messageID)) = entry.command,
+            let message = state.outgoing[id], state.menuPlace(of: message.address)?.message == id,
+            message.state == .sending(epoch: epoch) || message.state.isStuck
+        {
+            deliveries[entry.index, default: []].append(
+                Delivery(chat: message.address, state: .normal, messageID: messageID))
+        }
         guard let (chat, press) = entry.command.menuPress, let place = state.menuPlace(of: chat),
             place.prompt == press.numbers.first
         else { return }
@@ -62,7 +71,13 @@ extension RoutingState {
             guard var session = latest[delivery.chat].flatMap({ sessions[$0] }),
                 session.menuPlace != nil
             else { continue }
-            noteMenuDelivery(delivery.state, in: &session)
+            if let id = delivery.messageID {
+                // A prompt from before the stretch is still in the outbox, and has had its effect.
+                guard session.menuPlace?.prompt != now.index else { continue }
+                noteQuestionSent(id, in: &session)
+            } else {
+                noteMenuDelivery(delivery.state, in: &session)
+            }
             store(session)
         }
         draft.replayedPrompts = []

@@ -31,6 +31,8 @@ struct MenuPassages {
     private(set) var stops: [Stop] = []
     /// The open passage: the positions in `stops` of its extra stop and of its present step.
     private var open: (first: Int, current: Int)?
+    /// Whether the present step is an end. The same log entry completes or hands over the session.
+    private var isAtEnd = false
     private var next: Int64
 
     /// Starts at a history item that is not inside a passage.
@@ -45,7 +47,7 @@ struct MenuPassages {
         if case .menu(let visit) = item.what { return enter(visit, at: item.at) }
         guard open != nil else { return }
         if case .handover = item.what { return close(.handedOver) }
-        if case .botEnded = item.what { return close(.left) }
+        if case .botEnded = item.what { return close(isAtEnd ? .ended : .left) }
         if case .blocked(true) = item.what { return close(.left) }
         if case .unreachable(let reason) = item.what, reason.isFinal { return close(.left) }
         if case .barred(_, true) = item.what { return close(.left) }
@@ -62,7 +64,7 @@ struct MenuPassages {
         if current == stops.count { stops.append(stops[first]) }
         (stops[current].step, stops[current].outcome) = (visit.step, .waiting)
         open = (first, current)
-        if visit.kind == .end { close(.ended) }
+        isAtEnd = visit.kind == .end
     }
 
     private mutating func close(_ outcome: MenuOutcome) {

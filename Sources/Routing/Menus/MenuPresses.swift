@@ -1,0 +1,138 @@
+import Wire
+
+// What a press of a menu's button does. The button's numbers are `MenuPlace.prompt` and the choice.
+// From level 5, the keys of its step and its target follow, so that it works after its prompt.
+extension RoutingState {
+    /// Takes a press. Only the presser's own latest session is looked at.
+    mutating func pressMenuButton(_ numbers: [Int64], from user: TelegramID, in slot: Int)
+        -> PressResult
+    {
+        guard numbers.count == 2 || (numbers.count == 4 && level >= .fifth) else {
+            return .outdated
+        }
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        let known = latest[chat].flatMap { sessions[$0] }
+        let press = MenuPress(prompt: numbers[0], choice: numbers[1], at: now.time)
+        guard var session = known, hasMenu(chat.project), session.menuPlace?.prompt == press.prompt
+        else {
+            if known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
+            guard level >= .fifth, user.rawValue > 0, !isWithPerson(chat) else { return .outdated }
+            return pressOldButton(press, keys: Array(numbers[2...]), chat, known, in: slot)
+        }
+        if var run = menuRun(of: session) {
+            guard let (step, label) = run.target(of: press.choice) else { return .outdated }
+            if level >= .fifth, isFlooding(&session, MessageExtras(), in: slot) { return .limited }
+            noteActivity(in: &session, slot)
+            run.place.press = press
+            enter(step, via: press.via, text: label, &run, &session)
+        } else {
+            handOverFromMenu(&session, .disabled)
+        }
+        store(session)
+        return .accepted
+    }
+
+    /// An old button leads to its step if the menu still has that button, and otherwise starts the
+    /// menu again. Once the menu is off, only a button that leads to a person works.
+    private mutating func pressOldButton(
+        _ press: MenuPress, keys: [Int64], _ chat: Chat, _ known: Session?, in slot: Int
+    ) -> PressResult {
+        guard let stored = menus[chat.project], let published = stored.published else {
+            return .outdated
+        }
+        let way = stored.way(of: press.choice, keys: keys, from: known?.menuPlace)
+        guard stored.isEnabled || way?.target.action.kind == .handover else { return .outdated }
+        var known = known
+        if known != nil, isFlooding(&known!, MessageExtras(), in: slot) { return .limited }
+        var session = sessionInMenu(of: chat, known, in: slot)
+        if let way, stored.isEnabled {
+            var run = newRun(of: way.version, for: session, in: slot)
+            (run.place.path, run.place.press) = (way.path, press)
+            enter(way.target.id, via: press.via, text: way.label, &run, &session)
+        } else if stored.isEnabled, !published.start.isEmpty {
+            var run = newRun(of: stored.version, for: session, in: slot)
+            run.place.press = press
+            enter(published.start, via: .start, &run, &session)
+        } else {
+            if case .handover(let to)? = way?.target.action {
+                route(&session, to: to, cause: .button)
+            } else {
+                handOverFromMenu(&session, .button)
+            }
+            session.menuProgress = .left(press)
+        }
+        store(session)
+        return .accepted
+    }
+
+    /// The session in the state `bot` that a press continues or begins; the caller stores it.
+    private mutating func sessionInMenu(of chat: Chat, _ known: Session?, in slot: Int) -> Session {
+        if var session = known, session.state == .bot {
+            noteActivity(in: &session, slot)
+            return session
+        }
+        let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
+        var session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
+        if known == nil { _ = isFlooding(&session, MessageExtras(), in: slot) }
+        // A press proves that the customer has not blocked the bot.
+        session.unreachable = nil
+        if hasMenu(chat.project), session.id != known?.id, session.earlierOwner == nil {
+            sayPrivacyNotice(in: &session)
+        }
+        return session
+    }
+}
+
+/// Where an old button leads.
+private struct ButtonWay {
+    var version: Int64
+    /// The path up to the button's step.
+    var path: [UInt32]
+    var target: Menu.Step
+    var label: Text
+}
+
+extension ProjectMenu {
+    /// Finds a button in the conversation's version, or else in the latest. A modified client can
+    /// send any keys, so they must name a button of the menu, or for Back a step on the path.
+    fileprivate func way(of choice: Int64, keys: [Int64], from place: MenuPlace?) -> ButtonWay? {
+        guard keys.count == 2 else { return nil }
+        for version in [place?.version, version].compactMap({ $0 }) {
+            guard let menu = versions[version],
+                let source = menu.steps.firstIndex(where: { Menu.key(of: $0.id) == keys[0] }),
+                let target = menu.steps.firstIndex(where: { Menu.key(of: $0.id) == keys[1] }),
+                case .buttons(let buttons) = menu.steps[source].action
+            else { continue }
+            let (path, step) = (version == place?.version ? place!.path : [], menu.steps[target])
+            if choice == MenuPress.back {
+                guard step.action.kind.awaitsCustomer, path.contains(UInt32(target)) else {
+                    continue
+                }
+                return ButtonWay(version: version, path: path, target: step, label: "")
+            }
+            // The manager may have moved the button, and several buttons may share a target.
+            let fitting = buttons.enumerated().filter { $1.url.isEmpty && $1.step == step.id }
+            guard let button = fitting.first(where: { $0.offset + 1 == choice }) ?? fitting.first
+            else { continue }
+            let before = path.prefix(path.firstIndex(of: UInt32(source)) ?? 0)
+            return ButtonWay(
+                version: version, path: before + [UInt32(source)], target: step,
+                label: button.element.label.standard)
+        }
+        return nil
+    }
+}
+
+extension Menu {
+    /// The number by which a button names a step in every version: the hash of its ID.
+    static func key(of id: Text) -> Int64 { Int64(id.masked.string, radix: 16) ?? 0 }
+}
+
+extension ButtonPress {
+    /// The same press for the journal, whose menus have each step's hash as its ID.
+    var forJournal: ButtonPress {
+        guard feature == .menu, numbers.count == 4 else { return self }
+        let keys = numbers[2...].map { Menu.key(of: Text(String($0, radix: 16))) }
+        return ButtonPress(feature, numbers[..<2] + keys)
+    }
+}
