@@ -7726,6 +7726,8 @@ components:
             - `handover`: The conversation went from the bot to a person. `text` is the program's note and `added` its
               tags. If `agent` took the session, the item of that action follows.
             - `returnedToBot`: `agent` gave the session to the bot.
+            - `refused`: The bot program tried to send or edit a message during a handover, and `duringHandover` stopped
+              it. The customer did not get it. `text` has the call's markup, and an uploaded file is not kept.
             - `botEnded`: The session was completed while the bot had it: by `agent`, by an end step of the menu, or
               because the customer stayed silent.
             - `broadcast`: The customer unsubscribed or subscribed again, or the next item answers a broadcast. See
@@ -7740,7 +7742,7 @@ components:
           enum: [message, revised, deleted, edited, callback, assigned, claimed, transferred, gaveBack, requeued, completed, reopened,
             blocked, unblocked, unreachable, rerouted, alerted, autoCompleted, tookOver, handedOver, barred, unbarred, flooded,
             noted, remarked, snoozed, woke, tagged, moderated, reaction, replyTarget, handover, returnedToBot, botEnded,
-            broadcast, menu, outcome, translation, rating]
+            refused, broadcast, menu, outcome, translation, rating]
         from:
           type: string
           enum: [customer, agent, system, bot]
@@ -7750,12 +7752,14 @@ components:
         bot:
           type: object
           description: >-
-            Present if the bot sent (`message`), edited (`revised`) or deleted (`deleted`) a message. An edit has the
-            whole new message. Telegram does not return the content of a copy, whose `messageKind` is `copy`.
+            Present if the bot sent (`message`), edited (`revised`) or deleted (`deleted`) a message, or if its call was
+            `refused`. An edit has the whole new message.
+            Telegram does not return the content of a copy, whose `messageKind` is `copy`.
           required: [action, buttons]
           properties:
             messageId: {type: string, description: The Telegram message ID. Absent after an erasure.}
-            action: {type: string, enum: [sent, edited, deleted]}
+            action: {type: string, enum: [sent, edited, deleted, refused]}
+            lastRefusal: {type: boolean, description: True if this refusal reached the limit of recorded refusals.}
             replyKeyboard: {type: boolean, description: True if the buttons replace the customer's keyboard.}
             buttons: {$ref: '#/components/schemas/Buttons'}
         buttons:
@@ -9958,7 +9962,7 @@ components:
         enabled: {type: boolean}
         connected:
           type: boolean
-          description: Whether the program has polled in the last 30 seconds, or has a webhook that is not failing.
+          description: Whether the program has polled in the last 30 seconds, or has a webhook that fails for no update.
         unreachable:
           type: boolean
           description: Whether it has been silent or failing for `unreachableSeconds`, so that customers get a person.
@@ -9972,6 +9976,7 @@ components:
           required: [updates, bytes, oldestAt, dropped, lastDroppedAt]
           properties:
             updates: {type: integer, minimum: 0}
+            failing: {type: integer, minimum: 0, description: The updates that the webhook has failed to accept.}
             bytes: {type: integer, minimum: 0}
             oldestAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
             dropped: {type: integer, minimum: 0, description: The total number of updates lost to the backlog's limits.}
