@@ -108,7 +108,7 @@ function waitForNode() {
 /** Every push must show a notification, even an unreadable one, or Safari revokes permission. */
 function showPush(data) {
     const { kind, sessionId, title, body, tag } = readPush(data);
-    const list = kind === 'overdue' ? 'alerted' : 'mine';
+    const list = { overdue: 'alerted', undelivered: 'undelivered' }[kind] ?? 'mine';
     return self.registration.showNotification(title || 'Roundhouse', {
         body, tag, renotify: Boolean(tag),
         icon: '/assets/icons/app192.png', badge: '/assets/icons/badge96.png',

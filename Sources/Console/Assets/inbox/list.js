@@ -16,10 +16,10 @@ import {
 
 const ICONS = {
     mine: 'inbox', waiting: 'clock', completed: 'check', all: 'list', alerted: 'warn',
-    snoozed: 'snooze', bot: 'bot',
+    snoozed: 'snooze', bot: 'bot', undelivered: 'warn',
 };
 /** The lists whose tab has a row of its own. */
-const WIDE = ['alerted', 'snoozed', 'bot'];
+const WIDE = ['alerted', 'snoozed', 'bot', 'undelivered'];
 /** The lists whose sessions need nobody at the moment. */
 const QUIET = ['snoozed', 'bot'];
 /** From this number on, the counts of Completed and All are abbreviated. */
@@ -34,6 +34,7 @@ export function offeredLists() {
         all: seesAll(), alerted: manages() && (area === 'alerted' || countOf('alerted') > 0),
         snoozed: area === 'snoozed' || countOf('snoozed') > 0,
         bot: area === 'bot' || hasBot(state.project),
+        undelivered: area === 'undelivered' || countOf('undelivered') > 0,
     };
     return LISTS.filter((name) => isOffered[name] ?? true);
 }

@@ -99,11 +99,11 @@ const isUndelivered = (each) => isUnanswered(each) && !isEdited(each)
     && each.lastMessage?.from === 'agent' && each.lastMessage.kind !== 'deleted';
 
 function labels({ each, area, hasAlert, projectName }) {
-    const standing = (area === 'all' || area === 'alerted') && standingOf(each);
+    const standing = ['all', 'alerted', 'undelivered'].includes(area) && standingOf(each);
     const found = [
         targetMark(each),
         hasAlert && h('span.alerted', t('list.tab.alerted')),
-        isUndelivered(each) && h('span.alerted', t('list.undelivered')),
+        (each.undelivered || isUndelivered(each)) && h('span.alerted', t('list.undelivered')),
         isEdited(each) && (isUnanswered(each) || each.lastOwner) && h('span', t('list.edited')),
         each.snoozedUntil && h('span', icon('snooze'),
             t('list.snoozedUntil', { time: dayAndTime(each.snoozedUntil) })),

@@ -7,7 +7,9 @@ import { toast } from '../lib/notice.js';
 import { canPlay, isSoundBlocked, play, watchSound } from '../lib/sound.js';
 import { EVENTS, choice } from '../lib/theme.js';
 import { hidesText } from './push.js';
-import { changed, hasTargets, isMine, manages, project, state, watch } from './store.js';
+import {
+    changed, hasEnded, hasTargets, isMine, manages, project, state, watch,
+} from './store.js';
 import { closeNotification, sessionTag, showNotification } from './systemnotifications.js';
 
 export { forgetDevice, resumePush } from './push.js';
@@ -23,7 +25,7 @@ const READING = 'notifications.reading';
 /** The kinds of notification that share the preference and the sound of another event. */
 const SHARED = {
     edited: 'message', woke: 'message', mentioned: 'message', overdue: 'alerted',
-    ratedPoor: 'alerted',
+    ratedPoor: 'alerted', undelivered: 'message',
 };
 /** The most missed reply targets that are remembered as announced. */
 const KEPT_MISSES = 5000;
@@ -94,9 +96,26 @@ function announceMisses() {
     }
 }
 
+/** Tells the author and the session's agent of a reply that did not arrive. */
+function announceUndelivered() {
+    if (!state.me) return;
+    for (const session of state.undelivered.splice(0)) {
+        const { index, author, agent } = session.undelivered;
+        const isOwn = [author.id, agent?.id].includes(state.me.agent.id);
+        if (!isOwn || Number(index) <= state.missesAfter) continue;
+        // The agent has finished with this session, and is about to leave it if it is still open.
+        if (hasEnded(session) && (isRead(session) || !wants(SHARED.undelivered, 'toast'))) {
+            const title = t('notify.title.undelivered', { name: session.customer.name });
+            SHOW.toast({ title, hash: `#/undelivered/${session.id}` });
+        }
+        notify('undelivered', session);
+    }
+}
+
 /** The list in which the agent finds a session that a notification is about. */
 function areaOf(event, session) {
     if (event === 'alerted') return 'alerted';
+    if (session.undelivered && hasEnded(session)) return 'undelivered';
     if (session.state === 'completed') return 'completed';
     if (session.state === 'unassigned') return 'waiting';
     if (session.state === 'bot') return 'bot';
@@ -198,6 +217,7 @@ function noteReading({ type } = {}) {
 
 watch(noteReading);
 watch(announceMisses);
+watch(announceUndelivered);
 for (const type of ['focus', 'blur', 'pagehide']) addEventListener(type, noteReading);
 document.addEventListener('visibilitychange', noteReading);
 // The agent may return from the browser's site settings.

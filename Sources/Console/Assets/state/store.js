@@ -6,8 +6,10 @@ import { guarded } from '../lib/placeholder.js';
 import { ReadMarks } from './seen.js';
 import { SortedSessions } from './sorted.js';
 
-/** The lists of sessions, in the order of their keys 1 to 7; `alerted` is for managers. */
-export const LISTS = ['mine', 'waiting', 'completed', 'all', 'alerted', 'snoozed', 'bot'];
+/** The lists of sessions, in the order of their keys 1 to 8; `alerted` is for managers. */
+export const LISTS = [
+    'mine', 'waiting', 'completed', 'all', 'alerted', 'snoozed', 'bot', 'undelivered',
+];
 
 /** The lists that the console sorts by wait and the API does not, so all pages are loaded. */
 export const BY_WAIT = ['mine', 'alerted'];
@@ -28,6 +30,8 @@ export const state = {
     seen: new ReadMarks(listChanged),
     /** Sessions whose missed reply target is new to this page, until notifications takes them. */
     misses: [],
+    /** Likewise, sessions with news of an undelivered reply. */
+    undelivered: [],
     /** Misses up to this log index happened before the agent opened the console. */
     missesAfter: Infinity,
     /** The log index of the latest miss that was announced. */
@@ -68,6 +72,7 @@ export function reset() {
     for (const map of [agents, talks, seen]) map.clear();
     clearSessions();
     state.misses = [];
+    state.undelivered = [];
     state.missesAfter = Infinity;
     state.link = 'connecting';
     state.isReadOnly = false;
@@ -178,6 +183,9 @@ export function absorbSession(session, index) {
     if (session.isOverdue && session.overdueIndex !== before?.overdueIndex) {
         state.misses.push(session);
     }
+    if (session.undelivered && session.undelivered.index !== before?.undelivered?.index) {
+        state.undelivered.push(session);
+    }
     const talk = state.talks.get(session.id);
     if (talk) talk.isGone = false;
     // Earlier sessions get no live updates, so an erasure would leave their texts on the screen.
@@ -191,7 +199,8 @@ export function absorbSession(session, index) {
 
 /** The fields that decide which lists include a session. */
 const standing = (each) => (
-    `${each.state} ${each.owner?.id} ${each.isAlerted || each.isOverdue} ${!each.snoozedUntil}`);
+    `${each.state} ${each.owner?.id} ${each.isAlerted || each.isOverdue} ${!each.snoozedUntil}`
+    + ` ${!each.undelivered}`);
 
 function outdateCounts(index) {
     if (index > state.counts.outdatedAt) state.counts.outdatedAt = index;
@@ -220,7 +229,8 @@ export const isProfileOnly = (each) => each.state === 'completed' && Boolean(eac
 /** Drops the bot's sessions that were last confirmed before a log index, unless one is in use. */
 export function dropBotSessionsBefore(index, { endedOnly = false } = {}) {
     for (const [id, known] of state.sessions) {
-        const isKept = state.talks.has(id) || (endedOnly && known.session.state === 'bot');
+        const isKept = state.talks.has(id) || known.session.undelivered
+            || (endedOnly && known.session.state === 'bot');
         if (isKept || !isOfBot(known.session) || !(known.index < index)) continue;
         for (const order of orders.values()) order.replace(known.session, null);
         state.sessions.delete(id);
@@ -329,6 +339,13 @@ export const seesAll = () => state.me.agent.isAdmin
 export const isAlerted = (each) => Boolean(each.isAlerted) && each.state !== 'completed'
     && manages(each.project);
 
+/** Whether a session is completed or with the bot. */
+export const hasEnded = (each) => each.state === 'completed' || each.state === 'bot';
+
+/** Whether a session has undelivered replies that this agent may resend or dismiss. */
+export const needsDecision = (each) => Boolean(each.undelivered)
+    && (each.undelivered.agent?.id === state.me.agent.id || manages(each.project));
+
 const belongs = {
     mine: (each) => isMine(each) && !each.snoozedUntil,
     snoozed: (each) => isMine(each) && Boolean(each.snoozedUntil),
@@ -336,6 +353,7 @@ const belongs = {
     completed: (each) => each.state === 'completed' && !each.botOnly,
     all: (each) => !isOfBot(each),
     bot: (each) => each.state === 'bot',
+    undelivered: needsDecision,
     alerted: (each) => isAlerted(each) || (each.isOverdue && manages(each.project)),
 };
 

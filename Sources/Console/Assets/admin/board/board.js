@@ -12,6 +12,7 @@ import { reassign } from './reassign.js';
 import { sessionPanel } from './sessions.js';
 import { age } from './status.js';
 import { teamList } from './team.js';
+import { undeliveredPanel } from './undelivered.js';
 
 await loadStyles('/assets/admin/board/board.css');
 
@@ -45,7 +46,8 @@ export function openBoard(page) {
         },
         reassign: (session) => reassign(session, latest.agents, dialogClosed),
     });
-    const content = h('div.liveboard', figures, h('div.boardcolumns',
+    const undelivered = undeliveredPanel();
+    const content = h('div.liveboard', figures, undelivered.node, h('div.boardcolumns',
         h('section.card', h('h2', t('board.agents')), rule, team.node), panel.node));
 
     function select(id) {
@@ -82,6 +84,7 @@ export function openBoard(page) {
         setText(rule, has(`board.rule.${board.rule}`) ? t(`board.rule.${board.rule}`) : '');
         team.update(board, chosen, project.id());
         panel.update(board, member, limit < MANY);
+        undelivered.update(board);
     }
 
     const live = refreshing(content, load, show);

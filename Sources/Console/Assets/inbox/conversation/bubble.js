@@ -39,7 +39,7 @@ export function bubble(row, content) {
                 time(item),
                 item.changed && h('span', t('message.edited')),
                 progress && delivery(progress))),
-        !from && messageTools(item, id, revision, isHidden, items), !from && trouble(item));
+        !from && messageTools(item, id, revision, isHidden, items), !from && trouble(item, id));
 }
 
 function senderOf(item, isMe) {

@@ -1,9 +1,10 @@
 // The delivery state of an outgoing message, edit or deletion, and what to do after a failure.
 
+import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
 import { resend } from '../../state/load.js';
-import { isWritable } from '../../state/store.js';
+import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
 
 const DELIVERIES = {
@@ -32,23 +33,41 @@ function deliveryAdvice({ delivery: outcome, kind, failure, failureCode, advice 
     ];
 }
 
-/** Under a message that did not arrive, or of which that is unknown: why, and what to do. */
-export function trouble(item) {
-    if (item.delivery !== 'failed' && item.delivery !== 'uncertain') return null;
-    const isChange = item.kind !== 'message';
-    const isSendable = item.outbox && isWritable();
-    return h('p.aftermath', deliveryAdvice(item), ' ', item.outbox && h('button.quiet', {
-        type: 'button', disabled: !isSendable,
+const isStuck = (item) => item.delivery === 'failed' || item.delivery === 'uncertain';
+
+/** What this agent can do about an item of a session: { canResend, canDismiss }, or null. */
+export function choicesFor(item, id) {
+    if (!isStuck(item) || !item.outbox) return null;
+    const each = session(id);
+    const canDismiss = Boolean(each?.undelivered?.messages.includes(item.outbox))
+        && needsDecision(each);
+    // The end of a session gives up its other messages.
+    return { canResend: canDismiss || !each || !hasEnded(each), canDismiss };
+}
+
+function decisionButton(name, decide, failure) {
+    return h('button.quiet', {
+        type: 'button', disabled: !isWritable(),
         onclick: async (click) => {
-            const alert = alertsAbout();
             const button = click.currentTarget;
             button.disabled = true;
             try {
-                await resend(item);
+                await decide();
             } catch (problem) {
-                alert(problem, t('delivery.notResent'));
+                alertOf(problem, failure);
                 button.disabled = !isWritable();
             }
         },
-    }, isChange ? t('common.retry') : t('delivery.resend')));
+    }, name);
+}
+
+/** Under a message that did not arrive, or of which that is unknown: why, and what to do. */
+export function trouble(item, id) {
+    if (!isStuck(item)) return null;
+    const { canResend, canDismiss } = choicesFor(item, id) ?? {};
+    const again = item.kind === 'message' ? t('delivery.resend') : t('common.retry');
+    const dismiss = () => call('POST', `/outbox/${item.outbox}/dismiss`, {});
+    return h('p.aftermath', deliveryAdvice(item), ' ',
+        canResend && decisionButton(again, () => resend(item), t('delivery.notResent')), ' ',
+        canDismiss && decisionButton(t('delivery.dismiss'), dismiss, t('delivery.notDismissed')));
 }

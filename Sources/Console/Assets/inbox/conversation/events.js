@@ -38,5 +38,5 @@ export function eventLine({ item, id, isHidden, from }, mark, sentence, below) {
     return h('li.event', place,
         h('p', line), remark, below,
         item.unsupported && [origins(item, isHidden), item.text && words(item, isHidden, null)],
-        !from && trouble(item));
+        !from && trouble(item, id));
 }

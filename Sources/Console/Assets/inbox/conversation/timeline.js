@@ -11,6 +11,7 @@ import { queued } from '../../lib/modules.js';
 import { alertNotLoaded, explain } from '../../lib/notice.js';
 import { brokenRow, guarded } from '../../lib/placeholder.js';
 import { albumsOf, isAnswerable, quoter } from './quotes.js';
+import { choicesFor } from './delivery.js';
 import { discard, sendAgain } from './sending.js';
 import { changed, isWritable, itemsOf, talk } from '../../state/store.js';
 import { loadTranslation, translation } from '../translation/feature.js';
@@ -99,7 +100,7 @@ export function timelineRows(one, names, unread = null) {
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
                 hidden.has(item.ordinal), revision, parts, Boolean(needsBotModule(item) && bot),
-                Boolean((item.original || revision) && translation),
+                Boolean((item.original || revision) && translation), choicesFor(item, one.id),
                 parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
             ]),
         });
