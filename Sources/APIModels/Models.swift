@@ -170,6 +170,21 @@ package enum API {
             json.field("forwarded", ifAny: forwarded)
         }
     }
+    /// A session's replies that did not arrive and await a decision.
+    struct Undelivered: JSONObject {
+        var messages: [String]
+        var index: String
+        var author: Named
+        /// The agent who decides, besides the managers.
+        var agent: Named?
+
+        func writeFields(to json: inout JSONWriter) {
+            json.field("messages", texts: messages)
+            json.field("index", index)
+            json.field("author", object: author)
+            json.field("agent", object: agent)
+        }
+    }
     /// A session as lists show it.
     package struct Session: JSONObject {
         var id: String
@@ -218,6 +233,8 @@ package enum API {
         var botOnly: Bool?
         /// Changes with the customer's profile; only in their latest session.
         var profileRevision: String?
+        /// Absent unless replies did not arrive and await a decision.
+        var undelivered: Undelivered?
         /// Only for one session: why its owner was chosen.
         package var decision: Decision?
         /// Only for one session that waits: what refuses each agent now.
@@ -260,6 +277,7 @@ package enum API {
             json.field("lastOwner", object: lastOwner)
             json.field("botOnly", ifAny: botOnly)
             json.field("profileRevision", ifAny: profileRevision)
+            json.field("undelivered", object: undelivered)
             json.field("decision", object: decision)
             json.field("blockers", objects: blockers)
             json.field("releases", encoding: releases)

@@ -31,7 +31,7 @@ package enum EventKind: Int, CaseIterable {
 
     init(_ event: Event) {
         switch event {
-        case .sessionChanged, .sessionDeleted: self = .session
+        case .sessionChanged, .sessionDeleted, .undeliveredChanged: self = .session
         case .sessionAssigned, .handedOver: self = .assignment
         case .historyAdded: self = .history
         case .agentChanged, .signedOut: self = .agent

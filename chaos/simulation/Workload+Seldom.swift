@@ -99,7 +99,7 @@ extension Workload {
         try submit(.revise(session.id, by: owner, target, revision, nil))
     }
 
-    /// A call of the leader fails, or somebody has a message that failed sent again.
+    /// A call of the leader fails, or somebody resends or dismisses a message that failed.
     private func failOrResend() throws {
         guard let view, let (session, owner) = owned() else { return }
         let chat = Chat(project: session.project, user: session.user)
@@ -111,7 +111,12 @@ extension Workload {
                     .uncertain(reason: "lost"),
                 ])
                 return try submit(.finishSending(message.id, epoch: epoch, result))
-            case .failed, .uncertain: return try submit(.resend(message.id, by: owner))
+            case .failed, .uncertain:
+                let dismisses = view.state.level >= .fifth && cluster.chance.happens(permille: 300)
+                return try submit(
+                    dismisses
+                        ? .undelivered(.dismiss(message.id, by: owner))
+                        : .resend(message.id, by: owner))
             case .queued, .sent, .withdrawn: continue
             }
         }

@@ -31,6 +31,10 @@ extension API {
         var sessions: [Session]
         /// The assigned ones, longest wait first.
         var unansweredSessions: [Session]
+        /// Sessions that were completed or returned to the bot and have undelivered replies.
+        var undelivered: Int
+        /// The newest of them.
+        var undeliveredSessions: [Session]
     }
 }
 
@@ -58,6 +62,7 @@ extension RoutingState {
             ?? waiting(in: project.id, limit: limit)
         let longest = waiting(in: project.id, limit: 1).first.flatMap(session)
         let all = unanswered(in: project.id)
+        let lost = endedUndelivered(in: project.id, limit: limit)
         func views(_ ids: [SessionID]) -> [API.Session] {
             ids.compactMap(session).map { view($0, for: viewer, at: time) }
         }
@@ -66,7 +71,8 @@ extension RoutingState {
             waiting: waitingCount(in: project.id), waitingSince: longest?.waitingSince?.text,
             unanswered: all.count, unansweredSince: all.since?.text, agents: members,
             sessions: views(listed),
-            unansweredSessions: views(unansweredSessions(of: agent, in: project.id, limit: limit)))
+            unansweredSessions: views(unansweredSessions(of: agent, in: project.id, limit: limit)),
+            undelivered: lost.count, undeliveredSessions: views(lost.sessions))
     }
 
     /// The account's or the project's limit, whichever leaves less capacity. Sessions that the

@@ -114,7 +114,12 @@ extension RoutingState {
             overdueIndex: session.overdueIndex.map { "\($0)" }, editedAt: session.editedAt?.text,
             lastOwner: session.isEditedAfterCompletion ? session.lastOwner.map { named($0) } : nil,
             botOnly: session.isBotOnly ? true : nil,
-            profileRevision: session.profileRevision.map { "\($0)" })
+            profileRevision: session.profileRevision.map { "\($0)" },
+            undelivered: session.undelivered.map {
+                API.Undelivered(
+                    messages: $0.messages.map { "\($0)" }, index: "\($0.index)",
+                    author: named($0.author), agent: session.responsibleAgent.map { named($0) })
+            })
     }
 
     /// Where a customer came from.

@@ -136,6 +136,9 @@ final class ChangeFeed {
                 guard let audience = left[id], let project = route?.project else { continue }
                 append(.departure(id), to: stream(of: audience, in: project), at: index)
                 if state.isOfBot(id) { append(.departure(id), to: route?.all, at: index) }
+            case .undeliveredChanged(let id):
+                // A bot's session reaches all consoles only while it has undelivered replies.
+                add(state.isOfBot(id) ? .departure(id) : .session(id), of: id, at: index)
             case .sessionDeleted(let id, let project, let owner):
                 append(.departure(id), to: stream(.sessions(project)), at: index)
                 for audience in Set([

@@ -50,9 +50,10 @@ final class PushEncoder {
         }
     }
 
-    /// Whether a session is the bot's, and the console has not asked for it.
+    /// Whether a session is the bot's, needs no agent, and the console has not asked for it.
     private func hides(_ id: SessionID, from console: LiveConsole) -> Bool {
         node.state.isOfBot(id) && !console.filter.sendsBotSession(id)
+            && !node.state.hasUndeliveredReplies(id)
     }
 
     private func agent(_ id: AgentID, for viewer: AgentID, changedAt: LogIndex) -> [UInt8]? {

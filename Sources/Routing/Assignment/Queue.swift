@@ -146,7 +146,7 @@ extension RoutingState {
         clearExclusions(&session)
         listCompleted(
             session.id, lastOwner: session.lastOwner, isBotOnly: session.isBotOnly, in: slot)
-        forgetUndelivered(in: session)
+        carryOverUndelivered(in: &session)
         if wasWithBot {
             tellHooks(.botCompleted, in: session) { event, _ in event.isWithBot = true }
         }
@@ -199,6 +199,9 @@ extension RoutingState {
             rooms[slot].project.settings.replyTargetMilliseconds != nil
         {
             scheduleTarget(slot)
+        }
+        if undelivered.update(session) {
+            draft.applied.events.append(.undeliveredChanged(session.id))
         }
         if session.needsManager {
             rooms[slot].alerted.insert(session.id)

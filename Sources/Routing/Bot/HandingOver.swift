@@ -144,7 +144,7 @@ extension RoutingState {
     }
 
     /// The owner or a manager gives an open session to the bot. Replies that are still queued are
-    /// sent, and failed ones are given up, as on completion.
+    /// sent, and failed ones are treated as on completion.
     mutating func returnToBot(_ id: SessionID, by agent: AgentID, _ version: UInt64) -> Outcome {
         guard var session = visible(id, to: agent) else { return .refused(.notFound) }
         if let conflict = conflict(session, version) { return .refused(conflict) }
@@ -162,8 +162,8 @@ extension RoutingState {
         session.leaveQueue()
         session.forgetNeglect(byHand: false)
         (session.wokeAt, session.editedAt) = (nil, nil)
-        forgetUndelivered(in: session)
         giveToBot(&session, in: slot)
+        carryOverUndelivered(in: &session)
         record(.returnedToBot(by: agent), in: &session)
         tellHooks(.returnedToBot, in: session) { event, _ in event.agent = agent }
         resumeMenu(&session, in: slot)

@@ -57,6 +57,7 @@ public struct FamilyCommand: Hashable, Sendable {
         SnoozeCommand.self,
         TotalsCommand.self,
         TranslationCommand.self,
+        UndeliveredCommand.self,
     ]
 
     let base: any CommandFamily

@@ -18,13 +18,14 @@ extension RoutingState {
         return all.filter(needsCleanup).sorted()
     }
 
-    /// Whether an archived project has open sessions, a deleted project has outgoing webhooks, or a
-    /// deleted agent is a member of a project.
+    /// Whether an archived project has open sessions or undelivered replies, a deleted project has
+    /// outgoing webhooks, or a deleted agent is a member of a project.
     private func needsCleanup(_ target: Archivable) -> Bool {
         let state = lifecycle(of: target)
         switch target {
         case .project(let id):
             return (state != .active && openCount(in: id) + botSessionCount(in: id) > 0)
+                || (state != .active && !undelivered[.project(id)].isEmpty)
                 || (state == .deleted && hooks.ofProject[id] != nil)
                 || (state == .deleted && hasDestinations(id))
         case .link: return false
@@ -46,6 +47,7 @@ extension RoutingState {
             switch target {
             case .project(let id):
                 completeSessions(in: roomSlots[id]!, &budget.sessions)
+                giveUpUndelivered(in: id, &budget.sessions)
                 if lifecycle(of: target) == .deleted { removeHooks(of: id, &budget.deliveries) }
                 if lifecycle(of: target) == .deleted {
                     removeDestinations(of: id, &budget.deliveries)

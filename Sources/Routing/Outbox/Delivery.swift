@@ -117,16 +117,8 @@ extension RoutingState {
 
     /// A person repeats a message that failed or may not have arrived.
     mutating func resend(_ id: OutboxID, by agent: AgentID) -> Outcome {
-        guard let message = outgoing[id], let session = sessions[message.session],
-            canSee(agent, session)
-        else { return .refused(.notFound) }
-        guard session.owner == agent || isManager(agent, of: session.project) else {
-            return .refused(session.owner.map { .ownedBy($0) } ?? .forbidden)
-        }
-        switch message.state {
-        case .queued, .sending, .sent, .withdrawn: return .refused(.wrongState)
-        case .failed, .uncertain: break
-        }
+        if let refusal = refusalToDecide(on: id, by: agent) { return .refused(refusal) }
+        let message = outgoing[id]!
         // An album fails as a whole, and is repeated as a whole.
         for var each in [message] + albumMates(of: message) where each.state.isStuck {
             each.state = .queued
@@ -134,14 +126,16 @@ extension RoutingState {
             each.companions = []
             keep(each)
             noteResending(each, by: agent)
+            unmark(each, isAnswer: true)
         }
         return .done(id: id.rawValue)
     }
 
-    /// A completed session's failed and uncertain messages are repeated no more.
-    mutating func forgetUndelivered(in session: Session) {
+    /// A session's failed and uncertain messages are repeated no more, except those in `kept`.
+    mutating func forgetUndelivered(in session: Session, except kept: [OutboxID] = []) {
         let chat = Chat(project: session.project, user: session.user)
-        for message in outgoing.messages(of: chat) where message.session == session.id {
+        for message in outgoing.messages(of: chat)
+        where message.session == session.id && !kept.contains(message.id) {
             switch message.state {
             case .failed, .uncertain:
                 outgoing.remove(message.id)
@@ -191,7 +185,8 @@ extension RoutingState {
         case .withdrawn: outgoing.remove(id)
         // Nobody repeats it any more: the history alone tells of it.
         case .failed, .uncertain:
-            let isFinal = message.origin != nil || isOver(message.session)
+            let isFinal =
+                message.origin != nil || (isOver(message.session) && !needsDecision(message))
             if isFinal { outgoing.remove(id) } else { outgoing.put(message) }
         case .queued, .sending: outgoing.put(message)
         }

@@ -116,6 +116,7 @@ extension RoutingState {
         }
         if session.isErased { erasures.sessions.insert(session.id, of: session.chat) }
         if session.hasRating { listRatingDue(of: session) }
+        undelivered.update(session)
         for touch in session.startingTouches { noteStart(touch.key, in: session.id) }
         unplacedSessions.append(
             UnplacedSession(

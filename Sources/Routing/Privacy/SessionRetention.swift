@@ -135,8 +135,8 @@ extension RoutingState {
     /// Deletes a completed session, and leaves a tombstone for its history.
     mutating func delete(_ session: Session) {
         let id = session.id
-        // Feature level 1 kept the failed messages of completed sessions.
         forgetUndelivered(in: session)
+        undelivered.remove(id)
         withdrawBroadcasts(to: session.chat, in: id)
         // An erasure finds a customer's clicks only through their sessions.
         var keys: [ClickKey] = []

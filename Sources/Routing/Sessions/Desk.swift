@@ -97,6 +97,8 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)
+        // The agent has seen the failures so far, and this reply takes their place.
+        session.undelivered = nil
         noteReplyToRate(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)

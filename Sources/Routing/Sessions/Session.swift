@@ -179,6 +179,8 @@ public struct Session: Hashable, Sendable {
     var reportedClickAt: LogTime?
     /// The length of the history just after its latest translation; 0 if it has none.
     public internal(set) var translatedThrough: Int64 = 0
+    /// The replies that did not arrive and await a decision; nil if there is none (level 5).
+    public internal(set) var undelivered: UndeliveredReplies?
     /// The log index of the customer's last message or edit; 0 if there was none since level 5.
     public internal(set) var writtenIndex: Int64 = 0
 

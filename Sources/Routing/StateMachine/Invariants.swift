@@ -16,6 +16,7 @@ extension RoutingState {
         checkMentions()
         checkPhones()
         checkEviction()
+        checkUndelivered()
         var waiting = 0
         var owned = 0
         var completed = 0

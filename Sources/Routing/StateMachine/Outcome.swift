@@ -129,6 +129,8 @@ public enum Event: Hashable, Sendable {
     case conversionDue(ConversionDestinationID, lane: Int64)
     /// A device has a notification to be sent, now or after its backoff.
     case pushDue(PushDeviceID)
+    /// A session entered or left the lists of undelivered replies. It has changed, too.
+    case undeliveredChanged(SessionID)
     /// A broadcast took another state.
     case broadcastChanged(BroadcastID)
     /// A node reported its use of a bot's rate limit. The state is unchanged.

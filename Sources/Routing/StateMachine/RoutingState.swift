@@ -50,6 +50,7 @@ public struct RoutingState: Sendable {
     /// The number of unopened sessions in `phones`. While it is 0, nothing looks for one.
     var unopenedCount = 0
     var outgoing = Outbox()
+    var undelivered = UndeliveredSessions()
     var records = DeskRecords()
     var frontDoor = FrontDoor()
     var trail = AuditTrail()
@@ -260,6 +261,7 @@ extension RoutingState: Equatable {
             && a.programs == b.programs && a.menus == b.menus
             && a.ratingsDue == b.ratingsDue && a.phones == b.phones
             && a.conversions == b.conversions && a.push == b.push
+            && a.undelivered == b.undelivered
             && a.epoch == b.epoch && a.level == b.level
             && a.isDrainPending == b.isDrainPending && a.leaving == b.leaving
     }

@@ -82,6 +82,8 @@ extension RoutingState {
         guard level >= .fourth, message.agent != .automatic, message.act.target == nil,
             var session = sessions[message.session]
         else { return }
+        // What the customer has written to the bot since then is not the agent's to answer.
+        if level >= .fifth, session.state == .bot, session.last?.from != .agent { return }
         if !session.isAnswered, session.last?.from == .customer {
             session.last = Session.Preview(
                 of: message.text, kind: message.file?.kind.word ?? "text", at: now.time,
@@ -108,6 +110,7 @@ extension RoutingState {
                 if isOfAnswer { countAgain(change.message, by: change.message.agent, in: &session) }
             case .givenUp, .edited: break
             }
+            followUndelivered(change, in: &session)
             if session != before { store(session) }
         }
         draft.replyChanges.removeAll(keepingCapacity: true)

@@ -62,10 +62,14 @@ struct Recording: Sendable {
         for case .sessionChanged(let id) in applied.events {
             guard let session = state.sessions[id] else { continue }
             tally.note(session, at: Moment(index: entry.index, time: entry.time))
-            if session.restsFrom == entry.time {
-                postponed[entry.index, default: []].append(session.chat)
+            // A rehearsal applies these to the chat's latest session, but a reply of an earlier one
+            // can fail or be resent too.
+            if state.latest[session.chat] == id {
+                if session.restsFrom == entry.time {
+                    postponed[entry.index, default: []].append(session.chat)
+                }
+                answers.note(session, after: entry)
             }
-            answers.note(session, after: entry)
             menus.note(session, after: entry)
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }

@@ -66,6 +66,12 @@ extension APIServer {
             let id = try call.id(0, as: OutboxID.self)
             call.submit(.resend(id, by: call.caller.agent)) { _ in call.respondNothing() }
         }
+        api(.post, "/api/v1/outbox/*/dismiss", &routes) { server, call throws(Problem) in
+            let id = try call.id(0, as: OutboxID.self)
+            call.submit(.undelivered(.dismiss(id, by: call.caller.agent))) { _ in
+                call.respondNothing()
+            }
+        }
     }
 
     /// A route of a change that only carries the version it saw.
@@ -249,10 +255,11 @@ extension APIServer {
             return listByPlace(
                 isWaiting: list == "waiting", projects, limit, after: try call.placeCursor, call)
         }
-        guard ["completed", "all", "alerted"].contains(list) else {
+        guard ["completed", "all", "alerted", "undelivered"].contains(list) else {
             throw .invalidParameter(
                 "list", .choice,
-                "must be mine, snoozed, waiting, completed, all or alerted, not \(list).")
+                "must be mine, snoozed, waiting, completed, all, alerted or undelivered, not \(list)."
+            )
         }
         let start = try call.idCursor.map { SessionID($0) }
         let page = newest(list, projects, limit, before: start, of: agent)
@@ -282,16 +289,18 @@ extension APIServer {
         struct Counts: Encodable {
             var project: String
             var mine, snoozed, waiting, completed, all, alerted: Int
-            var bot: Int?
+            var bot, undelivered: Int?
         }
         let agent = call.caller.agent
         call.respond(items: state.projects(seenBy: agent), next: nil) { [self] project -> Counts in
             let counts = state.sessionCounts(seenBy: agent, in: project)
+            let undelivered = state.undeliveredCount(for: agent, in: project)
             return Counts(
                 project: "\(project)", mine: counts.mine, snoozed: counts.snoozed,
                 waiting: counts.waiting,
                 completed: counts.completed, all: counts.all, alerted: counts.alerted,
-                bot: counts.bot > 0 ? counts.bot : nil)
+                bot: counts.bot > 0 ? counts.bot : nil,
+                undelivered: undelivered > 0 ? undelivered : nil)
         }
     }
 
@@ -299,6 +308,9 @@ extension APIServer {
     private func newest(
         _ list: String, _ projects: [ProjectID], _ limit: Int, before: SessionID?, of agent: AgentID
     ) -> [SessionID] {
+        if list == "undelivered" {
+            return state.undeliveredSessions(for: agent, in: projects, before: before, limit: limit)
+        }
         guard list == "alerted" else {
             return state.sessions(seenBy: agent, in: projects, completedOnly: list == "completed")
                 .newest(before: before, limit: limit)

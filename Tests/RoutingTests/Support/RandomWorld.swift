@@ -568,7 +568,10 @@ struct RandomWorld {
                 of: Chat(
                     project: world.state.session(session)!.project,
                     user: world.state.session(session)!.user))
-            return failed.isEmpty ? .advance : .resend(dice.pick(failed).id, by: by)
+            guard !failed.isEmpty else { return .advance }
+            let id = dice.pick(failed).id
+            let dismisses = world.state.level >= .fifth && world.index % 3 == 0
+            return dismisses ? .undelivered(.dismiss(id, by: by)) : .resend(id, by: by)
         default:
             let message = OutgoingMessage(session, by: by, text: "answer")
             return conditional(message.command(at: world.state.level))

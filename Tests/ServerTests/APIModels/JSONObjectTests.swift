@@ -60,6 +60,8 @@ import Wire
             replyDueAt: "g", isOverdue: true,
             overdueIndex: "h", editedAt: "i", lastOwner: Self.named, botOnly: true,
             profileRevision: "p",
+            undelivered: API.Undelivered(
+                messages: ["q"], index: "r", author: Self.named, agent: Self.named),
             decision: Self.decision,
             blockers: [], releases: [API.Release(code: "j", text: "k")], triedAll: false)
         check(session, absent: ["waiting"])
