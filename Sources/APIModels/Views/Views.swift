@@ -118,7 +118,7 @@ extension RoutingState {
             undelivered: session.undelivered.map {
                 API.Undelivered(
                     messages: $0.messages.map { "\($0)" }, index: "\($0.index)",
-                    author: named($0.author), agent: session.responsibleAgent.map { named($0) })
+                    author: named($0.author), agent: session.decidingAgent.map { named($0) })
             })
     }
 

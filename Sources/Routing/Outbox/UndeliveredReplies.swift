@@ -29,7 +29,7 @@ extension Session {
     var hasEnded: Bool { state == .completed || state == .bot }
 
     /// The agent who decides about undelivered replies, besides the managers; nil in the queue.
-    public var responsibleAgent: AgentID? { hasEnded ? lastOwner : owner }
+    public var decidingAgent: AgentID? { hasEnded ? lastOwner : owner }
 
     fileprivate mutating func unmark(_ id: OutboxID) {
         undelivered?.messages.removeAll { $0 == id }
@@ -52,7 +52,7 @@ extension RoutingState {
             canSee(agent, session)
         else { return .notFound }
         let hadIt =
-            level >= .fifth && session.responsibleAgent == agent && canReply(agent, session.project)
+            level >= .fifth && session.decidingAgent == agent && canReply(agent, session.project)
         guard session.owner == agent || hadIt || isManager(agent, of: session.project) else {
             return session.owner.map { .ownedBy($0) } ?? .forbidden
         }
@@ -138,7 +138,7 @@ extension RoutingState {
 
     private mutating func notifyOfUndelivered(in session: Session) {
         guard let author = session.undelivered?.author else { return }
-        if let agent = session.responsibleAgent, agent != author {
+        if let agent = session.decidingAgent, agent != author {
             notify(agent, of: .message, in: session)
         }
         if canSee(author, session) { notify(author, of: .message, in: session) }

@@ -26,7 +26,7 @@ struct UndeliveredSessions: Equatable, Sendable {
         guard case .some = session.undelivered else { return wasListed }
         var own = [List.project(session.project)]
         if session.hasEnded { own.append(.ended(session.project)) }
-        if let agent = session.responsibleAgent { own.append(.agent(agent, session.project)) }
+        if let agent = session.decidingAgent { own.append(.agent(agent, session.project)) }
         memberships[session.id] = own
         for list in own { lists[list, default: OrderedSet()].insert(session.id) }
         return !wasListed
