@@ -2131,7 +2131,7 @@ paths:
         - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/VersionedAndSeen'}}}
       responses:
         '200':
           description: The updated session.
@@ -2172,7 +2172,7 @@ paths:
         - {$ref: '#/components/parameters/IfMatch'}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/Versioned'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/VersionedAndSeen'}}}
       responses:
         '200':
           description: The updated session.
@@ -6628,6 +6628,7 @@ components:
             - unknown_outcome
             - upgrade_required
             - version_conflict
+            - customer_wrote
             - version_missing
             - wrong_code
             - wrong_current_password
@@ -7090,6 +7091,18 @@ components:
       type: object
       properties:
         version: {$ref: '#/components/schemas/Version'}
+    VersionedAndSeen:
+      description: Send either the `version` field or an `If-Match` header.
+      type: object
+      properties:
+        version: {$ref: '#/components/schemas/Version'}
+        seen: {$ref: '#/components/schemas/Seen'}
+    Seen:
+      description: >-
+        The log index at which the caller last read the session's history. The request fails with 409 `customer_wrote`
+        if the customer has written or edited a message since then. Ignored below feature level 5.
+      type: string
+      pattern: '^[0-9]{1,18}$'
     Version:
       description: >-
         The session's `version` as last seen by the caller. The request fails with `version_conflict` if the session's
@@ -8075,6 +8088,7 @@ components:
       required: [until]
       properties:
         version: {$ref: '#/components/schemas/Version'}
+        seen: {$ref: '#/components/schemas/Seen'}
         until: {type: string, format: date-time, description: 'When the session wakes, at most 366 days from now.'}
     Written:
       type: object
