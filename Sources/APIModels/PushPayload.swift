@@ -35,21 +35,40 @@ package struct PushPayload: Encodable {
                 ("overdue", localized("Reply overdue", "回复超时"))
             case .overdue: ("overdue", localized("No first reply", "未首次回复"))
             case .test: ("test", localized("Test notification", "测试通知"))
+            case .edited: ("edited", localized("Message edited", "消息已编辑"))
+            case .woke: ("woke", localized("Snooze ended", "暂缓已结束"))
+            case .ratedPoor: ("ratedPoor", localized("Poor rating", "收到差评"))
+            case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped:
+                (
+                    "phoneEnded",
+                    localized("You are no longer available on your phone", "手机接待已结束")
+                )
+            }
+        body =
+            switch notice.kind {
+            case .test: localized("Notifications reach this device.", "此设备可以收到通知。")
+            case .phoneExpired: localized("The period has ended.", "接待时段已到期。")
+            case .phoneMissed:
+                localized("You did not open two sessions in a row.", "连续两个会话未打开。")
+            case .phoneDisallowed:
+                localized("None of your projects allows it any more.", "你的项目已不再允许用手机接待。")
+            case .phoneStopped:
+                localized("It was stopped, or your status is Away.", "已手动结束，或你的状态已改为离开。")
+            case .assigned, .message, .mention, .overdue, .edited, .woke, .ratedPoor:
+                short(session.flatMap { state.project($0.project) }?.settings.name ?? "")
             }
         guard let session else {
-            body = localized("Notifications reach this device.", "此设备可以收到通知。")
-            tag = "test"
+            tag = notice.kind.isPhoneEnd ? "phone" : "test"
             return
         }
-        body = short(state.project(session.project)?.settings.name ?? "")
         tag = "session-\(session.id)"
         (sessionId, projectId) = ("\(session.id)", "\(session.project)")
         guard device.showsText else { return }
         if !session.name.isEmpty { title += localized(": ", "：") + short(session.name) }
+        // These are about something other than the customer's last message.
+        guard ![.mention, .edited, .ratedPoor].contains(notice.kind) else { return }
         // The preview is empty for a text that moderation withholds.
-        if notice.kind != .mention, let last = session.last, last.from == .customer,
-            !last.text.isEmpty
-        {
+        if let last = session.last, last.from == .customer, !last.text.isEmpty {
             body = short(last.text)
         }
     }

@@ -28,11 +28,15 @@ package final class ConsoleSocket {
     /// Everything that waited was taken by the browser.
     package var onDrained: (() -> Void)?
 
+    /// Whether either side has begun the closing handshake.
+    package var hasSaidGoodbye: Bool { isClosing || isClosedByPeer }
+
     private let connection: Connection
     private var machine = WebSocketConnection(
         role: .server, limits: WebSocketConnection.Limits(maxMessageBytes: Limits.messageBytes))
     private var pingTimer: LoopTimer?
     private var isClosing = false
+    private var isClosedByPeer = false
     private var burstEnd: Int64 = .min
     private var burstCount = 0
     /// Runs while reading is paused.
@@ -85,6 +89,7 @@ package final class ConsoleSocket {
         do {
             while mayRead(), let event = try machine.next() {
                 burstCount += 1
+                if case .close = event { isClosedByPeer = true }
                 if let reply = machine.reply(to: event) { write(reply) }
                 switch event {
                 case .text(let text): onMessage?(text)

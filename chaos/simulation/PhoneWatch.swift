@@ -11,20 +11,29 @@ public struct PhoneCounts: Equatable, Sendable {
     public var opened = 0
     /// Those that were routed again because the agent did not.
     public var missed = 0
+    /// Sessions that got their deadline because the page to which they were assigned was lost.
+    public var lost = 0
 }
 
 /// Checks after every committed command that a phone gets a session only within the chosen period
-/// and after all consoles, and loses it only at its deadline and only if it was not opened.
+/// and after all consoles, and loses it only at its deadline and only if it was not opened. From
+/// level 5, a session that no page confirmed gets a deadline when the last page is gone, and the
+/// agent's devices are notified when the period ends.
 ///
 /// It applies the log to a state of its own.
 struct PhoneWatch {
     /// The time to open a session in every simulated project.
     static let openMilliseconds: Int64 = 200
+    /// The most unconfirmed sessions of one agent that are promised a deadline.
+    private static let maxUnconfirmed = 100
 
     private struct Tenure {
         let agent: AgentID
-        let since: LogTime
+        /// When it was assigned, or when its page was lost.
+        var since: LogTime
         var isOpened = false
+        /// Whether the router counted on a visible page.
+        var isAtConsole = false
     }
 
     private var state = ReplicatedState()
@@ -35,12 +44,16 @@ struct PhoneWatch {
     private var chosenEnds: [AgentID: LogTime] = [:]
     /// The last assignment of each session.
     private var tenures: [SessionID: Tenure] = [:]
+    /// The index of each assignment to a visible page of an agent with a period, until the page
+    /// may have confirmed it.
+    private var unconfirmed: [SessionID: LogIndex] = [:]
     private(set) var counts = PhoneCounts()
 
     /// Takes the next committed command.
     mutating func commits(_ entry: Entry) throws(Violation) {
         var applied = Applied()
-        let epoch = state.routing.epoch
+        let before = state.routing
+        let epoch = before.epoch
         let (command, outcome): (Command, Outcome)
         do {
             (command, outcome) = try state.replay(entry, time: &time, into: &applied)
@@ -60,7 +73,9 @@ struct PhoneWatch {
         }
         for (session, item) in newDecisions(in: applied, at: entry.index) {
             try check(item, of: session, earlierEnds)
+            noteConsole(of: session, item.decision!, before, command, at: entry.index)
         }
+        try checkUnconfirmed(after: command, at: entry.index)
         if case .opened(let id, let agent)? = phone, tenures[id]?.agent == agent,
             tenures[id]?.since ?? time < time
         {
@@ -68,7 +83,68 @@ struct PhoneWatch {
             counts.opened += 1
         }
         if command == .resetTime { (restartedAt, tenures) = (time, [:]) }
-        for agent in chosenEnds.keys.sorted() { try checkUnopened(of: agent, at: entry.index) }
+        for agent in chosenEnds.keys.sorted() {
+            try checkUnopened(of: agent, at: entry.index)
+            try checkEnd(of: agent, before, at: entry.index)
+        }
+    }
+
+    private mutating func noteConsole(
+        of id: SessionID, _ decision: Decision, _ before: RoutingState, _ command: Command,
+        at index: LogIndex
+    ) {
+        unconfirmed[id] = nil
+        let after = state.routing
+        guard after.level >= .fifth, let agent = decision.chosen, decision.way != .named,
+            before.hasVisiblePage(agent) || after.hasVisiblePage(agent)
+        else { return }
+        tenures[id]!.isAtConsole = true
+        // The period may have ended and begun again within this entry.
+        if case .setAvailable? = command.asPhone { return }
+        guard before.level >= .fifth, let project = after.session(id)?.project,
+            before.phoneUntil(of: agent, in: project, at: time) != nil,
+            after.phoneUntil(of: agent, in: project, at: time) != nil,
+            after.openSessions(of: agent).count < Self.maxUnconfirmed
+        else { return }
+        unconfirmed[id] = index
+    }
+
+    private mutating func checkUnconfirmed(
+        after command: Command, at index: LogIndex
+    ) throws(Violation) {
+        for id in unconfirmed.keys.sorted() {
+            let assignedAt = unconfirmed.removeValue(forKey: id)!
+            guard let agent = tenures[id]?.agent, let session = state.routing.session(id),
+                session.owner == agent
+            else { continue }
+            if state.routing.opening(of: session).isAwaited {
+                tenures[id]!.since = time
+                if assignedAt < index { counts.lost += 1 }
+            } else if command.actor != agent, !command.mayConfirm(assignedAt, by: agent) {
+                guard state.routing.hasVisiblePage(agent) else {
+                    throw Violation("at \(index) session \(id) has neither a page nor a deadline")
+                }
+                unconfirmed[id] = assignedAt
+            }
+        }
+    }
+
+    private func checkEnd(of agent: AgentID, _ before: RoutingState, at index: LogIndex)
+        throws(Violation)
+    {
+        // At this time, a period counts until the entry that ends it.
+        let (after, past) = (state.routing, LogTime(milliseconds: 0))
+        guard before.level >= .fifth, before.phoneUntil(of: agent, at: past) != nil,
+            after.phoneUntil(of: agent, at: past) == nil,
+            !before.hasVisiblePage(agent), !after.hasVisiblePage(agent)
+        else { return }
+        for device in before.pushDevices(of: agent) where after.pushDevice(device.id) != nil {
+            let waiting = after.pushQueue(of: device.id).notices
+            guard waiting.count < PushQueue.Limits.notices else { continue }
+            guard waiting.contains(where: { $0.kind.isPhoneEnd && $0.at == time }) else {
+                throw Violation("at \(index) device \(device.id) misses the end of a period")
+            }
+        }
     }
 
     /// The history items with a decision of this entry, in the order of each session's history.
@@ -112,11 +188,15 @@ struct PhoneWatch {
 
     private func checkUnopened(of agent: AgentID, at index: LogIndex) throws(Violation) {
         let routing = state.routing
-        let unopened = routing.openSessions(of: agent)
-            .map { routing.opening(of: routing.session($0)!) }.filter(\.isAwaited)
-        guard unopened.count <= 2 else {
-            throw Violation("at \(index) \(agent) has \(unopened.count) unopened sessions")
+        let ids = routing.openSessions(of: agent).filter {
+            routing.opening(of: routing.session($0)!).isAwaited
         }
+        // A lost page can leave any number. Setting log time back clears `tenures`.
+        let count = ids.count { !(tenures[$0]?.isAtConsole ?? (routing.level >= .fifth)) }
+        guard count <= 2 else {
+            throw Violation("at \(index) \(agent) has \(count) unopened sessions")
+        }
+        let unopened = ids.map { routing.opening(of: routing.session($0)!) }
         let latest = time.adding(milliseconds: Self.openMilliseconds)
         guard unopened.allSatisfy({ $0.due.map { $0 <= latest } ?? false }) else {
             throw Violation("at \(index) \(agent) has too long to open a session")

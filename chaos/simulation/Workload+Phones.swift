@@ -29,6 +29,7 @@ extension Workload {
             try submit(
                 .closeConnections(node: 1, incarnation: 5, leaving.map { UInt64($0.rawValue) }))
         case 9...12: try message(project)
+        case 13...14 where view.state.level >= .fifth: try loseSignal(agent, in: project)
         default:
             let unopened = view.state.openSessions(of: agent).last {
                 view.state.opening(of: view.state.session($0)!).isAwaited

@@ -19,6 +19,8 @@ extension Workload {
         case (0, _): try submit(.push(.setKey(sealed: [1], replacing: [])))
         case (1, let device?): try submit(.push(.remove(device.id, by: somebody)))
         case (2, let device?): try submit(.push(.test(device.id, by: device.agent)))
+        case (3, let device?) where state.level >= .fifth:
+            try loseSignal(device.agent, in: project)
         case (3...6, let device?):
             try submit(.closeConnections(node: 1, incarnation: 5, [UInt64(device.agent.rawValue)]))
         case (7...14, _?):

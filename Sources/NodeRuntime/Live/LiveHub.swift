@@ -104,11 +104,16 @@ package final class LiveHub {
         console.pause?.cancel()
         // The lease keeps the agent online until the console has connected to another node.
         guard !isEvacuating else { return }
-        node.submit(
-            .closeConnections(
+        let isLost =
+            !console.socket.hasSaidGoodbye && node.state.level >= .fifth
+            && node.state.hasPushDevice(console.agent)
+        let command: Command =
+            isLost
+            ? .phone(.connectionLost(incarnation: node.incarnation, number: console.number))
+            : .closeConnections(
                 node: node.configuration.node.rawValue, incarnation: node.incarnation,
                 [console.number])
-        ) { _ in
+        node.submit(command) { _ in
             // Without a leader the lease ends by itself.
             withExtendedLifetime(ticket) {}
         }
@@ -138,11 +143,16 @@ package final class LiveHub {
                 console.hiddenAt = isVisible ? nil : node.loop.now
             }
             console.mayNotify = json["notifications"]?.string == "granted"
+            let shownBefore = console.shownIndex
             if let shown = json["shown"]?.string.flatMap({ UInt64($0) }) {
                 console.shownIndex = shown
             }
-            // The index shown may wait for the next renewal; visibility decides who is given work.
-            if wasVisible != console.isVisible { renew([console], holding: ticket) }
+            // Visibility decides who is given work. The index shown may wait for the next renewal,
+            // unless it spares the agent a push.
+            let confirms =
+                console.isVisible && console.shownIndex > shownBefore
+                && node.state.awaitsConfirmation(from: console.agent, through: console.shownIndex)
+            if confirms || wasVisible != console.isVisible { renew([console], holding: ticket) }
         case "away":
             guard let away = json["away"]?.bool else { return }
             node.submit(.setAway(console.caller.agent, away)) { _ in

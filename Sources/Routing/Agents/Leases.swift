@@ -9,6 +9,7 @@ extension RoutingState {
             if let known = connections[key], known.agent != lease.agent { drop(key) }
             guard let desk = deskSlots[lease.agent], desks[desk].account.isActive else { continue }
             let known = connections[key]
+            confirmShown(by: lease, after: known)
             let since = now.time.adding(milliseconds: -Int64(lease.hiddenMilliseconds))
             let connection = Connection(
                 key: key, node: node, agent: lease.agent,
@@ -31,6 +32,7 @@ extension RoutingState {
                 }
             }
         }
+        for lease in leases { followUnconfirmed(of: lease.agent) }
         return .done(id: 0)
     }
 
@@ -45,7 +47,17 @@ extension RoutingState {
 
     /// Console connections closed in good order.
     mutating func close(_ numbers: [UInt64], incarnation: UInt64) -> Outcome {
-        for number in numbers { drop(Connection.Key(incarnation: incarnation, number: number)) }
+        for number in numbers {
+            let key = Connection.Key(incarnation: incarnation, number: number)
+            confirmShown(byClosing: key)
+            drop(key)
+        }
+        return .done(id: 0)
+    }
+
+    /// Applies `PhoneCommand.connectionLost`.
+    mutating func loseConnection(_ key: Connection.Key) -> Outcome {
+        drop(key)
         return .done(id: 0)
     }
 
@@ -97,6 +109,7 @@ extension RoutingState {
         let desk = deskSlots[connection.agent]!
         changePresence(of: desk) { $0.desks[desk].connections.removeAll { $0 == key } }
         if level >= .second, desks[desk].connections.isEmpty { noteUse(by: desk) }
+        followUnconfirmed(of: connection.agent)
     }
 
     /// Changes what an agent's presence follows from, and draws the consequences.

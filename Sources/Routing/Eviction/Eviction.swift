@@ -47,7 +47,7 @@ extension RoutingState {
         }
         let ids = completedInMemory(in: slot, after: after, limit: Self.maxEvictionCandidates)
         lazy var announced = sessionsWithPendingHooks(in: project)
-            .union(sessionsWithPendingConversions(in: project))
+            .union(sessionsWithPendingConversions(in: project)).union(sessionsWithPendingPushes)
         var found: [SessionID] = []
         for id in ids {
             let session = sessions[id]!

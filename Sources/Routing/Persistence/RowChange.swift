@@ -175,7 +175,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case pushKey = 199
     /// Push subscriptions: (device).
     case pushDevice = 200
-    /// The waiting notifications and the last result of a device: (device).
+    /// The waiting notifications and the last result of a device: (device). From level 5, also
+    /// the notifications that are held for an agent's visible page: (negated agent).
     case pushQueue = 201
     /// Availability on a phone, and the sessions to be opened there: (agent).
     case phone = 204

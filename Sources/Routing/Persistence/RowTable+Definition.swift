@@ -356,7 +356,7 @@ extension RowTable {
             }
         case .pushQueue:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
-                state.push.queues[PushDeviceID(row.major)] = try PushQueue(alone: row.value)
+                try state.loadPushQueue(row)
             }
         case .purgeMark: .onDisk(.major, customerData: false)
         case .twoFactor:

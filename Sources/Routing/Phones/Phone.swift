@@ -13,6 +13,14 @@ struct Phone: Equatable, Sendable {
         /// When it is routed again; nil if the project sets no deadline.
         var due: LogTime?
     }
+    /// Level 5: a session that was assigned to a visible page, which has not yet confirmed it.
+    struct Unseen: Equatable, Sendable {
+        var session: SessionID
+        var entry: PageEntry
+    }
+
+    /// The most unseen sessions. Further ones get no deadline if the page is lost.
+    static let maxUnseen = 100
 
     /// The availability ends after this many missed sessions in a row.
     static let maxMisses: UInt8 = 2
@@ -29,6 +37,11 @@ struct Phone: Equatable, Sendable {
     var misses: UInt8 = 0
     /// When missed sessions ended the availability.
     var stoppedAt: LogTime?
+    /// In order of assignment. They become unopened when no page can show them any more.
+    var unseen: [Unseen] = []
+
+    /// The number of unopened and unseen sessions.
+    var sessionCount: Int { unopened.count + unseen.count }
 
     /// Whether the agent must open a session before getting another. Misses count, so that an
     /// unattended phone delays at most `maxMisses` customers.
@@ -38,7 +51,18 @@ struct Phone: Equatable, Sendable {
     var nextChange: LogTime? { (periods.map(\.until) + unopened.compactMap(\.due)).min() }
 
     /// Whether the row can be deleted.
-    var isEmpty: Bool { periods.isEmpty && unopened.isEmpty && stoppedAt == nil }
+    var isEmpty: Bool { periods.isEmpty && sessionCount == 0 && stoppedAt == nil }
+
+    /// Whether a session is unopened or unseen.
+    func awaits(_ id: SessionID) -> Bool {
+        unopened.contains { $0.session == id } || unseen.contains { $0.session == id }
+    }
+
+    /// The agent need not open a session any more.
+    mutating func forget(_ id: SessionID) {
+        unopened.removeAll { $0.session == id }
+        unseen.removeAll { $0.session == id }
+    }
 
     /// The end of the availability in a project.
     func until(in project: ProjectID) -> LogTime? {
@@ -54,11 +78,23 @@ extension Phone: Coded {
         writer.put(unopened)
         writer.put(misses)
         writer.put(stoppedAt)
+        if !unseen.isEmpty { writer.put(unseen) }
     }
     init(from reader: inout ByteReader) throws(WireError) {
         self.init(
             since: try reader.take(), until: try reader.take(), periods: try reader.take(),
             unopened: try reader.take(), misses: try reader.take(), stoppedAt: try reader.take())
+        if reader.remaining > 0 { unseen = try reader.take() }
+    }
+}
+
+extension Phone.Unseen: Coded {
+    func encode(into writer: inout ByteWriter) {
+        writer.put(session)
+        writer.put(entry)
+    }
+    init(from reader: inout ByteReader) throws(WireError) {
+        self.init(session: try reader.take(), entry: try reader.take())
     }
 }
 
@@ -87,7 +123,7 @@ extension RoutingState {
     mutating func keep(_ phone: Phone, of agent: AgentID) {
         let kept = phone.isEmpty ? nil : phone
         guard kept != phones[agent] else { return }
-        let added = phone.unopened.count - (phones[agent]?.unopened.count ?? 0)
+        let added = phone.sessionCount - (phones[agent]?.sessionCount ?? 0)
         unopenedCount += added
         phones[agent] = kept
         expiries.set(.phone(agent), kept?.nextChange)
@@ -100,19 +136,22 @@ extension RoutingState {
     mutating func loadPhone(_ row: LoadedRow) throws(WireError) {
         let (agent, phone) = (AgentID(row.major), try Phone(alone: row.value))
         _ = try slot(ofOwner: agent)
-        unopenedCount += phone.unopened.count
+        unopenedCount += phone.sessionCount
         phones[agent] = phone
         expiries.set(.phone(agent), phone.nextChange)
     }
 
     /// Traps if a phone disagrees with its agent, sessions or timers. For tests.
     func checkPhones() {
-        precondition(unopenedCount == phones.values.reduce(0) { $0 + $1.unopened.count })
+        precondition(unopenedCount == phones.values.reduce(0) { $0 + $1.sessionCount })
         for (agent, phone) in phones {
             let desk = desks[deskSlots[agent]!]
             precondition(level >= .fourth && !phone.isEmpty)
             precondition(expiries[.phone(agent)] == phone.nextChange)
-            precondition(phone.unopened.count <= Phone.maxMisses)
+            precondition(level >= .fifth || phone.unopened.count <= Phone.maxMisses)
+            precondition(phone.unseen.isEmpty || (level >= .fifth && !desk.connections.isEmpty))
+            precondition(phone.unseen.count <= Phone.maxUnseen)
+            precondition(phone.unseen.allSatisfy { sessions[$0.session]?.owner == agent })
             precondition(phone.unopened.allSatisfy { sessions[$0.session]?.owner == agent })
             for period in phone.periods where now.time < period.until {
                 precondition(hasPushDevice(agent) && !desk.account.isAway)

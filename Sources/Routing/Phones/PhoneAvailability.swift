@@ -86,18 +86,21 @@ extension RoutingState {
     mutating func endPhoneAvailability(of desk: Int) {
         guard var phone = phones[desks[desk].account.id] else { return }
         (phone.until, phone.stoppedAt) = (now.time, nil)
-        updatePeriods(phone, of: desk)
+        updatePeriods(phone, of: desk, ending: .phoneStopped)
     }
 
     /// A project's settings, members or lifecycle changed.
     mutating func updatePhones() {
         for agent in phones.keys.sorted() where !phones[agent]!.periods.isEmpty {
-            updatePeriods(phones[agent]!, of: deskSlots[agent]!)
+            updatePeriods(phones[agent]!, of: deskSlots[agent]!, ending: .phoneDisallowed)
         }
     }
 
     /// Stores a phone with the periods that the projects allow now, and adjusts the agent's timers.
-    mutating func updatePeriods(_ phone: Phone, of desk: Int) {
+    /// `ending` is the notification that the agent gets if that ends their last period.
+    mutating func updatePeriods(
+        _ phone: Phone, of desk: Int, ending: PushNotice.Kind = .phoneExpired
+    ) {
         let agent = desks[desk].account.id
         let before = phone.periods
         var phone = phone
@@ -111,6 +114,7 @@ extension RoutingState {
         keep(phone, of: agent)
         guard phone.periods != before else { return }
         draft.applied.events.append(.agentChanged(agent))
+        if phone.periods.isEmpty { notify(agent, of: ending, about: nil) }
         runWatches(of: desk)
         for period in phone.periods {
             stay(agent, period.project, ifGone: true)
@@ -130,6 +134,9 @@ extension RoutingState {
             phone.since = phone.since.adding(milliseconds: -ahead)
             phone.until = phone.until.adding(milliseconds: -ahead)
             phone.stoppedAt = phone.stoppedAt.map { min($0, now.time) }
+            for place in phone.unseen.indices {
+                phone.unseen[place].entry.at = min(phone.unseen[place].entry.at, now.time)
+            }
             updatePeriods(phone, of: deskSlots[agent]!)
         }
         restartOpenDeadlines()

@@ -6,6 +6,9 @@ public enum PhoneCommand: Hashable, Sendable {
     case setAvailable(AgentID, seconds: UInt32)
     /// The agent's console displays the session.
     case opened(SessionID, by: AgentID)
+    /// A console's connection ended without a closing handshake, so its page may not have received
+    /// the last messages.
+    case connectionLost(incarnation: UInt64, number: UInt64)
 
     /// The refusal if none of the agent's projects allows the availability.
     public static let notAllowed: Text = "no project allows phone availability"
@@ -33,6 +36,7 @@ extension PhoneCommand: CommandFamily {
         switch self {
         case .setAvailable(let agent, _): CommandTraits(.fourth, by: agent)
         case .opened(let id, let agent): CommandTraits(.fourth, by: agent, on: .session(id))
+        case .connectionLost: CommandTraits(.fifth, isIdempotent: true)
         }
     }
 
@@ -46,12 +50,15 @@ extension PhoneCommand: CommandFamily {
         // `RoutingState.apply` marks the session as opened, as after any command on a session.
         case .opened(let id, let agent):
             state.visible(id, to: agent) == nil ? .refused(.notFound) : .done(id: id.rawValue)
+        case .connectionLost(let incarnation, let number):
+            state.loseConnection(Connection.Key(incarnation: incarnation, number: number))
         }
     }
 
     enum Tag: UInt8, CaseIterable {
         case setAvailable = 134
         case opened = 135
+        case connectionLost = 207
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -59,6 +66,8 @@ extension PhoneCommand: CommandFamily {
         case .setAvailable(let agent, let seconds):
             put(.setAvailable, agent, seconds, into: &writer)
         case .opened(let id, let agent): put(.opened, id, agent, into: &writer)
+        case .connectionLost(let incarnation, let number):
+            put(.connectionLost, incarnation, number, into: &writer)
         }
     }
 
@@ -66,6 +75,8 @@ extension PhoneCommand: CommandFamily {
         switch tag {
         case .setAvailable: self = .setAvailable(try r.take(), seconds: try r.take())
         case .opened: self = .opened(try r.take(), by: try r.take())
+        case .connectionLost:
+            self = .connectionLost(incarnation: try r.take(), number: try r.take())
         }
     }
 }

@@ -13,10 +13,32 @@ extension RoutingState {
 
     /// The router assigned a session to an agent.
     mutating func awaitOpening(of id: SessionID, by desk: Int, in slot: Int) {
-        guard reliesOnPhone(desk, in: slot, at: now.time) else { return }
         let agent = desks[desk].account.id
-        var phone = phones[agent]!
-        phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
+        guard hasPhonePeriod(agent, in: slot), var phone = phones[agent] else { return }
+        if reliesOnPhone(desk, in: slot, at: now.time) {
+            phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
+        } else if level >= .fifth, phone.unseen.count < Phone.maxUnseen {
+            phone.unseen.append(.init(session: id, entry: PageEntry(now)))
+        }
+        keep(phone, of: agent)
+    }
+
+    /// Sessions that a page has shown need no deadline.
+    mutating func forgetUnseenSessions(of agent: AgentID, shown progress: PageProgress) {
+        guard var phone = phones[agent], !phone.unseen.isEmpty else { return }
+        phone.unseen.removeAll { progress.includes($0.entry) }
+        keep(phone, of: agent)
+    }
+
+    /// Starts the deadlines of the sessions that the agent's pages did not show.
+    mutating func awaitOpeningOfUnseenSessions(by agent: AgentID) {
+        guard var phone = phones[agent], !phone.unseen.isEmpty else { return }
+        for id in phone.unseen.map(\.session) {
+            let slot = roomSlots[sessions.project(of: id)!]!
+            phone.unopened.append(.init(session: id, due: openDeadline(in: slot)))
+            draft.sessions.note(id)
+        }
+        phone.unseen = []
         keep(phone, of: agent)
     }
 
@@ -28,16 +50,14 @@ extension RoutingState {
     func unopenedSession(of command: Command) -> (session: SessionID, by: AgentID)? {
         // An update's traits take a copy of its message.
         if case .update = command { return nil }
-        guard let (id, agent) = command.deed,
-            phones[agent]?.unopened.contains(where: { $0.session == id }) == true
-        else { return nil }
+        guard let (id, agent) = command.deed, phones[agent]?.awaits(id) == true else { return nil }
         return (id, agent)
     }
 
     /// The agent opened an unopened session or acted in it.
     mutating func noteOpened(_ id: SessionID, by agent: AgentID) {
         guard var phone = phones[agent] else { return }
-        phone.unopened.removeAll { $0.session == id }
+        phone.forget(id)
         phone.misses = 0
         keep(phone, of: agent)
         draft.sessions.note(id)
@@ -46,7 +66,7 @@ extension RoutingState {
     /// A session leaves its agent, who need not open it any more.
     mutating func forgetOpening(of id: SessionID, by agent: AgentID) {
         guard var phone = phones[agent] else { return }
-        phone.unopened.removeAll { $0.session == id }
+        phone.forget(id)
         keep(phone, of: agent)
     }
 
@@ -55,7 +75,7 @@ extension RoutingState {
         guard var phone = phones[agent], !phone.periods.isEmpty else { return }
         phone.misses += 1
         if phone.misses >= Phone.maxMisses { (phone.until, phone.stoppedAt) = (now.time, now.time) }
-        updatePeriods(phone, of: deskSlots[agent]!)
+        updatePeriods(phone, of: deskSlots[agent]!, ending: .phoneMissed)
     }
 
     /// One of an agent's periods or deadlines ended. `rerouteUnopened` follows after the drain, so

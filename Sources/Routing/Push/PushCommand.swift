@@ -20,9 +20,15 @@ public struct PushReport: Hashable, Sendable {
     }
 
     /// Whether the attempt failed, and not because the push service rejects the request as such.
-    var isWorthRetrying: Bool {
+    func isWorthRetrying(at level: FeatureLevel) -> Bool {
         guard case .failed = attempt.result else { return false }
-        return attempt.status.map { $0 >= 500 || $0 == 408 || $0 == 429 } ?? true
+        guard let status = attempt.status else { return true }
+        return status >= 500 || status == 408 || Self.isThrottling(status, at: level)
+    }
+
+    /// Whether a status asks the sender to slow down. Edge's push service uses 406 for that.
+    static func isThrottling(_ status: UInt32?, at level: FeatureLevel) -> Bool {
+        status == 429 || (status == 406 && level >= .fifth)
     }
 }
 

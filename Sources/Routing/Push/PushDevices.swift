@@ -9,6 +9,8 @@ struct PushState: Equatable, Sendable {
     var ofAgent: [AgentID: [PushDeviceID]] = [:]
     /// Only for devices that have had a notification.
     var queues: [PushDeviceID: PushQueue] = [:]
+    /// Oldest first, and only for agents with a device and a visible page. No list is empty.
+    var held: [AgentID: [HeldNotice]] = [:]
 }
 
 // How devices are registered, and how they end.
@@ -104,6 +106,7 @@ extension RoutingState {
         push.ofAgent[agent]!.removeAll { $0 == id }
         guard push.ofAgent[agent]!.isEmpty else { return }
         push.ofAgent[agent] = nil
+        keep([HeldNotice](), of: agent)
         lastPushDeviceEnded(of: deskSlots[agent]!)
     }
 
@@ -139,6 +142,11 @@ extension RoutingState {
             push.queues[device.id]!.resetTimes(to: now.time)
             draft.pushQueues.note(device.id)
         }
+        for agent in push.held.keys.sorted() {
+            var held = push.held[agent]!
+            for place in held.indices { held[place].entry.at = min(held[place].entry.at, now.time) }
+            keep(held, of: agent)
+        }
     }
 
     /// Traps if the devices, their index and their queues disagree. For tests.
@@ -154,7 +162,15 @@ extension RoutingState {
         }
         for (id, queue) in push.queues {
             precondition(push.devices[id] != nil && queue.notices.count <= PushQueue.Limits.notices)
-            precondition(Set(queue.notices.map(\.session)).count == queue.notices.count)
+            for notice in queue.notices {
+                precondition(notice.kind.level <= level)
+                precondition(
+                    queue.notices.count { $0.isReplaced(by: notice.kind, notice.session) } == 1)
+            }
+        }
+        for (agent, held) in push.held {
+            precondition(level >= .fifth && (1...HeldNotice.limit).contains(held.count))
+            precondition(hasPushDevice(agent) && !desks[deskSlots[agent]!].connections.isEmpty)
         }
     }
 }

@@ -1,12 +1,29 @@
 import Wire
 
+extension Session {
+    /// The agent who has the session, or who had it when it was completed.
+    var responsibleAgent: AgentID? { state == .completed ? lastOwner : owner }
+}
+
 // Which events become notifications, and what becomes of those. Without devices, an event costs one
 // test for an empty dictionary.
 extension RoutingState {
-    /// Queues a notification for each of an agent's devices, unless the agent is at a console.
+    /// Queues a notification for each of an agent's devices, or leaves it to their visible page.
     @inline(__always)
     mutating func notify(_ agent: AgentID, of kind: PushNotice.Kind, in session: Session) {
-        if !push.ofAgent.isEmpty { queuePush(kind, for: agent, session.id, of: session.project) }
+        if !push.ofAgent.isEmpty, sendsPush(session.project) {
+            notify(agent, of: kind, about: session.id)
+        }
+    }
+
+    /// The same whatever the projects' settings say, for an event that may have no session.
+    mutating func notify(_ agent: AgentID, of kind: PushNotice.Kind, about session: SessionID?) {
+        guard hasPushDevice(agent), kind.level <= level else { return }
+        if !isAtConsole(agent) {
+            queuePush(kind, session, forDevicesOf: agent)
+        } else if level >= .fifth {
+            hold(kind, session, for: agent)
+        }
     }
 
     /// Notifies a project's managers that a session missed its reply target or first reply.
@@ -17,17 +34,30 @@ extension RoutingState {
         }
     }
 
-    private mutating func queuePush(
-        _ kind: PushNotice.Kind, for agent: AgentID, _ session: SessionID, of project: ProjectID
+    /// Queues a notification for each of an agent's devices.
+    mutating func queuePush(
+        _ kind: PushNotice.Kind, _ session: SessionID?, forDevicesOf agent: AgentID
     ) {
-        guard let ids = push.ofAgent[agent], sendsPush(project), !isAtConsole(agent) else { return }
-        for id in ids { queuePush(kind, session, for: id) }
+        for id in push.ofAgent[agent, default: []] {
+            let waiting = push.queues[id]?.notices.first {
+                $0.isReplaced(by: kind, session) && now.time < $0.expiresAt
+            }
+            // The assignment may be of this command, whose session is not stored yet.
+            if let waiting, waiting.kind.outranks(kind),
+                level < .fifth || (waiting.kind == .assigned && kind == .message)
+                    || matters(waiting.kind, session, to: agent, at: now.time)
+            {
+                queuePush(waiting.kind, session, for: id)
+            } else {
+                queuePush(kind, session, for: id)
+            }
+        }
     }
 
     private mutating func queuePush(
         _ kind: PushNotice.Kind, _ session: SessionID?, for id: PushDeviceID
     ) {
-        push.queues[id, default: PushQueue()].add(kind, session, at: now.time)
+        push.queues[id, default: PushQueue()].add(kind, session, at: now.time, level: level)
         draft.pushQueues.note(id)
     }
 
@@ -53,16 +83,34 @@ extension RoutingState {
     /// Whether a waiting notification is still worth sending, and its agent may still receive it.
     public func isDue(_ notice: PushNotice, for agent: AgentID, at time: LogTime) -> Bool {
         guard time < notice.expiresAt else { return false }
-        guard let id = notice.session else { return true }
+        return notice.kind == .test
+            || (!isAtConsole(agent) && matters(notice.kind, notice.session, to: agent, at: time))
+    }
+
+    /// Whether an event still concerns an agent, who may still learn of it.
+    func matters(_ kind: PushNotice.Kind, _ id: SessionID?, to agent: AgentID, at time: LogTime)
+        -> Bool
+    {
+        guard !mustEnrol(agent) else { return false }
+        guard let id else { return phoneUntil(of: agent, at: time) == nil }
         guard let session = sessions[id], sendsPush(session.project), canSee(agent, session),
-            !isForgotten(session), !isAtConsole(agent), !mustEnrol(agent)
+            !isForgotten(session)
         else { return false }
-        return switch notice.kind {
+        return switch kind {
         case .assigned, .message: session.owner == agent
-        case .mention: records.mentions.bySession[id]?.contains(agent) == true
+        case .edited: session.responsibleAgent == agent && session.editedAt != nil
+        case .woke: session.owner == agent && session.wokeAt != nil
+        case .mention, .ratedPoor: records.mentions.bySession[id]?.contains(agent) == true
         case .overdue: session.needsManager && isManager(agent, of: session.project)
-        case .test: true
+        case .test, .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: false
         }
+    }
+
+    /// The sessions that a waiting or held notification reads when it is sent.
+    var sessionsWithPendingPushes: Set<SessionID> {
+        let waiting = push.queues.values.flatMap(\.notices).filter { now.time < $0.expiresAt }
+        return Set(waiting.compactMap(\.session))
+            .union(push.held.values.joined().compactMap(\.session))
     }
 
     /// Applies `PushCommand.finish`. A repeated report changes nothing.
@@ -70,7 +118,8 @@ extension RoutingState {
         for report in reports where push.devices[report.device] != nil {
             if report.endsDevice {
                 endPushDevice(report.device)
-            } else if push.queues[report.device]?.count(report, at: now.time) == true {
+            } else if push.queues[report.device]?.count(report, at: now.time, level: level) == true
+            {
                 draft.pushQueues.note(report.device)
             }
         }
@@ -80,9 +129,10 @@ extension RoutingState {
     /// Writes the rows of the queues that changed, and wakes the sender.
     mutating func writePushRows() {
         for id in draft.pushQueues.all {
-            let queue = push.queues[id]
-            draft.applied.write(.pushQueue, id.rawValue, as: queue?.encodedAlone())
-            if queue?.notices.isEmpty == false { draft.applied.events.append(.pushDue(id)) }
+            draft.applied.write(.pushQueue, id.rawValue, as: pushQueueRow(id.rawValue))
+            if push.queues[id]?.notices.isEmpty == false {
+                draft.applied.events.append(.pushDue(id))
+            }
         }
         draft.pushQueues = Touched()
     }

@@ -14,19 +14,62 @@ public struct PushNotice: Hashable, Sendable {
         case overdue = 3
         /// The agent asked for a test.
         case test = 4
+        /// The customer edited a message in a session that the agent has or completed.
+        case edited = 5
+        /// A snooze ended, and neither the agent nor the customer ended it.
+        case woke = 6
+        /// A session that the agent manages got a poor rating.
+        case ratedPoor = 7
+        /// The agent's availability on their phone reached its end.
+        case phoneExpired = 8
+        /// It ended because the agent did not open sessions in time.
+        case phoneMissed = 9
+        /// It ended because none of the agent's projects allows it any more.
+        case phoneDisallowed = 10
+        /// It was stopped, or the agent was set away.
+        case phoneStopped = 11
+
+        /// The lowest feature level that has this kind.
+        var level: FeatureLevel { rawValue <= Kind.test.rawValue ? .fourth : .fifth }
+
+        /// Whether it reports the end of the availability on a phone.
+        public var isPhoneEnd: Bool {
+            switch self {
+            case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: true
+            case .assigned, .message, .mention, .overdue, .test, .edited, .woke, .ratedPoor: false
+            }
+        }
     }
 
     /// Ascends within one device.
     public let sequence: Int64
     /// What happened.
     public let kind: Kind
-    /// Nil for a test.
+    /// Nil for a test and for the end of the availability on a phone.
     public let session: SessionID?
     /// When it was queued.
     public fileprivate(set) var at: LogTime
 
     /// When it is no longer worth sending.
     public var expiresAt: LogTime { at.adding(milliseconds: PushQueue.Limits.expiryMilliseconds) }
+
+    /// Whether a notification of this kind and session would take its place.
+    func isReplaced(by kind: Kind, _ session: SessionID?) -> Bool {
+        self.session == session && self.kind.isPhoneEnd == kind.isPhoneEnd
+    }
+}
+
+extension PushNotice.Kind {
+    /// Whether a waiting notification of this kind says more than a later one in its session.
+    func outranks(_ later: Self) -> Bool {
+        switch later {
+        case .message: self == .assigned || self == .mention
+        case .edited, .woke: self != .edited && self != .woke
+        case .assigned, .mention, .overdue, .test, .ratedPoor, .phoneExpired, .phoneMissed,
+            .phoneDisallowed, .phoneStopped:
+            false
+        }
+    }
 }
 
 /// The waiting notifications of one device, and how sending to it went.
@@ -64,22 +107,20 @@ public struct PushQueue: Hashable, Sendable {
     private var finishedThrough: Int64 = 0
 
     /// Queues a notification in place of the session's waiting one.
-    mutating func add(_ kind: PushNotice.Kind, _ session: SessionID?, at now: LogTime) {
-        notices.removeAll { $0.expiresAt <= now }
-        var kind = kind
-        if let place = notices.firstIndex(where: { $0.session == session }) {
-            let waiting = notices.remove(at: place).kind
-            // An assignment or a mention says more than the messages that follow it.
-            if kind == .message, waiting == .assigned || waiting == .mention { kind = waiting }
-        }
+    mutating func add(
+        _ kind: PushNotice.Kind, _ session: SessionID?, at now: LogTime, level: FeatureLevel
+    ) {
+        notices.removeAll { $0.expiresAt <= now || $0.isReplaced(by: kind, session) }
         if notices.count == Limits.notices { notices.removeFirst() }
-        if kind == .test, lastResult?.status != 429 { retry.notBefore = nil }
+        if kind == .test, !PushReport.isThrottling(lastResult?.status, at: level) {
+            retry.notBefore = nil
+        }
         lastSequence += 1
         notices.append(PushNotice(sequence: lastSequence, kind: kind, session: session, at: now))
     }
 
     /// Counts an attempt. Returns false and changes nothing if it was already counted.
-    mutating func count(_ report: PushReport, at now: LogTime) -> Bool {
+    mutating func count(_ report: PushReport, at now: LogTime, level: FeatureLevel) -> Bool {
         let attempt = report.attempt
         guard attempt.sequence > finishedThrough, attempt.sequence <= lastSequence else {
             return false
@@ -92,7 +133,7 @@ public struct PushQueue: Hashable, Sendable {
             let asked = min(Int64(report.retryAfterSeconds) * 1000, Limits.expiryMilliseconds)
             retry.notBefore = retry.notBefore.map { max($0, now.adding(milliseconds: asked)) }
         }
-        if !report.isWorthRetrying { finishedThrough = attempt.sequence }
+        if !report.isWorthRetrying(at: level) { finishedThrough = attempt.sequence }
         notices.removeAll { [finishedThrough] in
             $0.sequence <= finishedThrough || $0.expiresAt <= now
         }

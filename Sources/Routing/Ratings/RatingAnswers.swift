@@ -62,6 +62,7 @@ extension RoutingState {
         tellHooks(.ratedPoor, of: item, in: session)
         for agent in viewers(of: session.id) where isManager(agent, of: session.project) {
             addMention(of: agent, in: session)
+            notify(agent, of: .ratedPoor, in: session)
         }
     }
 

@@ -186,6 +186,8 @@ extension RoutingState {
         let (slot, owner) = (roomSlots[session.project]!, session.owner!)
         cancelSnooze(&session)
         if waker != .agent(owner) { session.wokeAt = now.time }
+        // A customer's message or edit has a notification of its own.
+        if waker != .agent(owner), waker != .customer { notify(owner, of: .woke, in: session) }
         rest(session, in: slot)
         resumeReply(&session, in: slot)
         for room in desks[deskSlots[owner]!].rooms { noteCandidates(room) }

@@ -35,6 +35,9 @@ extension RandomWorld {
             return .phone(.setAvailable(agent, seconds: dice.pick([0, 10, 30, 30, 600])))
         }
         let pages = agents.flatMap { [UInt64($0.rawValue) * 2, UInt64($0.rawValue) * 2 + 1] }
+        if world.state.level >= .fifth, dice.once(in: 2) {
+            return .phone(.connectionLost(incarnation: 11, number: dice.pick(pages)))
+        }
         return .closeConnections(node: 1, incarnation: 11, pages)
     }
 }
@@ -59,6 +62,7 @@ extension Samples {
         [
             .phone(.setAvailable(AgentID(2), seconds: 300)),
             .phone(.opened(SessionID(40), by: AgentID(2))),
+            .phone(.connectionLost(incarnation: 11, number: 7)),
         ]
     }
 }
