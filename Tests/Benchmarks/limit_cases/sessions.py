@@ -161,8 +161,7 @@ def delete_message(world: World, op: Operation) -> None:
     op.worst("a sent message", *sent_message(world))
 
 
-@case("resend")
-def resend(world: World, op: Operation) -> None:
+def failed_reply(world: World) -> str:
     user = next(world.numbers)
     # The stand-in does not know this customer, so the reply fails.
     world.deliver(world.update(user, "Hello"))
@@ -172,7 +171,17 @@ def resend(world: World, op: Operation) -> None:
     wait_until("the reply fails", lambda: any(
         item.get("delivery") == "failed"
         for item in world.get(f"/sessions/{session['id']}/history")["items"]), 60)
-    op.worst("a failed message", outbox)
+    return str(outbox)
+
+
+@case("resend")
+def resend(world: World, op: Operation) -> None:
+    op.worst("a failed message", failed_reply(world))
+
+
+@case("dismiss")
+def dismiss(world: World, op: Operation) -> None:
+    op.worst("a failed message", failed_reply(world))
 
 
 @case("tellTyping")

@@ -130,7 +130,7 @@ def test_why_a_message_failed_is_told_apart_with_what_to_do(desk, happens, code,
     assert desk.session_of(user)["customer"]["unreachable"] is None
 
 
-def test_what_fails_after_the_end_of_its_session_is_in_the_history_alone(desk):
+def test_a_reply_that_fails_after_completion_marks_the_session_until_it_is_dismissed(desk):
     user, session = begin(desk)
     fault(desk, "delay_answer", milliseconds=1500)
     fault(desk, "fail", code=400, description="Bad Request: can't parse entities")
@@ -139,7 +139,14 @@ def test_what_fails_after_the_end_of_its_session_is_in_the_history_alone(desk):
     desk.browser("Ana").post(
         f"/api/v1/sessions/{session['id']}/complete", {"version": now["version"]})
     wait_until("failed", lambda: deliveries(desk, session) == ["sent", "failed"], 20)
-    answer = desk.browser("Ana").attempt("POST", f"/api/v1/outbox/{outbox[1]}/resend")
+    ana = desk.browser("Ana")
+    [marked] = [each for each in ana.sessions("undelivered") if each["id"] == session["id"]]
+    assert marked["state"] == "completed" and marked["undelivered"]["messages"] == [outbox[1]]
+    board = desk.admin.get(f"/api/v1/projects/{desk.id}/board?fresh=1")
+    assert session["id"] in [each["id"] for each in board["undeliveredSessions"]]
+    ana.post(f"/api/v1/outbox/{outbox[1]}/dismiss")
+    assert session["id"] not in [each["id"] for each in ana.sessions("undelivered")]
+    answer = ana.attempt("POST", f"/api/v1/outbox/{outbox[1]}/resend")
     assert answer.status == 404
     evidence = desk.admin.get(f"/api/v1/projects/{desk.id}/checkup")["deliveries"]["evidence"]
     assert session["id"] not in [each.get("session") for each in evidence]
@@ -278,6 +285,8 @@ def test_what_was_being_sent_when_the_leader_died_is_uncertain(new_cluster, tmp_
         leader.kill()
         wait_until("uncertain", lambda: [
             state for _, state, _ in outbound(desk, session, others[1])] == ["uncertain"], 20)
+        marked = desk.browser("Ana", others[1]).sessions("undelivered")
+        assert [each["id"] for each in marked] == [session["id"]]
         # The next one waits for nobody and goes out by the new leader.
         reply(desk, session, "Written afterwards", others[1])
         wait_until("sent", lambda: outbound(desk, session, others[0])[-1][1] == "sent", 20)

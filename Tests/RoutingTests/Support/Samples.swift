@@ -120,6 +120,7 @@ enum Samples {
             clickIDs,
             sends,
             zonesAndBots,
+            [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
             seenConditions,
         ]
         return parts.flatMap { $0 }

@@ -1,0 +1,69 @@
+"""Replies that do not arrive after the agent has finished with the session."""
+
+import pytest
+from driver.waiting import wait_until
+from playwright.sync_api import expect
+from steps import open_session, send
+
+MARTA = "Marta Kowalska"
+REPLY = "Your refund is on its way"
+
+
+def telegram_fails(office):
+    office.standin.post(f"/standin/bots/{office.bots[office.project]}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 502, "description": "Bad Gateway"})
+
+
+def tab(page):
+    return page.locator(".tabs a", has_text="Undelivered")
+
+
+def test_the_agent_is_told_after_complete_and_resends_the_reply(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    user = office.customer_writes(MARTA, "Where is my refund?")
+    open_session(page, MARTA)
+    telegram_fails(office)
+    send(page, REPLY)
+    page.get_by_role("button", name="Complete", exact=True).click()
+    expect(page.locator(".toast", has_text=f"Reply not delivered: {MARTA}").first).to_be_visible()
+    wait_until("completed", lambda: office.session_of(user)["state"] == "completed")
+
+    page.reload()
+    expect(tab(page).locator(".count")).to_have_text("1")
+    tab(page).click()
+    expect(page.locator(".session")).to_contain_text("Reply not delivered")
+    open_session(page, MARTA)
+    page.get_by_role("button", name="Send again").click()
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+    expect(page.locator(".session")).to_have_count(0)
+    assert str(office.chat(user)).count(REPLY) == 1
+    assert office.session_of(user)["state"] == "completed"
+
+
+@pytest.mark.parametrize("action", ["complete", "return-to-bot"])
+def test_a_manager_dismisses_the_reply_from_the_live_board(office, action):
+    office.add_agent("Ana")
+    desk = office.desk_of("Ana")
+    user = office.customer_writes(MARTA, "Where is my refund?")
+    session = office.session_of(user)
+    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    telegram_fails(office)
+    ana, path = office.api_of("Ana"), f"/api/v1/sessions/{session['id']}"
+    ana.post(f"{path}/reply", {"text": REPLY})
+    ana.post(f"{path}/{action}", {"version": session["version"]})
+    expect(desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}")).to_be_visible()
+    tab(desk).click()
+    expect(desk.locator(".session")).to_contain_text(MARTA)
+
+    page = office.page(at="#/admin/board")
+    office.sign_in(page, office.login, office.password)
+    panel = page.locator(".card", has=page.locator(".boardundelivered"))
+    expect(panel).to_contain_text(REPLY)
+    panel.get_by_role("link", name=MARTA).click()
+    page.get_by_role("button", name="Don't resend").click()
+    expect(page.locator(".aftermath button")).to_have_count(0)
+    expect(page.locator(".message.ours .delivery")).to_have_text("Uncertain")
+    expect(desk.locator(".session")).to_have_count(0)
+    assert office.admin.get(f"/api/v1/projects/{office.project}/board")["undelivered"] == 0
+    assert REPLY not in str(office.chat(user))
