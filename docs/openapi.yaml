@@ -7918,7 +7918,8 @@ components:
               description: |-
                 A menu has these causes:
                 - `menu`: The customer reached a handover step.
-                - `freeText`: The customer wrote where a button was expected.
+                - `freeText`: The customer wrote where a button was expected, or reached an `end` step after a message that
+                  was neither a command nor a valid answer.
                 - `timeout`: The customer had written something, and then stayed silent for `timeoutSeconds`.
                 - `invalidAnswer`: The customer gave a second invalid answer.
                 - `undelivered`: Telegram rejected the step's message.
@@ -8572,8 +8573,8 @@ components:
         whenClosed:
           $ref: '#/components/schemas/MenuTarget'
           description: >-
-            For `handover`, the step to take instead outside business hours. If that leads back to this step, the
-            conversation is handed over.
+            For `handover`, the step to take instead outside business hours. If that leads back to this step or to
+            an `end`, the conversation is handed over as this step says.
     MenuProblem:
       type: object
       required: [code, step, field, blocking, text]

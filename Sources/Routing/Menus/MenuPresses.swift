@@ -4,9 +4,9 @@ import Wire
 // From level 5, the keys of its step and its target follow, so that it works after its prompt.
 extension RoutingState {
     /// Takes a press. Only the presser's own latest session is looked at.
-    mutating func pressMenuButton(_ numbers: [Int64], from user: TelegramID, in slot: Int)
-        -> PressResult
-    {
+    mutating func pressMenuButton(
+        _ numbers: [Int64], from user: TelegramID, _ presser: Presser?, in slot: Int
+    ) -> PressResult {
         guard numbers.count == 2 || (numbers.count == 4 && level >= .fifth) else {
             return .outdated
         }
@@ -17,7 +17,7 @@ extension RoutingState {
         else {
             if known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
             guard level >= .fifth, user.rawValue > 0, !isWithPerson(chat) else { return .outdated }
-            return pressOldButton(press, keys: Array(numbers[2...]), chat, known, in: slot)
+            return pressOldButton(press, keys: Array(numbers[2...]), chat, known, presser, in: slot)
         }
         if var run = menuRun(of: session) {
             guard let (step, label) = run.target(of: press.choice) else { return .outdated }
@@ -35,7 +35,8 @@ extension RoutingState {
     /// An old button leads to its step if the menu still has that button, and otherwise starts the
     /// menu again. Once the menu is off, only a button that leads to a person works.
     private mutating func pressOldButton(
-        _ press: MenuPress, keys: [Int64], _ chat: Chat, _ known: Session?, in slot: Int
+        _ press: MenuPress, keys: [Int64], _ chat: Chat, _ known: Session?, _ presser: Presser?,
+        in slot: Int
     ) -> PressResult {
         guard let stored = menus[chat.project], let published = stored.published else {
             return .outdated
@@ -44,7 +45,7 @@ extension RoutingState {
         guard stored.isEnabled || way?.target.action.kind == .handover else { return .outdated }
         var known = known
         if known != nil, isFlooding(&known!, MessageExtras(), in: slot) { return .limited }
-        var session = sessionInMenu(of: chat, known, in: slot)
+        var session = sessionInMenu(of: chat, known, presser, in: slot)
         if let way, stored.isEnabled {
             var run = newRun(of: way.version, for: session, in: slot)
             (run.place.path, run.place.press) = (way.path, press)
@@ -66,13 +67,16 @@ extension RoutingState {
     }
 
     /// The session in the state `bot` that a press continues or begins; the caller stores it.
-    private mutating func sessionInMenu(of chat: Chat, _ known: Session?, in slot: Int) -> Session {
+    private mutating func sessionInMenu(
+        of chat: Chat, _ known: Session?, _ presser: Presser?, in slot: Int
+    ) -> Session {
         if var session = known, session.state == .bot {
             noteActivity(in: &session, slot)
             return session
         }
         let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
-        var session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
+        var session = beginWithBot(
+            chat, after: known, isContinued: isContinued, presser: presser, in: slot)
         if known == nil { _ = isFlooding(&session, MessageExtras(), in: slot) }
         // A press proves that the customer has not blocked the bot.
         session.unreachable = nil

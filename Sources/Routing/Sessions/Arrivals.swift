@@ -39,7 +39,7 @@ extension RoutingState {
             return edit(message, update.verdict, in: slot)
         case .callback(let user, let data):
             if level >= .fourth, let press = ButtonPress(data: data) {
-                return .done(id: receive(press, from: user, in: slot).rawValue)
+                return .done(id: receive(press, from: user, update.presser, in: slot).rawValue)
             }
             return note(.callback(data: data), nil, user, in: slot)
         case .blocked(let user, let isBlocked):

@@ -207,6 +207,7 @@ extension InboundUpdate {
             }
         var update = InboundUpdate(project: project, updateID: updateID, content: kept)
         update.reading = reading?.forJournal
+        if case .callback = kept { update.presser = presser?.forJournal }
         return update
     }
 }

@@ -82,9 +82,10 @@ export function preview(editor) {
                 words(menu.back) || builtIn('back', editor.language), () => press('back')));
     }
 
-    function outcome(step) {
-        if (step.type === 'end') return t('menu.note.end');
-        const pool = editor.pools.find(({ id }) => id === step.poolId);
+    function outcome({ step, owed }) {
+        const handover = step.type === 'end' ? owed : step;
+        if (!handover) return t('menu.note.end');
+        const pool = editor.pools.find(({ id }) => id === handover.poolId);
         return pool ? t('menu.note.handoverTo', pool) : t('menu.note.handover');
     }
 
@@ -98,7 +99,7 @@ export function preview(editor) {
                 text ? h('p', { dir: 'auto', lang: lang() }, withPlaceholders(text))
                     : h('p.mn-sample', t('menu.preview.noText'))),
             step.type === 'buttons' && keys(entry),
-            ['end', 'handover'].includes(step.type) && h('p.mn-note', outcome(step)));
+            ['end', 'handover'].includes(step.type) && h('p.mn-note', outcome(entry)));
     }
 
     function element({ key: entry }) {

@@ -20,12 +20,14 @@ export const backFrom = (path) => path.slice(0, -1)
     .findLast(({ type }) => type === 'buttons' || type === 'question');
 
 /**
- * `entries` is the transcript. An entry is a bot's message { step, path, isRetry, pressed }, a
- * customer's message { said } or { sample }, or a remark { note }.
+ * `entries` is the transcript. An entry is a bot's message { step, path, isRetry, pressed, owed },
+ * a customer's message { said } or { sample }, or a remark { note }. `owed` makes an end hand over:
+ * it is the handover step that was closed, or {} after a message that only a person can answer.
  */
 export class Walk {
     entries = [];
     isClosed = false;
+    #owed = null;
 
     constructor(menu) {
         this.menu = menu;
@@ -43,6 +45,7 @@ export class Walk {
 
     restart() {
         this.entries = [];
+        this.#owed = null;
         this.#start();
     }
 
@@ -50,13 +53,15 @@ export class Walk {
     jumpTo(node) {
         const path = [];
         this.entries = [];
+        this.#owed = null;
         for (const { kind, source, step } of pathTo(node)) {
             if (kind === 'button') this.entries.at(-1).pressed = source;
             if (kind === 'command') this.entries.push({ said: `/${source.command}` });
             if (kind === 'next') this.entries.push({ sample: 'answer' });
             if (kind === 'whenClosed') this.entries.splice(-1, 1, { note: 'closed' });
+            if (kind === 'whenClosed') this.#owed = path.at(-1);
             path.push(step);
-            this.entries.push({ step, path: [...path] });
+            this.entries.push({ step, path: [...path], owed: this.#owed });
         }
     }
 
@@ -77,11 +82,16 @@ export class Walk {
         const { prompt } = this;
         const name = /^\/(\w+)/.exec(text)?.[1].toLowerCase();
         const command = this.menu.commands.find((each) => each.command === name);
+        const isCommand = name === 'start' || (command && !/\s/.test(text));
+        const isAnswer = !command && name !== 'start' && prompt?.step.type === 'question'
+            && IS_VALID[prompt.step.answer](text);
+        if (!prompt) this.#owed = null;
+        if (!isCommand && !isAnswer) this.#owed ??= {};
         this.entries.push({ said: text });
         if (command) this.#enter(command.step, []);
         else if (!prompt || name === 'start') this.#start();
         else if (prompt.step.type === 'buttons') this.entries.push({ note: 'freeText' });
-        else if (IS_VALID[prompt.step.answer](text)) this.#enter(prompt.step.next, prompt.path);
+        else if (isAnswer) this.#enter(prompt.step.next, prompt.path);
         else this.entries.push(prompt.isRetry ? { note: 'invalid' } : { ...prompt, isRetry: true });
     }
 
@@ -99,7 +109,8 @@ export class Walk {
         const path = at < 0 ? [...before, step] : before.slice(0, at + 1);
         if (step.type === 'handover' && step.whenClosed && this.isClosed && at < 0) {
             this.entries.push({ note: 'closed' });
+            this.#owed = step;
             this.#enter(step.whenClosed, path);
-        } else this.entries.push({ step, path });
+        } else this.entries.push({ step, path, owed: this.#owed });
     }
 }
