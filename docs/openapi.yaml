@@ -720,7 +720,7 @@ paths:
             they change its state or owner, or it is or was alerted or overdue. A later `watch` that lists the session
             or has `all: true` brings it up to date. A new connection does not, so reload the lists in that case.
           - A session that is with a bot, or was completed without a person, is sent only with `bot: true` or if it is
-            listed. Otherwise, and without any `watch`, returning a session to the bot sends `gone`.
+            listed or has `undelivered`. Otherwise, and without any `watch`, returning a session to the bot sends `gone`.
           - `after` is the highest `index` received. The node replays recent items after it for newly listed sessions,
             so the client can request their history at once, with that index as `Roundhouse-At-Least`, and miss no item.
         - `away` (`away`): Sets the caller's away status.
@@ -975,7 +975,9 @@ paths:
             - `all`: Sessions in any state, newest first.
             - `alerted`: Open sessions with `isAlerted` or `isOverdue` set in projects that the caller manages, newest
               first.
-          schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted], default: mine}
+            - `undelivered`: Sessions with `undelivered` whose `agent` is the caller, or whose project the caller
+              manages, newest first.
+          schema: {type: string, enum: [mine, snoozed, waiting, completed, all, alerted, undelivered], default: mine}
         - name: state
           in: query
           description: >-
@@ -1040,6 +1042,7 @@ paths:
                         all: {type: integer, minimum: 0}
                         alerted: {type: integer, minimum: 0}
                         bot: {type: integer, minimum: 1, description: Absent if the bot has no open session.}
+                        undelivered: {type: integer, minimum: 1, description: Absent if that list is empty.}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -2121,7 +2124,7 @@ paths:
       summary: Return a session to the bot
       description: >-
         Gives a waiting or assigned session to the project's bot. Only its agent or a manager can. Queued replies are
-        still sent, and failed ones can no longer be resent. Fails with 409 `wrong_state` if `botProgram` is off or the
+        still sent, and failed ones are treated as on completion. Fails with 409 `wrong_state` if `botProgram` is off or the
         customer has blocked the bot. Claiming, replying, transferring or taking over takes a session from the bot, and
         its last agent can claim it even at capacity.
       parameters:
@@ -2163,8 +2166,9 @@ paths:
       tags: [sessions]
       summary: Complete a session
       description: >-
-        The caller must be the assigned agent or a manager. After completion, the session's `failed` and `uncertain`
-        messages can no longer be resent and do not appear in the checkup.
+        The caller must be the assigned agent or a manager. The replies in the session's `undelivered` can still be
+        resent afterwards, unless the customer has blocked the bot or deleted their account. Its other `failed` and
+        `uncertain` messages are given up and leave the checkup.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2852,7 +2856,8 @@ paths:
       description: >-
         Queues a `failed` or `uncertain` message again. The path takes the `outbox` ID of the history item. The caller
         must be the assigned agent or a manager. An `uncertain` message may already have arrived, so resending it can
-        deliver a duplicate.
+        deliver a duplicate. From feature level 5, the last agent of a session that is completed or with the bot can
+        resend the replies in its `undelivered`, which does not reopen it.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -2860,6 +2865,36 @@ paths:
       responses:
         '204':
           description: The message is queued for delivery.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
+  /api/v1/outbox/{id}/dismiss:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: dismiss
+      tags: [sessions]
+      summary: Dismiss an undelivered message
+      description: >-
+        Gives up a `failed` or `uncertain` message, with the rest of its album, and removes it from the session's
+        `undelivered`. It keeps its state in the history and can no longer be resent. Whoever may resend a message may
+        dismiss it. Requires feature level 5.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+        - {$ref: '#/components/parameters/Key'}
+      responses:
+        '204':
+          description: The message is given up.
           headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
         '400': {$ref: '#/components/responses/Malformed'}
         '401': {$ref: '#/components/responses/NotSignedIn'}
@@ -6889,7 +6924,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [assigned, message, mention, overdue, test]
+          enum: [assigned, message, mention, overdue, undelivered, test]
           description: A project's managers get `overdue` for a missed reply target or first reply.
         sessionId: {type: [string, 'null'], description: Null for a test.}
         projectId: {type: [string, 'null'], description: Null for a test.}
@@ -7467,6 +7502,20 @@ components:
             customer's Telegram language do not affect it.
         tags: {type: array, items: {type: string}}
         botOnly: {type: boolean, description: Present and true if it began with the bot and never reached a person.}
+        undelivered:
+          description: >-
+            Present while replies of agents are `failed` or `uncertain` and await a decision, in any state of the
+            session. A reply leaves it when it is resent, dismissed, withdrawn or confirmed, and all leave when an agent
+            replies again. From feature level 5.
+          type: object
+          required: [messages, index, author]
+          properties:
+            messages: {type: array, items: {$ref: '#/components/schemas/ID'}, description: Their `outbox` IDs.}
+            index: {type: string, description: 'The log index of the latest failure, or of the later end of the session.'}
+            author: {$ref: '#/components/schemas/Named', description: The author of the reply that failed last.}
+            agent:
+              $ref: '#/components/schemas/Named'
+              description: The session's agent, or its last one if it is completed or with the bot. Absent in the queue.
         profileRevision:
           type: string
           description: The `revision` of the customer's profile. Present only in their latest session, if they have one.
@@ -9297,7 +9346,7 @@ components:
             - `completed`: One of the newest 1,000 completed sessions has a later message from a blocked customer, or a
               previously assigned session is back in the queue.
             - `signIns`: A member has never signed in or has not been online for 7 days.
-            - `deliveries`: An open session has `failed` or `uncertain` messages.
+            - `deliveries`: An open session, or one with `undelivered`, has `failed` or `uncertain` messages.
             - `botProgram`: The program has never connected, is not taking updates or is unreachable. The check also
               reports an update that has been in the backlog for a minute, and one dropped in the last 24 hours.
             - `clocks`: A node's clock (`warning`) or log time (`problem`) is off by more than 5 seconds. See
@@ -11048,6 +11097,13 @@ components:
         waitingSince: {type: [string, 'null'], description: The start of the longest wait in the queue.}
         unanswered: {type: integer, description: 'The number of customers who wait for an answer, in the queue or assigned.'}
         unansweredSince: {type: [string, 'null'], description: When the oldest unanswered message arrived.}
+        undelivered:
+          type: integer
+          description: The number of sessions that are completed or with the bot and have `undelivered` replies.
+        undeliveredSessions:
+          description: The newest of those, at most `limit`. `agent` does not restrict them.
+          type: array
+          items: {$ref: '#/components/schemas/Session'}
         unansweredSessions:
           description: The assigned sessions among them, or those of `agent`, longest wait first and at most `limit`.
           type: array
