@@ -50,6 +50,7 @@ extension RoutingState {
         let text = ratingText(\.commentPrompt, for: holder)
         request.prompt = say(
             Prompt(text: text, keyboard: .forceReply, feature: .rating), in: &holder)
+        if level >= .fifth { request.promptedAt = now.time }
         if holder.id == request.session { request.promptVersion = holder.version }
     }
 
@@ -74,6 +75,10 @@ extension RoutingState {
             request.prompt != nil, request.comments < RatingLimits.comments,
             !isBarred(message.user, of: update.project)
         else { return false }
+        // Telegram keeps the forced reply selected, so a message for a menu or a person has it too.
+        if level >= .fifth, holder.state != .completed || !request.awaitsComment(at: time) {
+            return false
+        }
         guard request.promptID == 0 else { return target == request.promptID }
         // The prompt's delivery is uncertain or not yet recorded. While the session has stayed
         // completed, the prompt is the only message after the question.
