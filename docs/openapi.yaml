@@ -333,9 +333,10 @@ paths:
         service answers 404 or 410.
 
         The leader sends each notification as an encrypted `PushPayload` (RFC 8030, 8291 and 8292), unless the agent has
-        a visible, up-to-date console page. At most 20 wait for a device, one per session and for up to an hour. A
-        timeout or a 408, 429 or 5xx response is retried after 2 seconds to 5 minutes, or after `Retry-After`. A new
-        leader can repeat a notification.
+        a visible, up-to-date console page. From feature level 5, it sends the notifications that such a page has not
+        confirmed with `shown` once the agent has no such page left. At most 20 wait for a device, one per session and
+        for up to an hour. A timeout or a 408, 429 or 5xx response, and from level 5 a 406, is retried after 2 seconds
+        to 5 minutes, or after `Retry-After`. A new leader can repeat a notification.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
         - {$ref: '#/components/parameters/AtLeast'}
@@ -711,7 +712,9 @@ paths:
           `notifications` is `granted` if the browser allows notifications. `shown` is the `index` of the last message
           displayed; omit it or send `"0"` to opt out. A client that reports `shown` must send it every 5 seconds while
           the value grows. A visible tab that has not displayed an assignment for 60 seconds is stale and no longer
-          makes its agent eligible for new sessions.
+          makes its agent eligible for new sessions. Events after `shown` are pushed to the agent's devices when their
+          last visible tab is gone. For a client that opts out, that happens only if its connection ends without a
+          closing handshake, and covers the last 35 to 45 seconds.
         - `watch` (`sessions`, `all`, optional `after` and `bot`): Limits the stream to what the client displays, until the next
           `watch`. Without it, a connection gets every change. An invalid `watch` closes the connection with code 1008.
           Nodes before 0.3.0 ignore it.
@@ -920,7 +923,8 @@ paths:
         `phoneAvailabilitySeconds` at the latest.
 
         The period ends early when the caller sends 0, sets themselves away, loses their last push device, or does not
-        open two sessions in a row. It outlives the expiry of the sign-in.
+        open two sessions in a row. It outlives the expiry of the sign-in. From feature level 5, its end is pushed to
+        the caller's devices as `phoneEnded`.
 
         Fails with 422 and the rule `state` if the caller has no push device or no project that allows this. Requires
         feature level 4.
@@ -6924,13 +6928,20 @@ components:
       properties:
         kind:
           type: string
-          enum: [assigned, message, mention, overdue, undelivered, test]
-          description: A project's managers get `overdue` for a missed reply target or first reply.
-        sessionId: {type: [string, 'null'], description: Null for a test.}
-        projectId: {type: [string, 'null'], description: Null for a test.}
+          enum: [assigned, message, mention, overdue, undelivered, test, edited, woke, ratedPoor, phoneEnded]
+          description: |
+            A project's managers get `overdue` for a missed reply target or first reply. Feature level 5 adds:
+
+            - `undelivered`: A reply that the agent wrote, or one in their session, failed or may not have arrived.
+            - `edited`: The customer edited a message in a session that the agent has or completed.
+            - `woke`: A snooze ended, and neither the agent nor the customer ended it.
+            - `ratedPoor`: A session of a project that the agent manages got a poor rating.
+            - `phoneEnded`: The agent is no longer available on their phone. `body` gives the reason.
+        sessionId: {type: [string, 'null'], description: Null for `test` and `phoneEnded`.}
+        projectId: {type: [string, 'null'], description: Null for `test` and `phoneEnded`.}
         title: {type: string, description: In the device's language.}
         body: {type: string, description: The project's name or the customer's message.}
-        tag: {type: string, description: '`session-ID` or `test`. A notification replaces one with the same tag.'}
+        tag: {type: string, description: '`session-ID`, `phone` or `test`. A notification replaces one with the same tag.'}
     TwoFactorStatus:
       type: object
       required: [enabled, required, recoveryCodesLeft]
