@@ -37,6 +37,7 @@ package struct PushPayload: Encodable {
             case .test: ("test", localized("Test notification", "测试通知"))
             case .edited: ("edited", localized("Message edited", "消息已编辑"))
             case .woke: ("woke", localized("Snooze ended", "暂缓已结束"))
+            case .undelivered: ("undelivered", localized("Reply not delivered", "回复未送达"))
             case .ratedPoor: ("ratedPoor", localized("Poor rating", "收到差评"))
             case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped:
                 (
@@ -54,7 +55,7 @@ package struct PushPayload: Encodable {
                 localized("None of your projects allows it any more.", "你的项目已不再允许用手机接待。")
             case .phoneStopped:
                 localized("It was stopped, or your status is Away.", "已手动结束，或你的状态已改为离开。")
-            case .assigned, .message, .mention, .overdue, .edited, .woke, .ratedPoor:
+            case .assigned, .message, .mention, .overdue, .edited, .woke, .ratedPoor, .undelivered:
                 short(session.flatMap { state.project($0.project) }?.settings.name ?? "")
             }
         guard let session else {
@@ -66,7 +67,7 @@ package struct PushPayload: Encodable {
         guard device.showsText else { return }
         if !session.name.isEmpty { title += localized(": ", "：") + short(session.name) }
         // These are about something other than the customer's last message.
-        guard ![.mention, .edited, .ratedPoor].contains(notice.kind) else { return }
+        if [.mention, .edited, .ratedPoor, .undelivered].contains(notice.kind) { return }
         // The preview is empty for a text that moderation withholds.
         if let last = session.last, last.from == .customer, !last.text.isEmpty {
             body = short(last.text)

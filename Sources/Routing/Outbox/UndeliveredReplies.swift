@@ -139,9 +139,9 @@ extension RoutingState {
     private mutating func notifyOfUndelivered(in session: Session) {
         guard let author = session.undelivered?.author else { return }
         if let agent = session.decidingAgent, agent != author {
-            notify(agent, of: .message, in: session)
+            notify(agent, of: .undelivered, in: session)
         }
-        if canSee(author, session) { notify(author, of: .message, in: session) }
+        if canSee(author, session) { notify(author, of: .undelivered, in: session) }
     }
 
     /// A question for a rating that waited behind a failed reply is not sent.

@@ -1,10 +1,5 @@
 import Wire
 
-extension Session {
-    /// The agent who has the session, or who had it when it was completed.
-    var responsibleAgent: AgentID? { state == .completed ? lastOwner : owner }
-}
-
 // Which events become notifications, and what becomes of those. Without devices, an event costs one
 // test for an empty dictionary.
 extension RoutingState {
@@ -98,9 +93,11 @@ extension RoutingState {
         else { return false }
         return switch kind {
         case .assigned, .message: session.owner == agent
-        case .edited: session.responsibleAgent == agent && session.editedAt != nil
+        case .edited: session.decidingAgent == agent && session.editedAt != nil
         case .woke: session.owner == agent && session.wokeAt != nil
         case .mention, .ratedPoor: records.mentions.bySession[id]?.contains(agent) == true
+        case .undelivered:
+            session.undelivered.map { $0.author == agent || session.decidingAgent == agent } == true
         case .overdue: session.needsManager && isManager(agent, of: session.project)
         case .test, .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: false
         }

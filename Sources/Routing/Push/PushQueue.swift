@@ -28,6 +28,8 @@ public struct PushNotice: Hashable, Sendable {
         case phoneDisallowed = 10
         /// It was stopped, or the agent was set away.
         case phoneStopped = 11
+        /// A reply of the agent, or one in their session, failed or may not have arrived.
+        case undelivered = 12
 
         /// The lowest feature level that has this kind.
         var level: FeatureLevel { rawValue <= Kind.test.rawValue ? .fourth : .fifth }
@@ -36,7 +38,9 @@ public struct PushNotice: Hashable, Sendable {
         public var isPhoneEnd: Bool {
             switch self {
             case .phoneExpired, .phoneMissed, .phoneDisallowed, .phoneStopped: true
-            case .assigned, .message, .mention, .overdue, .test, .edited, .woke, .ratedPoor: false
+            case .assigned, .message, .mention, .overdue, .test, .edited, .woke, .ratedPoor,
+                .undelivered:
+                false
             }
         }
     }
@@ -66,7 +70,7 @@ extension PushNotice.Kind {
         case .message: self == .assigned || self == .mention
         case .edited, .woke: self != .edited && self != .woke
         case .assigned, .mention, .overdue, .test, .ratedPoor, .phoneExpired, .phoneMissed,
-            .phoneDisallowed, .phoneStopped:
+            .phoneDisallowed, .phoneStopped, .undelivered:
             false
         }
     }

@@ -128,7 +128,7 @@ extension RoutingState {
     /// customer waits again. A completed session stays completed.
     mutating func noteEdit(of session: inout Session, in slot: Int) {
         session.editedAt = now.time
-        if let agent = session.responsibleAgent { notify(agent, of: .edited, in: session) }
+        if let agent = session.decidingAgent { notify(agent, of: .edited, in: session) }
         session.answer = nil
         guard session.isAnswered else { return }
         if session.state != .unassigned { session.place = now.time }

@@ -274,7 +274,7 @@ private struct Team {
                 .filter { team.world.state.isDue($0, for: team.ana, at: team.world.time) }
                 .map(\.kind)
         }
-        #expect(due() == [.message])
+        #expect(due() == [.undelivered])
         team.world.done(.undelivered(.dismiss(id, by: team.ana)))
         #expect(due().isEmpty)
     }
