@@ -64,6 +64,7 @@ extension RoutingState {
             && rooms[slot].project.lifecycle == .active && session.state == .completed
             && latest[session.chat] == session.id && !session.isOutOfReach
             && !rooms[slot].barred.contains(session.user) && wasAskedToday != true
+            && session.undelivered == nil
     }
 
     private mutating func askForRating(in session: inout Session) {
