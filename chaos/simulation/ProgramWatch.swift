@@ -22,6 +22,7 @@ struct ProgramWatch {
         /// The ID under which it was first offered; nil until then.
         var id: Int64?
         var update: ProgramUpdate
+        var at: LogTime
 
         var isCustomersText: Bool { update.role == .message || update.role == .change }
     }
@@ -53,6 +54,8 @@ struct ProgramWatch {
         let before = owed.count
         owed.removeAll { $0.isCustomersText && people.contains($0.update.lane) }
         counts.withheld += before - owed.count
+        // Log time can be reset to the past.
+        for place in owed.indices { owed[place].at = min(owed[place].at, time) }
         guard case .done(let result) = outcome else { return try compare(at: entry.index) }
         // A repeated request gets its earlier outcome and changes nothing.
         if let chat = command.erasedChat, result == entry.index.rawValue {
@@ -70,8 +73,8 @@ struct ProgramWatch {
             guard applied.rows.contains(where: { $0.table == .program }) else { break }
             allowed = kinds ?? allowed
             if dropsPending { owed = [] }
-        case .expire: owed = Array(owed.dropFirst(Int(result)))
-        case nil: break
+        case .expire: expire(count: Int(result))
+        case .failDeliveries, nil: break
         }
         try compare(at: entry.index)
     }
@@ -115,7 +118,7 @@ struct ProgramWatch {
             state.routing.project(inbound.project)?.settings.botProgram.enabled == true,
             allowed.contains(update.kind)
         else { return }
-        let new = Owed(update: update)
+        let new = Owed(update: update, at: time)
         if new.isCustomersText {
             guard !people.contains(update.lane),
                 !state.routing.isBarred(TelegramID(update.lane), of: inbound.project)
@@ -128,6 +131,21 @@ struct ProgramWatch {
             }
         }
         owed.append(new)
+    }
+
+    /// Queries expire first, and the rest of the count is taken from the oldest updates.
+    private mutating func expire(count: Int) {
+        let lifetimes: [Text: Int64] = [
+            "inline_query": 30_000, "callback_query": 150_000, "shipping_query": 150_000,
+        ]
+        let (before, time) = (owed.count, time)
+        if state.routing.level >= .fifth {
+            owed.removeAll { each in
+                lifetimes[each.update.kind].map { each.at.adding(milliseconds: $0) <= time }
+                    ?? false
+            }
+        }
+        owed = Array(owed.dropFirst(max(0, count - (before - owed.count))))
     }
 
     private mutating func confirm(where isConfirmed: (Int64) -> Bool) {
@@ -157,11 +175,11 @@ struct ProgramWatch {
                 throw Violation("at \(index) the update ID \(queued.id) is out of order")
             }
             (owed[place].id, lastID) = (queued.id, max(lastID, queued.id))
-            let lane = queued.update.lane
-            guard backlog.next(in: lane, after: previous[lane] ?? 0) == queued else {
+            let queue = queued.update.queue
+            guard backlog.next(in: queue, after: previous[queue] ?? 0) == queued else {
                 throw Violation("at \(index) the webhook would skip update \(queued.id)")
             }
-            previous[lane] = queued.id
+            previous[queue] = queued.id
         }
     }
 }

@@ -43,6 +43,9 @@ extension Workload {
         guard cluster.oracle.program != nil else { return try submit(.update(update), completion) }
         if let settings = view?.state.project(update.project)?.settings, settings.botProgram.enabled
         {
+            if case .callback = update.content, view?.state.level ?? .first >= .fifth {
+                update.presser = .customer(name: "Presser", username: "", language: "de")
+            }
             let asks = settings.handoverCause(of: update)
             return try submit(.program(.update(update, asks: asks, copy(of: update))), completion)
         }
@@ -62,6 +65,8 @@ extension Workload {
                 fields: Array("\(update.updateID)".utf8))
         }
         return switch update.content {
+        case .message(let message) where message.isProgramInput:
+            copy("message", .press, message.user)
         case .message(let message):
             copy("message", message.kind == "text" ? .message : .payment, message.user)
         case .edit(let message): copy("edited_message", .change, message.user)
@@ -99,7 +104,9 @@ extension Workload {
         case 0: content = .message(message(Self.handoverCommand))
         case 1: content = .callback(user: chat.user, data: BotButton.agent)
         case 2, 3: content = .callback(user: chat.user, data: "order")
-        case 4: content = .message(message("", kind: "successful_payment"))
+        case 4:
+            let kinds: [Text] = ["successful_payment", "web_app_data"]
+            content = .message(message("", kind: cluster.chance.pick(kinds)))
         case 5, 6:
             let id = cluster.chance.number(nextUpdate - 200...nextUpdate)
             guard case .message(let earlier)? = sent[id]?.update.content else { return }
@@ -123,9 +130,10 @@ extension Workload {
             (report.ticket, report.replacing) = (program.poller + 1, program.poller)
             return try submit(.program(.polled(project, report)))
         }
-        // The sender has one update of each chat in flight.
-        let heads = program.backlog.lanes.compactMap { program.backlog.next(in: $0, after: 0)?.id }
+        // The sender has one update of each queue in flight.
+        let heads = program.backlog.queues.compactMap { program.backlog.next(in: $0, after: 0)?.id }
         let fails = cluster.chance.happens(permille: 500)
+        if fails, state.level >= .fifth { try submit(.program(.failDeliveries(project, heads))) }
         try submit(
             .program(
                 .finishDeliveries(
@@ -155,7 +163,8 @@ extension Workload {
             let usage = BotUsage(project: chat.project, node: 1, calls: 3, isWaiting: false)
             try submit(.botCall(.report(usage)))
         default:
-            let action = cluster.chance.pick(BotMessage.Action.allCases)
+            let action = cluster.chance.pick(
+                BotMessage.Action.allCases.filter { $0 != .refused || state.level >= .fifth })
             let message = BotMessage(action, messageID: 1, kind: "text", text: "menu")
             try submit(.botCall(.record(chat, message)))
         }

@@ -27,6 +27,8 @@ extension API {
         var buttons: [[Button]]
         /// True if the buttons are a reply keyboard.
         var replyKeyboard: Bool?
+        /// True if the refusals after this one are not recorded.
+        var lastRefusal: Bool?
     }
 }
 
@@ -39,17 +41,21 @@ extension RoutingState {
             (view.kind, action, view.number) = ("message", "sent", number(message.messageID))
         case .edited: (view.kind, action) = ("revised", "edited")
         case .deleted: (view.kind, action) = ("deleted", "deleted")
+        case .refused: (view.kind, action) = ("refused", "refused")
         }
         view.from = "bot"
         view.bot = API.BotDetails(
             messageId: number(message.messageID), action: action,
             buttons: API.BotDetails.Button.rows(message.buttons),
-            replyKeyboard: message.isReplyKeyboard ? true : nil)
+            replyKeyboard: message.isReplyKeyboard ? true : nil,
+            lastRefusal: message.isLastRefusal ? true : nil)
         guard message.action != .deleted else { return }
         (view.text, view.messageKind) = (message.text.string, message.kind.string)
         view.file = API.File(message.fileID, of: message.kind, message.extras.attachment)
         view.summary = isSummary(message.text, of: message.kind)
-        if message.text.isEmpty, !Message.isSupported(kind: message.kind) {
+        if message.text.isEmpty, message.action != .refused,
+            !Message.isSupported(kind: message.kind)
+        {
             view.unsupported = true
         }
         show(message.extras, in: &view)

@@ -6,10 +6,10 @@ import Replica
 import Routing
 import Wire
 
-/// The webhooks of bot programs: each project is an endpoint, and each lane of its backlog an
+/// The webhooks of bot programs: each project is an endpoint, and each queue of its backlog an
 /// ordering key. Backoffs are not replicated, so a new leader retries at once.
 final class ProgramDestination: ImmediateDestination {
-    /// The backoff of the update at the head of a lane.
+    /// The backoff of the update at the head of a queue.
     private struct Backoff {
         let id: Int64
         let webhook: ProgramWebhook?
@@ -43,7 +43,7 @@ final class ProgramDestination: ImmediateDestination {
 
     var pendingKeys: [DeliveryKey] {
         node.state.programProjects.flatMap { id in
-            node.state.program(of: id).backlog.lanes.map {
+            node.state.program(of: id).backlog.queues.map {
                 DeliveryKey(endpoint: id.rawValue, ordering: $0)
             }
         }
@@ -109,6 +109,7 @@ final class ProgramDestination: ImmediateDestination {
         var (waiting, succeeded) = (byProject.count, true)
         for (endpoint, attempts) in byProject {
             var delivered: [Int64] = []
+            var failed: [Int64] = []
             var failure: Text?
             for attempt in attempts {
                 if attempt.report.result == .delivered {
@@ -116,6 +117,14 @@ final class ProgramDestination: ImmediateDestination {
                 } else if isWanted(attempt.key, sequence: attempt.report.sequence) {
                     countFailure(attempt)
                     failure = attempt.report.result.reason
+                    if program(attempt.key).backlog[attempt.report.sequence]?.isOverdue == false {
+                        failed.append(attempt.report.sequence)
+                    }
+                }
+            }
+            if !failed.isEmpty, node.state.level >= .fifth {
+                node.submit(.program(.failDeliveries(ProjectID(endpoint), failed))) { _ in
+                    // If this is lost, the next failure is recorded instead.
                 }
             }
             let command = ProgramCommand.finishDeliveries(
@@ -145,7 +154,7 @@ final class ProgramDestination: ImmediateDestination {
     private func backoff(_ key: DeliveryKey) -> Backoff? {
         guard let backoff = backoffs[key] else { return nil }
         let program = program(key)
-        return program.backlog[backoff.id] != nil && program.webhook == backoff.webhook
+        return program.backlog[backoff.id]?.isLapsed == false && program.webhook == backoff.webhook
             ? backoff : nil
     }
 

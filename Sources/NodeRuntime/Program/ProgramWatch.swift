@@ -2,8 +2,8 @@ import Jobs
 import Routing
 import Transport
 
-/// The leader's job that hands over the customers of unreachable bot programs, and drops expired
-/// updates. Loop's thread only.
+/// The leader's job that hands over the customers whose updates a bot program does not take, and
+/// drops expired updates. Loop's thread only.
 final class ProgramWatch: Job {
     private enum Limits {
         static let interval: Duration = .milliseconds(500)

@@ -23,10 +23,17 @@ extension RoutingState {
         let passed = BotReceipt(outcome: outcome, isForBot: true)
         guard let chat = update.chat else { return passed }
         if case .blocked = update.content { return passed }
+        if let presser = update.presser, case .callback(_, let data) = update.content,
+            !rooms[slot].barred.contains(chat.user)
+        {
+            introduce(presser, pressing: data, asks: asks, in: chat, slot)
+        }
         let session = latest[chat].flatMap { sessions[$0] }
         if var session, session.state == .unassigned || session.state == .assigned {
             if case .message(let message) = update.content {
                 session.withhold(through: message.messageID)
+                // The program's answer to a purchase is shown, whatever was refused before.
+                if message.isPayment || message.isProgramInput { session.refusedCalls = [] }
                 store(session)
             }
             return withheld
@@ -54,7 +61,7 @@ extension RoutingState {
             isForBot = !BotButton.isReserved(data)
         case .blocked, .unsupported: isForBot = true
         }
-        if let asks { handOver(chat, HandoverRequest(asks)) }
+        if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
         return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
     }
 
@@ -86,7 +93,8 @@ extension RoutingState {
     /// it. A continued conversation reopens the previous session if no person had that. Otherwise
     /// it takes over what a reopening would keep: the pool, the language and the agent.
     mutating func beginWithBot(
-        _ chat: Chat, after previous: Session?, isContinued: Bool, touch: Touch? = nil, in slot: Int
+        _ chat: Chat, after previous: Session?, isContinued: Bool, touch: Touch? = nil,
+        presser: Presser? = nil, in slot: Int
     ) -> Session {
         if isContinued, var session = previous, session.hadOnlyBotConversation {
             unlistCompleted(session, in: slot)
@@ -95,6 +103,7 @@ extension RoutingState {
             return session
         }
         var session = newBotSession(chat, after: previous, in: slot)
+        if previous == nil { presser?.describe(&session) }
         if isContinued, let previous {
             (session.pool, session.prefer) = (previous.pool, previous.prefer)
             session.routingTag = previous.routingTag

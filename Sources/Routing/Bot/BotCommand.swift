@@ -49,7 +49,7 @@ extension BotCommand {
 extension BotCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .receive: CommandTraits(.fourth, isIdempotent: true)
+        case .receive(let update, _): CommandTraits(max(.fourth, update.level), isIdempotent: true)
         case .handOver: CommandTraits(.fourth)
         case .returnToBot(let id, let by, _): CommandTraits(.fourth, by: by, on: .session(id))
         }
@@ -63,6 +63,7 @@ extension BotCommand: CommandFamily {
             if case .callback(let user, let data) = update.content, ButtonPress(data: data) == nil {
                 kept.content = .callback(user: user, data: "")
             }
+            kept.presser = update.presser?.forJournal
             if let kind = update.paymentKind, case .message(var message) = kept.content {
                 message.kind = kind
                 kept.content = .message(message)

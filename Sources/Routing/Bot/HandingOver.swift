@@ -18,7 +18,9 @@ extension RoutingState {
     ///
     /// Call it once per entry, which can open only one session and greet only one customer.
     @discardableResult
-    mutating func handOver(_ chat: Chat, _ request: HandoverRequest) -> Outcome {
+    mutating func handOver(_ chat: Chat, _ request: HandoverRequest, presser: Presser? = nil)
+        -> Outcome
+    {
         guard let slot = roomSlots[chat.project], chat.user.rawValue > 0 else {
             return .refused(.notFound)
         }
@@ -40,12 +42,15 @@ extension RoutingState {
         var session: Session
         if let known, known.state == .bot {
             session = known
-        } else if request.cause == .unreachable {
+        } else if request.cause == .unreachable,
+            level < .fifth || known?.hadOnlyBotConversation == true
+        {
             guard known?.hadOnlyBotConversation == true else { return .refused(.wrongState) }
             session = beginWithBot(chat, after: known, isContinued: true, in: slot)
         } else {
             let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
-            session = beginWithBot(chat, after: known, isContinued: isContinued, in: slot)
+            session = beginWithBot(
+                chat, after: known, isContinued: isContinued, presser: presser, in: slot)
             session.unreachable = nil
         }
         route(&session, as: request, in: slot)
@@ -99,6 +104,7 @@ extension RoutingState {
         if session.state == .bot { unlistWithBot(&session, in: slot) }
         rooms[slot].sessions.insert(session.id)
         session.isBotOnly = false
+        session.refusedCalls = []
         session.place = now.time
         if cause != .agent || !session.isAnswered {
             (session.isAnswered, session.answer) = (false, nil)

@@ -33,7 +33,7 @@ extension Command {
 extension BotCallCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .record: CommandTraits(.fourth)
+        case .record(_, let message): CommandTraits(message.action == .refused ? .fifth : .fourth)
         case .report: CommandTraits(.fourth, isIdempotent: true)
         }
     }
@@ -50,6 +50,7 @@ extension BotCallCommand: CommandFamily {
     func apply(to state: inout RoutingState) -> Outcome {
         switch self {
         case .record(let chat, let message):
+            if message.action == .refused { return state.recordRefusal(message, in: chat) }
             let preview = message.action == .sent ? (text: message.text, kind: message.kind) : nil
             let session = state.recordForBot(.bot(message), preview: preview, in: chat)
             return session.map { .done(id: $0.rawValue) } ?? .refused(.notFound)

@@ -1,6 +1,7 @@
 import Wire
 
-/// A message that the bot sent, edited or deleted in a private chat, as the history keeps it.
+/// A message that the bot sent, edited, deleted or tried to send in a private chat, as the
+/// history keeps it.
 public struct BotMessage: Hashable, Sendable {
     /// What the bot did.
     public enum Action: UInt8, Hashable, Sendable, CaseIterable {
@@ -8,6 +9,8 @@ public struct BotMessage: Hashable, Sendable {
         /// The item holds the whole message as it is after the edit.
         case edited = 1
         case deleted = 2
+        /// Level 5: the call was refused, because a person had the chat. It has no `messageID`.
+        case refused = 3
     }
 
     /// A button under the message, or of the reply keyboard that came with it.
@@ -42,6 +45,8 @@ public struct BotMessage: Hashable, Sendable {
     public var buttons: [[Button]] = []
     /// Whether the buttons replace the customer's keyboard, so that a press sends its label.
     public var isReplyKeyboard = false
+    /// Whether this refusal reached the limit, so that the following ones are not recorded.
+    public internal(set) var isLastRefusal = false
 
     /// The `kind` of a message that was copied or forwarded without Telegram returning it.
     public static let copyKind: Text = "copy"
@@ -58,7 +63,7 @@ extension BotMessage: Coded {
         .init(3, \.extras.attachment, default: Attachment()), .init(4, \.extras.album, default: ""),
         .init(5, \.extras.replyTo, default: 0), .init(6, \.extras.enclosure),
         .init(7, \.extras.context), .init(8, \.buttons, default: []),
-        .init(9, \.isReplyKeyboard, default: false),
+        .init(9, \.isReplyKeyboard, default: false), .init(10, \.isLastRefusal, default: false),
     ])
 
     func encode(into writer: inout ByteWriter) {

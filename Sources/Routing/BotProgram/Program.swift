@@ -146,8 +146,11 @@ extension RoutingState {
     mutating func resetProgramTimes() {
         let time = now.time
         for id in programProjects {
-            for var queued in program(of: id).backlog.page() where queued.at > time {
-                queued.at = time
+            let backlog = program(of: id).backlog
+            for var queued in backlog.page() + backlog.lapsed
+            where queued.at > time || queued.failingSince ?? time > time {
+                queued.at = min(queued.at, time)
+                queued.failingSince = queued.failingSince.map { min($0, time) }
                 store(queued, of: id)
             }
             changeProgram(of: id) { program in
@@ -163,6 +166,8 @@ extension RoutingState {
         for (id, program) in programs {
             precondition(level >= .fourth && lifecycle(of: .project(id)) ?? .deleted != .deleted)
             precondition(program.backlog.surplus == nil)
+            precondition(program.backlog.lapsed.allSatisfy(\.awaitsAnswer))
+            precondition(level >= .fifth || program.backlog.failingCount == 0)
             for queued in program.backlog.page() {
                 precondition(queued.id <= program.lastID)
                 guard hasProgram(id), queued.update.isConversation else { continue }

@@ -13,6 +13,8 @@ public enum ProgramCommand: Hashable, Sendable {
     case finishDeliveries(ProjectID, delivered: [Int64], failure: Text?)
     /// Drops the updates that are too old. The outcome counts them.
     case expire(ProjectID)
+    /// Level 5: records the IDs that the webhook did not accept.
+    case failDeliveries(ProjectID, [Int64])
 }
 
 extension Command {
@@ -33,8 +35,10 @@ extension Command {
 extension ProgramCommand: CommandFamily {
     var traits: CommandTraits {
         switch self {
-        case .update, .polled, .finishDeliveries, .expire:
-            CommandTraits(.fourth, isIdempotent: true)
+        case .update(let inbound, _, _):
+            CommandTraits(max(.fourth, inbound.level), isIdempotent: true)
+        case .polled, .finishDeliveries, .expire: CommandTraits(.fourth, isIdempotent: true)
+        case .failDeliveries: CommandTraits(.fifth, isIdempotent: true)
         case .setWebhook(let project, _, _, _):
             CommandTraits(.fourth, audit: (.changedWebhook, .project(project)))
         }
@@ -44,7 +48,7 @@ extension ProgramCommand: CommandFamily {
         switch self {
         case .update(let inbound, let asks, _):
             Command.bot(.receive(inbound, asks: asks)).forJournal
-        case .polled, .setWebhook, .finishDeliveries, .expire: .advance
+        case .polled, .setWebhook, .finishDeliveries, .expire, .failDeliveries: .advance
         }
     }
 
@@ -53,7 +57,7 @@ extension ProgramCommand: CommandFamily {
         case .update(let inbound, _, let update):
             // No session owns what happens in a group or in an inline query.
             inbound.chat.map { [.customer($0)] } ?? (update == nil ? [] : [.unknown])
-        case .polled, .setWebhook, .finishDeliveries, .expire: []
+        case .polled, .setWebhook, .finishDeliveries, .expire, .failDeliveries: []
         }
     }
 
@@ -67,6 +71,7 @@ extension ProgramCommand: CommandFamily {
         case .finishDeliveries(let project, let delivered, let failure):
             state.finishDeliveries(of: project, delivered, failure: failure)
         case .expire(let project): state.expireUpdates(of: project)
+        case .failDeliveries(let project, let ids): state.failDeliveries(of: project, ids)
         }
     }
 
@@ -76,6 +81,7 @@ extension ProgramCommand: CommandFamily {
         case setWebhook = 199
         case finishDeliveries = 200
         case expire = 201
+        case failDeliveries = 161
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -88,6 +94,8 @@ extension ProgramCommand: CommandFamily {
         case .finishDeliveries(let project, let delivered, let failure):
             put(.finishDeliveries, project, delivered, failure, into: &writer)
         case .expire(let project): put(.expire, project, into: &writer)
+        case .failDeliveries(let project, let ids):
+            put(.failDeliveries, project, ids, into: &writer)
         }
     }
 
@@ -101,6 +109,7 @@ extension ProgramCommand: CommandFamily {
         case .finishDeliveries:
             self = .finishDeliveries(try r.take(), delivered: try r.take(), failure: try r.take())
         case .expire: self = .expire(try r.take())
+        case .failDeliveries: self = .failDeliveries(try r.take(), try r.take())
         }
     }
 }

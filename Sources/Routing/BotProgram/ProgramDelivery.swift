@@ -42,6 +42,8 @@ extension RoutingState {
         while let id = programs[project]?.backlog.first?.id, id <= report.confirmed {
             removeUpdate(id, of: project)
         }
+        // The program is back, and the customer can press again.
+        for press in program(of: project).backlog.lapsed { removeUpdate(press.id, of: project) }
         let claims = report.ticket != 0 && programs[project]?.poller == report.replacing
         changeProgram(of: project) { program in
             program.isPolling = true
@@ -69,7 +71,10 @@ extension RoutingState {
         of project: ProjectID, _ delivered: [Int64], failure: Text?
     ) -> Outcome {
         guard programs[project] != nil else { return .refused(.notFound) }
-        for id in delivered { removeUpdate(id, of: project) }
+        for id in delivered {
+            forgetLapsedPresses(before: id, of: project)
+            removeUpdate(id, of: project)
+        }
         changeProgram(of: project) { [now] program in
             if let failure, program.webhook != nil {
                 program.lastError = failure.prefix(bytes: DeliveryHistory.Limits.reason)
@@ -79,6 +84,35 @@ extension RoutingState {
             if !delivered.isEmpty { (program.lastSeenAt, program.failingSince) = (now.time, nil) }
         }
         return .done(id: 0)
+    }
+
+    /// Applies `ProgramCommand.failDeliveries`.
+    mutating func failDeliveries(of project: ProjectID, _ ids: [Int64]) -> Outcome {
+        guard let slot = programSlot(project) else { return .refused(.notFound) }
+        guard programs[project]?.webhook != nil else { return .refused(.wrongState) }
+        let timeout = rooms[slot].project.settings.botProgram.unreachableMilliseconds
+        for id in ids {
+            guard var queued = programs[project]?.backlog[id], !queued.isOverdue else { continue }
+            if let since = queued.failingSince {
+                guard since.adding(milliseconds: timeout) <= now.time else { continue }
+                queued.isOverdue = true
+            } else {
+                queued.failingSince = now.time
+            }
+            store(queued, of: project)
+        }
+        return .done(id: 0)
+    }
+
+    /// A customer no longer waits for an expired press once the program accepts a later request.
+    private mutating func forgetLapsedPresses(before id: Int64, of project: ProjectID) {
+        guard programs[project]?.backlog.firstLapsed != nil,
+            let accepted = programs[project]?.backlog[id], accepted.awaitsAnswer
+        else { return }
+        for press in program(of: project).backlog.updates(in: accepted.update.lane)
+        where press.isLapsed && press.id < id {
+            removeUpdate(press.id, of: project)
+        }
     }
 
     mutating func replaceWebhook(of project: ProjectID, with webhook: ProgramWebhook?) {

@@ -25,7 +25,9 @@ extension RoutingState {
         }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
-        let awaitsAnswer = receipt.isForBot && (update.role == .message || update.role == .press)
+        let hasPaid = level >= .fifth && update.role == .payment && inbound.chat != nil
+        let awaitsAnswer =
+            receipt.isForBot && (update.role == .message || update.role == .press || hasPaid)
         changeProgram(of: project) { $0.lastID = id }
         store(
             QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update),
@@ -34,7 +36,7 @@ extension RoutingState {
             removeUpdate(surplus, of: project)
             countDropped(1, of: project)
         }
-        draft.applied.events.append(.programChanged(project, lane: update.lane))
+        draft.applied.events.append(.programChanged(project, lane: update.queue))
         return receipt.outcome
     }
 
@@ -42,7 +44,7 @@ extension RoutingState {
     /// payments and presses stay.
     mutating func withholdBacklog(_ chat: Chat) {
         for var queued in programs[chat.project]?.backlog.updates(in: chat.user.rawValue) ?? [] {
-            if queued.update.isConversation {
+            if queued.update.isConversation || queued.isLapsed {
                 removeUpdate(queued.id, of: chat.project)
             } else if queued.awaitsAnswer {
                 queued.awaitsAnswer = false
@@ -56,25 +58,57 @@ extension RoutingState {
         programs[chat.project]?.backlog.updates(of: chat.user).isEmpty == false
     }
 
-    /// Whether a project's oldest update has outlived the backlog's limit or session retention.
+    /// Whether `ProgramCommand.expire` has something to remove.
     public func hasExpiredUpdates(_ project: ProjectID, at time: LogTime) -> Bool {
-        guard let oldest = programs[project]?.backlog.first else { return false }
+        guard let backlog = programs[project]?.backlog else { return false }
+        return isTooOld(backlog.first, in: project, at: time)
+            || isTooOld(backlog.firstLapsed, in: project, at: time)
+            || (level >= .fifth && backlog.outdated(at: time) != nil)
+    }
+
+    /// Whether an update has outlived the backlog's limit or session retention.
+    private func isTooOld(_ queued: QueuedUpdate?, in project: ProjectID, at time: LogTime) -> Bool
+    {
+        guard let queued else { return false }
         let retention = self.project(project)?.settings.sessionRetentionMilliseconds
         let kept = min(ProgramBacklog.Limits.milliseconds, retention ?? .max)
-        return oldest.at.adding(milliseconds: kept) <= time
+        return queued.at.adding(milliseconds: kept) <= time
     }
 
     /// Applies `ProgramCommand.expire`.
     mutating func expireUpdates(of project: ProjectID) -> Outcome {
-        var count: Int64 = 0
-        while hasExpiredUpdates(project, at: now.time),
-            let id = programs[project]?.backlog.first?.id
+        let queries = level >= .fifth ? expireQueries(of: project) : 0
+        while let press = programs[project]?.backlog.firstLapsed,
+            isTooOld(press, in: project, at: now.time)
         {
-            removeUpdate(id, of: project)
+            removeUpdate(press.id, of: project)
+        }
+        var count: Int64 = 0
+        while let oldest = programs[project]?.backlog.first,
+            isTooOld(oldest, in: project, at: now.time)
+        {
+            removeUpdate(oldest.id, of: project)
             count += 1
         }
         if count > 0 { countDropped(count, of: project) }
-        return .done(id: count)
+        return .done(id: queries + count)
+    }
+
+    /// Removes the queries that are too old to answer, and returns their number. Telegram would not
+    /// have kept them either, so they do not count as dropped.
+    private mutating func expireQueries(of project: ProjectID) -> Int64 {
+        var count: Int64 = 0
+        while var queued = programs[project]?.backlog.outdated(at: now.time) {
+            count += 1
+            draft.applied.events.append(.programChanged(project, lane: queued.update.queue))
+            if queued.awaitsAnswer, programs[project]?.backlog.hasRoomForLapsed == true {
+                queued.update.fields = []
+                store(queued, of: project)
+            } else {
+                removeUpdate(queued.id, of: project)
+            }
+        }
+        return count
     }
 
     mutating func store(_ queued: QueuedUpdate, of project: ProjectID) {
@@ -88,15 +122,16 @@ extension RoutingState {
     }
 
     mutating func removeUpdates(of project: ProjectID, where isRemoved: (ProgramUpdate) -> Bool) {
-        for queued in programs[project]?.backlog.page() ?? [] where isRemoved(queued.update) {
+        let all = programs[project].map { $0.backlog.page() + $0.backlog.lapsed } ?? []
+        for queued in all where isRemoved(queued.update) {
             removeUpdate(queued.id, of: project)
         }
     }
 
-    /// Tells the sender to look at every lane again.
+    /// Tells the sender to look at every queue again.
     mutating func wakeLanes(of project: ProjectID) {
-        for lane in programs[project]?.backlog.lanes ?? [] {
-            draft.applied.events.append(.programChanged(project, lane: lane))
+        for queue in programs[project]?.backlog.queues ?? [] {
+            draft.applied.events.append(.programChanged(project, lane: queue))
         }
     }
 

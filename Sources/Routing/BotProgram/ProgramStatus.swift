@@ -11,7 +11,7 @@ public struct ProgramStatus: Hashable, Sendable {
     public var isEnabled: Bool
     /// How the program gets its updates.
     public var mode: Mode
-    /// Whether it has polled recently, or has a webhook that is not failing.
+    /// Whether it has polled recently, or has a webhook that fails for no update.
     public var isConnected: Bool
     /// Whether it has been silent or failing for `unreachableSeconds`.
     public var isUnreachable: Bool
@@ -23,6 +23,8 @@ public struct ProgramStatus: Hashable, Sendable {
     public var lastErrorAt: LogTime?
     /// Updates in the backlog.
     public var updates: Int
+    /// Those of them that the webhook has failed to accept.
+    public var failing: Int
     /// The size of their JSON.
     public var bytes: Int
     /// When the oldest one was queued.
@@ -69,7 +71,7 @@ extension RoutingState {
             isUnreachable = since.adding(milliseconds: settings.unreachableMilliseconds) <= last
             isConnected = false
         } else {
-            (isConnected, isUnreachable) = (true, false)
+            (isConnected, isUnreachable) = (program.backlog.failingCount == 0, false)
         }
         return ProgramStatus(
             isEnabled: isEnabled,
@@ -78,41 +80,13 @@ extension RoutingState {
             lastSeenAt: program.lastSeenAt,
             lastError: program.lastErrorAt == nil ? nil : program.lastError,
             lastErrorAt: program.lastErrorAt, updates: program.backlog.count,
+            failing: program.webhook == nil ? 0 : program.backlog.failingCount,
             bytes: program.backlog.bytes, oldestAt: program.backlog.first?.at,
             dropped: program.dropped, lastDroppedAt: program.lastDroppedAt)
     }
 
-    /// The chats that wait for an unreachable program and are due for a person, oldest first.
-    ///
-    /// Only an attempt can show that a webhook works again, so an update must be older than the
-    /// last failure. A polling program gets more time for the updates that it has fetched.
-    public func strandedChats(of id: ProjectID, at time: LogTime, limit: Int) -> [Chat] {
-        guard let project = project(id), project.lifecycle == .active,
-            programStatus(of: id, at: time)?.isUnreachable == true
-        else { return [] }
-        let program = program(of: id)
-        let patience = project.settings.botProgram.unreachableMilliseconds
-        let mayBeWorking = silence(of: project, at: time) < patience + Program.workMilliseconds
-        var examined: Set<Int64> = []
-        var chats: [Chat] = []
-        for queued in program.backlog.page() where queued.awaitsAnswer && chats.count < limit {
-            let isDue =
-                program.webhook == nil
-                ? queued.id > program.takenThrough || !mayBeWorking
-                : queued.at <= program.lastErrorAt ?? time
-            guard isDue, examined.insert(queued.update.lane).inserted else { continue }
-            let chat = Chat(project: id, user: TelegramID(queued.update.lane))
-            guard let session = latest[chat].flatMap({ sessions[$0] }), !session.isOutOfReach,
-                session.state == .bot || session.hadOnlyBotConversation,
-                !isBarred(chat.user, of: id)
-            else { continue }
-            chats.append(chat)
-        }
-        return chats
-    }
-
     /// For how many milliseconds a program has certainly not polled.
-    private func silence(of project: Project, at time: LogTime) -> Int64 {
+    func silence(of project: Project, at time: LogTime) -> Int64 {
         let program = program(of: project.id)
         let enabledAt = program.enabledAt ?? project.createdAt
         let unrecorded = project.settings.botProgram.heartbeatMilliseconds

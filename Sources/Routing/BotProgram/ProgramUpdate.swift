@@ -8,7 +8,8 @@ public struct ProgramUpdate: Hashable, Sendable {
         case message = 0
         /// A customer's edit or reaction in a private chat.
         case change = 1
-        /// A press of one of the program's buttons in a private chat.
+        /// A press of one of the program's buttons in a private chat, or the message that such a
+        /// button or a Mini App sends.
         case press = 2
         /// A step of a payment.
         case payment = 3
@@ -20,7 +21,7 @@ public struct ProgramUpdate: Hashable, Sendable {
     public var kind: Text
     /// How the backlog treats the update.
     public var role: Role
-    /// Updates of one lane are delivered in order. It is the chat's ID if there is a chat.
+    /// The chat's ID if there is a chat. Together with `kind`, it decides the `queue`.
     public var lane: Int64
     /// The person whose data the update holds, if it names one.
     public var user: TelegramID?
@@ -50,7 +51,15 @@ public struct QueuedUpdate: Hashable, Sendable {
     /// Whether a customer waits for the bot to react, and gets a person if it is unreachable.
     public internal(set) var awaitsAnswer: Bool
     /// The update.
-    public let update: ProgramUpdate
+    public internal(set) var update: ProgramUpdate
+    /// When the webhook first failed to accept it (level 5).
+    public internal(set) var failingSince: LogTime?
+    /// Whether it failed again `unreachableSeconds` or more after that (level 5).
+    public internal(set) var isOverdue = false
+
+    /// Whether it is an expired press, which has no content and is no longer offered. It stays as
+    /// the record of a waiting customer (level 5).
+    public var isLapsed: Bool { update.fields.isEmpty }
 
     /// The update as a JSON object.
     public var json: [UInt8] {
@@ -75,11 +84,16 @@ extension ProgramUpdate: Coded {
 }
 
 extension QueuedUpdate {
+    private static let extras = ExtraFields<QueuedUpdate>([
+        .init(1, \.failingSince), .init(2, \.isOverdue, default: false),
+    ])
+
     func encoded() -> [UInt8] {
         var writer = ByteWriter(capacity: 64 + update.fields.count)
         writer.put(at)
         writer.put(awaitsAnswer)
         writer.put(update)
+        if failingSince != nil { Self.extras.encode(self, into: &writer) }
         return writer.bytes
     }
 
@@ -88,6 +102,7 @@ extension QueuedUpdate {
         self.init(
             id: id, at: try reader.take(), awaitsAnswer: try reader.take(),
             update: try reader.take())
+        if reader.remaining > 0 { try Self.extras.decode(into: &self, from: &reader) }
         try reader.expectEnd()
     }
 }

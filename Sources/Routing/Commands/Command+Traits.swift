@@ -122,7 +122,9 @@ extension CommandTraits {
 }
 
 extension InboundUpdate {
-    fileprivate var level: FeatureLevel {
+    /// The lowest level that can encode the update.
+    var level: FeatureLevel {
+        if presser != nil { return .fifth }
         if reading != nil || extras?.ownPhoneNumber != nil || startsByCode { return .fourth }
         if payment != nil { return .fourth }
         if let extras { return extras.context == nil ? .second : .third }

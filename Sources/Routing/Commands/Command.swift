@@ -259,6 +259,8 @@ public struct InboundUpdate: Hashable, Sendable {
     public var reading: MenuReading?
     /// What a payment or refund message reports (level 4).
     public var payment: TelegramPayment?
+    /// Who pressed a button, in a project with a bot program (level 5).
+    public var presser: Presser?
     /// What an update can mean here. Messages are in boxes: one passes through a dozen hands on its
     /// way into the log and the state, and each copy of its texts by themselves would cost more.
     public enum Content: Hashable, Sendable {

@@ -5,6 +5,8 @@ extension InboundUpdate: Coded {
     private static let readingTag: UInt8 = 14
     /// The same for a `payment`, which comes after a `reading`.
     private static let paymentTag: UInt8 = 36
+    /// The same for a `presser`, which comes after a `payment`.
+    private static let presserTag: UInt8 = 161
 
     func encode(into writer: inout ByteWriter) {
         writer.put(project)
@@ -16,6 +18,10 @@ extension InboundUpdate: Coded {
         if let payment {
             writer.u8(Self.paymentTag)
             writer.put(payment)
+        }
+        if let presser {
+            writer.u8(Self.presserTag)
+            writer.put(presser)
         }
         var extras = MessageExtras()
         switch content {
@@ -68,6 +74,11 @@ extension InboundUpdate: Coded {
             payment = try TelegramPayment(from: &reader)
             tag = try reader.u8()
         }
+        var presser: Presser?
+        if tag == Self.presserTag {
+            presser = try Presser(from: &reader)
+            tag = try reader.u8()
+        }
         let content: Content
         switch tag {
         case 1, 6: content = .message(try reader.take())
@@ -95,6 +106,7 @@ extension InboundUpdate: Coded {
         self.init(project: project, updateID: updateID, content: content)
         self.reading = reading
         self.payment = payment
+        self.presser = presser
         switch tag {
         case 6, 7: verdict = try Verdict(from: &reader)
         case 8...13: verdict = try reader.take()

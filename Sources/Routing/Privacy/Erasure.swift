@@ -100,7 +100,7 @@ extension Session {
         last?.text = ""
         (flood, asides, moving, lastUpdate) = (Flood(), Flood(), nil, 0)
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
-        (packedProfile, routingTag) = ([], nil)
+        (packedProfile, routingTag, refusedCalls) = ([], nil, [])
         broadcastBox = .none
     }
 }

@@ -100,6 +100,7 @@ extension Session {
         static let reportedClickAt = Extras(rawValue: 1 << 23)
         static let outcomes = Extras(rawValue: 1 << 21)
         static let translated = Extras(rawValue: 1 << 26)
+        static let refusedCalls = Extras(rawValue: 1 << 28)
         static let undelivered = Extras(rawValue: 1 << 27)
         static let staleContactButton = Extras(rawValue: 1 << 30)
     }
@@ -126,6 +127,7 @@ extension Session {
         if previousAgent != nil { extras.insert(.previousAgent) }
         if hasOutcomes { extras.insert(.outcomes) }
         if translatedThrough != 0 { extras.insert(.translated) }
+        if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
         if case .some = undelivered { extras.insert(.undelivered) }
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
@@ -153,6 +155,7 @@ extension Session {
         if let reportedClickAt { writer.put(reportedClickAt) }
         if hasOutcomes { writer.text(Text(packedOutcomes)) }
         if translatedThrough != 0 { writer.put(translatedThrough) }
+        if !refusedCalls.isEmpty { writer.put(refusedCalls) }
         if let undelivered { writer.put(undelivered) }
         if writtenIndex != 0 { writer.put(writtenIndex) }
     }
@@ -179,6 +182,7 @@ extension Session {
         if found.contains(.reportedClickAt) { reportedClickAt = try LogTime(from: &reader) }
         if found.contains(.outcomes) { packedOutcomes = try reader.text().utf8 }
         if found.contains(.translated) { translatedThrough = try reader.zigzag() }
+        if found.contains(.refusedCalls) { refusedCalls = try reader.take() }
         if found.contains(.undelivered) { undelivered = try UndeliveredReplies(from: &reader) }
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
         isBotOnly = found.contains(.botOnly)

@@ -157,6 +157,8 @@ public struct Session: Hashable, Sendable {
     /// Telegram's number of the customer's last message that was meant for a person; 0 if none was.
     /// The bot gets no edit of this or an earlier message.
     var withheldThrough: Int64 = 0
+    /// The checksums of the program's refused calls since the handover or the last purchase.
+    var refusedCalls: [UInt32] = []
     /// Whether it began with the bot and has never been handed to a person.
     public internal(set) var isBotOnly = false
     /// Its way through the project's menu.

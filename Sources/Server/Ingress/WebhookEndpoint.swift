@@ -72,7 +72,8 @@ extension APIServer {
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
         let (id, isTruncated) = (update.id, update.isTruncated)
-        submit(inbound, forProgram: hasProgram ? body : nil) { [self] answer in
+        submit(inbound, forProgram: hasProgram ? (body, presser(in: update)) : nil) {
+            [self] answer in
             switch answer {
             case .applied(_, .done(let result)):
                 metrics.count(.updatesAccepted)
@@ -118,10 +119,12 @@ extension APIServer {
 
     /// Submits an update without the content that would be discarded, which no erasure could find.
     private func submit(
-        _ update: InboundUpdate, forProgram body: [UInt8]?, completion: @escaping (Answer) -> Void
+        _ update: InboundUpdate, forProgram raw: (body: [UInt8], presser: Presser?)?,
+        completion: @escaping (Answer) -> Void
     ) {
-        if let body, isActive(update.project) {
-            return node.submit(programCommand(for: update, body: body), completion: completion)
+        if let raw, isActive(update.project) {
+            let command = programCommand(for: update, presser: raw.presser, body: raw.body)
+            return node.submit(command, completion: completion)
         }
         if update.mayOpenSession, isActive(update.project) {
             return node.submit(.update(update), completion: completion)

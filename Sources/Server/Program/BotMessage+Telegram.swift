@@ -62,7 +62,8 @@ extension BotMessage {
         extras.context = MessageContext(message, now: LogTime(milliseconds: 0))
     }
 
-    private mutating func setButtons(_ markup: JSONValue?) {
+    /// Sets the buttons from a `reply_markup`.
+    mutating func setButtons(_ markup: JSONValue?) {
         let inline = markup?["inline_keyboard"]?.elements
         var (count, bytes) = (0, 0)
         for row in inline ?? markup?["keyboard"]?.elements ?? [] {

@@ -51,7 +51,9 @@ extension APIServer {
     package func runMethod(
         in response: HTTPResponse, of project: ProjectID, completion: @escaping () -> Void
     ) {
-        guard !response.body.isEmpty, let bot = state.project(project).flatMap(programBot) else {
+        guard !response.body.isEmpty, let bot = state.project(project).flatMap(programBot),
+            bot.isEnabled
+        else {
             return completion()
         }
         var request = HTTPRequest(method: .post, target: "/", body: response.body)
@@ -109,13 +111,16 @@ extension APIServer {
             return refuse(response)
         }
         guard node.isVoter else { return refuse(.botUnavailable("this node is still joining")) }
-        if let bot = programBot(token: path.token) { return proceed(bot, path) }
+        let admit = { (bot: ProgramBot) in
+            if bot.isEnabled { proceed(bot, path) } else { refuse(.programIsOff) }
+        }
+        if let bot = programBot(token: path.token) { return admit(bot) }
         guard programGate.allowsFailure(from: exchange.clientAddress, now: loop.now) else {
             return refuse(.botRetry(afterSeconds: 60 / Int(ProgramGate.Limits.failuresPerMinute)))
         }
         // Libraries stop for good after a 401, so it must not come from an outdated state.
         whenCurrent(exchange) { [self] result in
-            if let bot = programBot(token: path.token) { return proceed(bot, path) }
+            if let bot = programBot(token: path.token) { return admit(bot) }
             switch result {
             case .success: refuse(.botError(401, "Unauthorized"))
             case .failure: refuse(.botUnavailable("the cluster cannot check the token now"))
@@ -125,15 +130,18 @@ extension APIServer {
 
     private func programBot(token: Text) -> ProgramBot? {
         programGate.bot(token: token) {
-            node.state.projects.sorted { $0.lifecycle < $1.lifecycle }.compactMap(programBot)
+            let all = node.state.projects.sorted { $0.lifecycle < $1.lifecycle }
+                .compactMap { programBot(of: $0) }
+            return all.filter(\.isEnabled) + all.filter { !$0.isEnabled }
         }
     }
 
     /// An archived project still serves its program, which may have a backlog to fetch.
     private func programBot(of project: Project) -> ProgramBot? {
-        guard project.settings.botProgram.enabled, project.lifecycle != .deleted else { return nil }
+        guard project.lifecycle != .deleted else { return nil }
         return secrets.open(project.settings.sealedToken, for: .botToken).map {
-            ProgramBot(project: project.id, token: $0)
+            ProgramBot(
+                project: project.id, token: $0, isEnabled: project.settings.botProgram.enabled)
         }
     }
 
@@ -194,7 +202,7 @@ extension APIServer {
             target: Array("/bot\(bot.token)/\(method.written)".utf8) + query, body: request.body)
         relayed.headers.append(["Content-Type"], from: request.headers)
         let call = ProgramCalls.Call(relayed, token: bot.token) { [self] in
-            method.speaks ? refusalToSpeak(arguments, in: bot.project) : nil
+            method.speaks ? refusalToSpeak(method, arguments, in: bot.project) : nil
         } completion: { [self] response in
             for (user, message) in BotMessage.all(by: method, arguments, response) {
                 programHistory.record(message, in: Chat(project: bot.project, user: user))
@@ -209,11 +217,20 @@ extension APIServer {
         }
     }
 
-    /// A 400, because libraries take a 403 to mean that the customer has blocked the bot.
-    private func refusalToSpeak(_ arguments: BotArguments, in project: ProjectID) -> HTTPResponse? {
+    /// A 400, because libraries take a 403 to mean that the customer has blocked the bot. The
+    /// history tells the agent what the customer did not get.
+    private func refusalToSpeak(
+        _ method: ProgramMethod, _ arguments: BotArguments, in project: ProjectID
+    ) -> HTTPResponse? {
         guard state.project(project)?.settings.botProgram.duringHandover == .refuse,
             let user = arguments.customer, state.isWithPerson(Chat(project: project, user: user))
         else { return nil }
+        let chat = Chat(project: project, user: user)
+        if let message = BotMessage(refused: method, arguments),
+            state.recordsRefusal(message, in: chat)
+        {
+            programHistory.record(message, in: chat)
+        }
         return .botError(400, "Bad Request: an agent has this conversation")
     }
 }
@@ -247,6 +264,11 @@ extension HTTPHeaders {
 }
 
 extension HTTPResponse {
+    /// Libraries retry a 502, but stop for good after a 401.
+    static var programIsOff: HTTPResponse {
+        botUnavailable("the bot program is turned off in the project's settings")
+    }
+
     static var botMalformed: HTTPResponse {
         botError(400, "Bad Request: can't parse the request's body")
     }

@@ -4,10 +4,12 @@ import Routing
 import Telegram
 import Wire
 
-/// A project whose bot program may call, and its bot token.
+/// A project and its bot token.
 struct ProgramBot {
     let project: ProjectID
     let token: Text
+    /// Whether its bot program may call.
+    let isEnabled: Bool
 
     /// Whose share of the node's memory its files use.
     var requester: Requester { .program(project: project.rawValue) }
@@ -33,7 +35,7 @@ struct ProgramGate {
     /// A project or a key has changed.
     mutating func forgetTokens() { bots = nil }
 
-    /// The bot with this token. `load` lists all bots with a program.
+    /// The bot with this token. `load` lists all bots, the preferred ones first.
     mutating func bot(token: Text, load: () -> [ProgramBot]) -> ProgramBot? {
         let known = bots ?? Dictionary(grouping: load()) { BotToken.botID(of: $0.token) ?? 0 }
         bots = known

@@ -298,7 +298,7 @@ extension HTTPResponse {
     static func programFailure(of answer: Answer) -> HTTPResponse? {
         switch answer {
         case .applied(_, .refused(.wrongState)): .webhookIsActive
-        case .applied(_, .refused): .botError(401, "Unauthorized")
+        case .applied(_, .refused): .programIsOff
         case .applied: nil
         case .refused, .unknown, .readable: .clusterUnavailable
         }

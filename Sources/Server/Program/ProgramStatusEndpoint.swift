@@ -26,7 +26,8 @@ extension APIServer {
                 webhookUrl: address.map { withoutToken($0.urlWithoutCredentials, of: id) },
                 lastError: status.lastError?.string, lastErrorAt: status.lastErrorAt?.text,
                 backlog: .init(
-                    updates: status.updates, bytes: status.bytes, oldestAt: status.oldestAt?.text,
+                    updates: status.updates, failing: status.failing, bytes: status.bytes,
+                    oldestAt: status.oldestAt?.text,
                     dropped: status.dropped, lastDroppedAt: status.lastDroppedAt?.text)))
     }
 
@@ -45,6 +46,7 @@ extension API {
     struct ProgramView: Encodable {
         struct Backlog: Encodable {
             var updates: Int
+            var failing: Int
             var bytes: Int
             @Null var oldestAt: String?
             var dropped: Int64

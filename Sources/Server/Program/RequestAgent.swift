@@ -24,6 +24,8 @@ extension APIServer {
         if let problem = node.refusalOfChanges { return respond(.botUnavailable(problem.sentence)) }
         node.submit(.bot(.handOver(Chat(project: project, user: user), request))) { answer in
             switch answer {
+            case .applied(_, .refused(.wrongState)) where !self.state.hasProgram(project):
+                respond(.programIsOff)
             case .applied(_, .refused(let refusal)): respond(Self.response(to: refusal))
             case .applied: respond(.botResult(json: Array("true".utf8)))
             case .refused, .unknown, .readable:
@@ -69,7 +71,7 @@ extension APIServer {
             case .invalid("note"): "note can have at most \(PrivateNote.maxBytes) bytes"
             case .notFound: "chat not found"
             case .forbidden: "the project has blocked this customer"
-            case .wrongState: "the customer has blocked the bot, or the bot program is off"
+            case .wrongState: "the customer has blocked the bot"
             // No other refusal depends on the call.
             default: "the project takes no conversations now"
             }

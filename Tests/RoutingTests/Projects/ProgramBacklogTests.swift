@@ -5,13 +5,14 @@ import Wire
 
 /// The backlog of a bot program, and the judgement that the program is unreachable.
 @Suite struct ProgramBacklogTests {
-    private struct Shop {
-        var world = World.newest
+    struct Shop {
+        var world = World()
         let admin: AgentID
         let project: ProjectID
         let webhook = ProgramWebhook(sealed: [1], origin: "https://a.example", maxConnections: 40)
 
-        init() {
+        init(level: FeatureLevel = .newest) {
+            world.done(.raiseLevel(to: level))
             admin = world.agent("admin", isAdmin: true)
             project = world.project([admin]) {
                 $0.sealedToken = [7]

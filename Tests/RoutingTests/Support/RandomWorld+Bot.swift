@@ -26,6 +26,10 @@ extension RandomWorld {
             case .callback: dice.once(in: 2) ? .button : nil
             case .edit, .blocked, .unsupported: nil
             }
+        var update = update
+        if case .callback = update.content, world.state.level >= .fifth {
+            update.presser = .customer(name: "Presser", username: "", language: "de")
+        }
         return .program(.update(update, asks: asks, programCopy(of: update)))
     }
 

@@ -13,8 +13,9 @@ extension RandomWorld {
             case .blocked, .unsupported: .other
             }
         let user = update.chat?.user
+        let kind: Text = role == .press ? "callback_query" : "message"
         return ProgramUpdate(
-            kind: "message", role: role, lane: user?.rawValue ?? 0, user: user, fields: [0x78])
+            kind: kind, role: role, lane: user?.rawValue ?? 0, user: user, fields: [0x78])
     }
 
     /// A bot program confirms an update or changes its webhook, or old updates expire.
@@ -30,6 +31,13 @@ extension RandomWorld {
                 dropsPending: dice.once(in: 5)),
             .finishDeliveries(project, delivered: [oldest], failure: dice.pick([nil, "down"])),
         ]
+        if world.state.level >= .fifth, dice.once(in: 4) {
+            let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
+            let refusal = BotMessage(.refused, messageID: 0, kind: "text", text: "goods")
+            return dice.pick([
+                .program(.failDeliveries(project, [oldest])), .botCall(.record(chat, refusal)),
+            ])
+        }
         return .program(dice.pick(commands))
     }
 }
@@ -39,6 +47,8 @@ extension Samples {
         let (project, user) = (ProjectID(1), TelegramID(9))
         let press = InboundUpdate(
             project: project, updateID: 7, content: .callback(user: user, data: ""))
+        var described = press
+        described.presser = .customer(name: "n", username: "u", language: "de")
         let update = ProgramUpdate(kind: "k", role: .press, lane: 9, user: user, fields: [0x78])
         var report = PollReport()
         (report.confirmed, report.taken, report.ticket, report.replacing) = (3, 4, 5, 6)
@@ -48,7 +58,10 @@ extension Samples {
             .update(press, asks: nil, update), .polled(project, report),
             .setWebhook(project, webhook, allowed: nil, dropsPending: true),
             .finishDeliveries(project, delivered: [3], failure: "e"), .expire(project),
+            .failDeliveries(project, [3]), .update(described, asks: nil, nil),
         ]
+        let refusal = BotMessage(.refused, messageID: 0, kind: "k", text: "t")
         return commands.map { .program($0) }
+            + [.botCall(.record(Chat(project: project, user: user), refusal))]
     }
 }

@@ -1,0 +1,83 @@
+import Wire
+
+// Which customers need a person because the bot program does not take their updates.
+extension RoutingState {
+    /// The chats that wait for the program in vain and are due for a person, oldest first.
+    public func strandedChats(of id: ProjectID, at time: LogTime, limit: Int) -> [Chat] {
+        guard let project = project(id), project.lifecycle == .active,
+            let status = programStatus(of: id, at: time), status.isEnabled
+        else { return [] }
+        let due =
+            status.mode == .webhook
+            ? undelivered(in: project, isUnreachable: status.isUnreachable, at: time)
+            : status.isUnreachable ? unfetched(in: project, at: time) : []
+        var examined: Set<Int64> = []
+        var chats: [Chat] = []
+        for queued in due.sorted(by: { $0.id < $1.id }) where chats.count < limit {
+            let chat = Chat(project: id, user: TelegramID(queued.update.lane))
+            if examined.insert(queued.update.lane).inserted, canBeStranded(chat) {
+                chats.append(chat)
+            }
+        }
+        return chats
+    }
+
+    /// What a silent poller leaves unanswered. It gets more time for the updates that it fetched.
+    private func unfetched(in project: Project, at time: LogTime) -> [QueuedUpdate] {
+        let program = program(of: project.id)
+        let timeout = project.settings.botProgram.unreachableMilliseconds + Program.workMilliseconds
+        let mayBeWorking = silence(of: project, at: time) < timeout
+        return (program.backlog.page() + program.backlog.lapsed).filter {
+            $0.awaitsAnswer && ($0.id > program.takenThrough || !mayBeWorking)
+        }
+    }
+
+    /// What a webhook leaves unanswered, because it fails for all updates or for those of a queue.
+    ///
+    /// Only an attempt can show that it works again, so an update must be older than the last
+    /// failure.
+    private func undelivered(in project: Project, isUnreachable: Bool, at time: LogTime)
+        -> [QueuedUpdate]
+    {
+        let program = program(of: project.id)
+        let (backlog, timeout) = (
+            program.backlog, project.settings.botProgram.unreachableMilliseconds
+        )
+        var due = backlog.lapsed.filter {
+            ($0.failingSince ?? $0.at).adding(milliseconds: timeout) <= time
+        }
+        let failing = backlog.failing
+        var blocked: [QueuedUpdate] = []
+        // While connections are free, a queue without a failure is having its first attempt.
+        let hasFreeConnections = failing.count < program.webhook?.maxConnections ?? 0
+        if isUnreachable, failing.isEmpty || !hasFreeConnections {
+            blocked = backlog.page()
+        } else {
+            for head in failing where head.isOverdue || isUnreachable {
+                var next: QueuedUpdate? = head
+                while let queued = next {
+                    blocked.append(queued)
+                    next = backlog.next(in: head.update.queue, after: queued.id)
+                }
+            }
+        }
+        due += blocked.filter {
+            let isFailingEdit =
+                $0.isOverdue && $0.update.isConversation && $0.update.kind == "edited_message"
+            return ($0.awaitsAnswer || isFailingEdit) && $0.at <= program.lastErrorAt ?? time
+        }
+        return due
+    }
+
+    /// Whether a handover for the cause `unreachable` would give the chat to a person.
+    private func canBeStranded(_ chat: Chat) -> Bool {
+        guard let id = latestSession(project: chat.project, user: chat.user),
+            !isBarred(chat.user, of: chat.project)
+        else { return false }
+        // The handover restores an evicted session.
+        guard let session = sessions[id] else { return level >= .fifth }
+        guard !session.isOutOfReach else { return false }
+        return level >= .fifth
+            ? !isWithPerson(chat) : session.state == .bot || session.hadOnlyBotConversation
+    }
+}

@@ -1,0 +1,65 @@
+import Bots
+import Routing
+import Wire
+
+extension BotMessage {
+    /// Telegram's 4,096 characters, unless most of them are markup or emoji.
+    private static let maxRefusedBytes = 16 << 10
+    private static let maxFileIDBytes = 256
+    /// The items of an album.
+    private static let maxMedia = 10
+
+    /// The kinds of messages whose file is in the argument of the same name.
+    private static let fileKinds: [Text] = [
+        "photo", "video", "animation", "audio", "document", "voice", "video_note", "sticker",
+    ]
+    /// The other kinds, by method.
+    private static let otherKinds: [String: Text] = [
+        "sendmessage": "text", "editmessagetext": "text", "editmessagecaption": "text",
+        "sendmediagroup": "media_group", "editmessagemedia": "media_group",
+        "sendpaidmedia": "paid_media", "sendrichmessage": "rich_message",
+        "editmessagelivelocation": "location", "editmessagechecklist": "checklist",
+    ]
+    /// The arguments that tell an agent what the message was about.
+    private static let shownArguments: [Text] = [
+        "title", "question", "text", "caption", "description", "address", "latitude", "longitude",
+        "first_name", "last_name", "phone_number",
+    ]
+
+    /// What a refused call would have shown, judged by its arguments. The text keeps its markup,
+    /// and an upload is not kept. Nil for a draft, which the final message repeats.
+    init?(refused method: ProgramMethod, _ arguments: BotArguments) {
+        guard method.sends || method.edits else { return nil }
+        let fileKind = Self.fileKinds.first {
+            "send" + $0.string.filter { $0 != "_" } == method.name
+        }
+        let named = method.name.hasPrefix("send") ? Text(String(method.name.dropFirst(4))) : nil
+        let kind = fileKind ?? Self.otherKinds[method.name] ?? named ?? Self.copyKind
+        var lines = Self.shownArguments.compactMap { arguments[$0] }
+        var fileID: Text = ""
+        if let file = fileKind.flatMap({ arguments[$0] }) {
+            if Self.isWebAddress(file) {
+                lines.append(file)
+            } else if file.utf8.count <= Self.maxFileIDBytes, !file.string.contains(":") {
+                fileID = Text(file.string)
+            }
+        }
+        if let media = arguments.json("media") {
+            for item in (media.elements ?? [media]).prefix(Self.maxMedia) {
+                if let caption = item["caption"]?.text { lines.append(caption) }
+                if let file = item["media"]?.text, Self.isWebAddress(file) { lines.append(file) }
+            }
+        }
+        let text = lines.filter { !$0.isEmpty }
+            .map { $0.prefix(bytes: Self.maxRefusedBytes).string }.joined(separator: "\n")
+        self.init(
+            .refused, messageID: 0, kind: kind,
+            text: Text(text).shortened(toBytes: Self.maxRefusedBytes))
+        self.fileID = fileID
+        setButtons(arguments.json("reply_markup"))
+    }
+
+    private static func isWebAddress(_ file: Text) -> Bool {
+        file.utf8.starts(with: "https://".utf8) || file.utf8.starts(with: "http://".utf8)
+    }
+}
