@@ -67,11 +67,13 @@ function waitingTime(at) {
 function preview({ each: { lastMessage: last }, draft }) {
     if (draft) return [h('i.draft', { dir: 'auto' }, t('list.draft')), ' ', inlineLines(draft)];
     if (!last) return t('list.noMessage');
+    // Under its title, a Mini App's data is raw and cut off.
+    const summary = last.kind === 'web_app_data' ? last.text.split('\n')[0] : last.text;
     return [
         last.from === 'agent' && [icon('back'), h('bdi.unseen', t('list.agentReply'), ' ')],
         last.from === 'bot' && [icon('bot'), h('bdi.unseen', t('list.botReply'), ' ')],
         last.forwarded && [h('i', { dir: 'auto' }, t('list.forwarded')), ' '],
-        last.summary ? h('i', inlineLines(last.text)) : inlineLines(said(last)),
+        last.summary ? h('i', inlineLines(summary)) : inlineLines(said(last)),
     ];
 }
 

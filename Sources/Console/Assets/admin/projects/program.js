@@ -17,9 +17,10 @@ const MAX_COMMANDS = 20;
 const COMMAND = /^\/\w{1,32}$/;
 const BUTTON_DATA = 'roundhouse:agent';
 
-function statusPill({ connected, unreachable, lastSeenAt }) {
+function statusPill({ connected, unreachable, lastSeenAt, backlog }) {
     if (connected) return pill(t('program.connected'), 'good');
     if (unreachable) return pill(t('program.unreachable'), 'bad');
+    if (backlog.failing) return pill(t('program.failing', { count: backlog.failing }), 'warn');
     return pill(t(lastSeenAt ? 'program.disconnected' : 'program.neverConnected'), 'warn');
 }
 

@@ -1,10 +1,11 @@
-// The bot's messages in a conversation: their buttons, edits and deletions.
+// The bot's messages in a conversation: their buttons, edits, deletions and refusals.
 
 import { h, icon, loadStyles } from '../../lib/dom.js';
 import { loadTexts, t } from '../../lib/i18n.js';
 import { bubble, messageContent } from './bubble.js';
 import { eventLine } from './events.js';
 import { link } from './format.js';
+import { readableData } from './miniapp.js';
 import { quoteOf } from './quotes.js';
 
 await Promise.all([loadTexts('bot'), loadStyles('/assets/inbox/conversation/botmessages.css')]);
@@ -42,8 +43,10 @@ export function withBotMessages(items, revisions) {
 
     for (const item of items) {
         const label = item.kind === 'callback' && labels.get(item.text);
-        if (item.bot) add(item);
-        else shown.push(label ? { ...item, text: label } : item);
+        if (item.bot && item.kind !== 'refused') add(item);
+        else if (item.messageKind === 'web_app_data' && item.text) {
+            shown.push({ ...item, text: readableData(item.text) });
+        } else shown.push(label ? { ...item, text: label } : item);
     }
     return shown;
 }
@@ -57,20 +60,32 @@ function replacing(before, edit) {
     };
 }
 
-/** The element of a row with an item of the bot, or an automatic message with buttons. */
+/** The element of an item of the bot, a Mini App's data or an automatic message with buttons. */
 export function renderBotItem(row) {
     const { item, quote, id, revision } = row;
     if (item.bot?.action === 'deleted') {
         return eventLine(row, 'close', t('bot.deleted'), quoteOf(quote, id, t('message.original')));
     }
-    const buttons = revision?.isDeleted ? [] : (item.bot ?? item).buttons;
+    if (item.kind === 'refused') return refusal(row);
+    const buttons = revision?.isDeleted ? [] : (item.bot ?? item).buttons ?? [];
     const note = item.isUpdate && h('p.origin', t('bot.edited'));
     const node = bubble(row, [note, messageContent(row)]);
-    if (buttons.length) {
-        node.querySelector('.bubble').after(h('ul.bot-buttons', { 'aria-label': t('bot.buttons') },
-            buttons.map((line) => h('li', line.map(button)))));
-    }
+    if (buttons.length) node.querySelector('.bubble').after(buttonList(buttons));
     return node;
+}
+
+/** A message that the customer did not get. It is no bubble, so that it does not look sent. */
+function refusal(row) {
+    const { buttons, lastRefusal } = row.item.bot;
+    return eventLine(row, 'warn', t('bot.refused'), [
+        h('div.change', messageContent(row), buttons.length > 0 && buttonList(buttons)),
+        lastRefusal && h('p', t('bot.lastRefusal')),
+    ]);
+}
+
+function buttonList(buttons) {
+    return h('ul.bot-buttons', { 'aria-label': t('bot.buttons') },
+        buttons.map((line) => h('li', line.map(button))));
 }
 
 /** Only the customer can press a button. One with a web address is a link that names its host. */

@@ -22,8 +22,9 @@ const GROUP = 4 * 60_000;
 /** The module for the bot's messages. Until it is loaded, they are plain bubbles. */
 let bot = null;
 let botLoading = null;
-/** That module also draws the buttons of automatic messages. */
-const needsBotModule = (item) => item?.bot || item?.buttons;
+/** That module also draws the buttons of automatic messages, and a Mini App's data. */
+const needsBotModule = (item) => item?.bot || item?.buttons
+    || item?.messageKind === 'web_app_data';
 
 /** Loads that module, which only projects with a bot need. */
 export function loadBotMessages() {
