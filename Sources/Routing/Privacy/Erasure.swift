@@ -159,6 +159,7 @@ extension RoutingState {
             writeErasure(erasures.list.count - 1)
             return .done(id: now.index)
         }
+        unmarkForErasure(latest: &session)
         if session.state != .completed { complete(&session, by: agent, in: slot) }
         for message in outgoing.messages(of: chat) {
             if let id = message.broadcast {
