@@ -66,6 +66,16 @@ extension RoutingState {
         return .accepted
     }
 
+    /// Whether an update is the press of a menu's button that works without a session.
+    func isWorkingMenuPress(_ update: InboundUpdate) -> Bool {
+        guard level >= .fifth, case .callback(_, let data) = update.content,
+            let press = ButtonPress(data: data), press.feature == .menu,
+            [2, 4].contains(press.numbers.count), let stored = menus[update.project]
+        else { return false }
+        let way = stored.way(of: press.numbers[1], keys: Array(press.numbers[2...]), from: nil)
+        return stored.isEnabled || way?.target.action.kind == .handover
+    }
+
     /// The session in the state `bot` that a press continues or begins; the caller stores it.
     private mutating func sessionInMenu(
         of chat: Chat, _ known: Session?, _ presser: Presser?, in slot: Int

@@ -27,14 +27,8 @@ extension RoutingState {
     public func discards(_ update: InboundUpdate) -> Bool {
         guard let chat = update.chat else { return false }
         return lifecycle(of: .project(update.project)) != .active
-            || (!update.mayOpenSession && !startsMenu(update)
+            || (!update.mayOpenSession && !isWorkingMenuPress(update)
                 && latestSession(project: chat.project, user: chat.user) == nil)
-    }
-
-    /// Whether the update is the press of a menu's button that works without a session.
-    private func startsMenu(_ update: InboundUpdate) -> Bool {
-        guard level >= .fifth, case .callback(_, let data) = update.content else { return false }
-        return ButtonPress(data: data)?.feature == .menu && hasMenu(update.project)
     }
 
     /// An update that has the same effect on this state, without the parts that are not stored.

@@ -68,6 +68,10 @@ extension APIServer {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
         if hasMenu(project) { inbound.reading = state.menuReading(of: inbound) }
+        if case .callback(_, let data) = inbound.content, ButtonPress(data: data)?.feature == .menu
+        {
+            inbound.presser = presser(in: update)
+        }
         inbound.payment = payment(in: update)
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
