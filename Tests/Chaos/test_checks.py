@@ -5,6 +5,8 @@ from dataclasses import replace
 
 import pytest
 from little_cluster import a_day
+from little_menu import FALSIFIED as FALSIFIED_MENUS
+from little_menu import SOUND
 from storm.checks import CHECKS, Evidence, judge
 from storm.history import Operation
 
@@ -269,6 +271,7 @@ FALSIFIED = {
     "nodes_agree": [different_nodes, different_digests],
     "processes_stay": [node_ended],
     "answers_expected": [strange_answer],
+    **FALSIFIED_MENUS,
 }
 
 
@@ -293,6 +296,13 @@ def test_falsified_history_is_found(check, falsify):
 def test_a_program_may_race_with_a_handover_and_get_repeats(polls):
     evidence = a_day().evidence()
     with_program(evidence, *polls)
+    assert {name: found for name, found in judge(replace(evidence)).items() if found} == {}
+
+
+@pytest.mark.parametrize("conversation", SOUND, ids=lambda value: value.__name__)
+def test_a_menu_that_loses_no_request_passes(conversation):
+    evidence = a_day().evidence()
+    conversation(evidence)
     assert {name: found for name, found in judge(replace(evidence)).items() if found} == {}
 
 

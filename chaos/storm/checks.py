@@ -7,7 +7,7 @@ import json
 import math
 import pathlib
 
-from . import claims, speakers, turn, wgl
+from . import claims, lost_requests, speakers, turn, wgl
 from .timeline import COMPLETED, Impossible, replay
 
 # Ways in which nobody named the agent.
@@ -40,9 +40,16 @@ class Evidence:
     """Clicks that went for good with the disks that were lost, at most."""
     program_project: str | None = None
     """The project with a bot program. `speakers` replays its sessions instead of `timeline`."""
+    menu_project: str | None = None
+    """The project with a menu and ratings. Only `lost_requests` follows its messages."""
+    listed: list = dataclasses.field(default_factory=list)
+    """The sessions in the lists of that project's agent at the end."""
 
     def __post_init__(self):
-        self.sessions = self.exports[0]
+        self.sessions = [each for each in self.exports[0] if each["project"] != self.menu_project]
+        self.chats = lost_requests.chats_of(
+            [each for each in self.exports[0] if each["project"] == self.menu_project],
+            self.operations)
         self.timelines, self.broken = {}, []
         self.speakers = speakers.replay(
             [each for each in self.sessions if each["project"] == self.program_project])
@@ -77,7 +84,7 @@ def nodes_agree(evidence):
     """Equal digests at one index, and the same sessions on every node."""
     if len(set(evidence.digests)) != 1:
         yield f"the nodes ended at different states: {evidence.digests}"
-    first = {session["id"]: session for session in evidence.sessions}
+    first = {session["id"]: session for session in evidence.exports[0]}
     for number, export in enumerate(evidence.exports[1:], 2):
         other = {session["id"]: session for session in export}
         for identifier in first.keys() | other.keys():
@@ -118,7 +125,7 @@ def updates_once(evidence):
 def one_open_session(evidence):
     """A customer has at most one open session in a project."""
     count = collections.Counter(
-        (session["project"], session["user"]) for session in evidence.sessions
+        (session["project"], session["user"]) for session in evidence.exports[0]
         if session["state"] != COMPLETED)
     for (project, user), number in count.items():
         if number > 1:
@@ -319,10 +326,21 @@ def program_updates(evidence):
     yield from speakers.losses(evidence.speakers, evidence.of("poll"))
 
 
+def messages_reach(evidence):
+    """Every message to the menu's bot reaches a person, unless it is a command or an answer."""
+    yield from lost_requests.unread(evidence.chats, evidence.of("finished"))
+
+
+def requests_listed(evidence):
+    """A customer who asked the menu for a person gets one, and is in an agent's list."""
+    yield from lost_requests.unserved(evidence.chats)
+    yield from lost_requests.unlisted(evidence.chats, evidence.listed)
+
+
 CHECKS = [
     nodes_agree, processes_stay, answers_expected, updates_once, one_open_session, one_owner,
     exact_turn, nobody_absent, claims_linearizable, cursor_linearizable, replies_once,
-    clicks_once, reads_agree, one_speaker, program_updates]
+    clicks_once, reads_agree, one_speaker, program_updates, messages_reach, requests_listed]
 
 
 def judge(evidence):

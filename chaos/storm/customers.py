@@ -94,6 +94,11 @@ class Customers:
         call = self.history.invoke(
             "webhook", project=bot.project, update=update, user=user,
             **({"token": token} if token else {}))
+        await self.deliver(call, bot, body)
+        bot.users.append(user)
+
+    async def deliver(self, call, bot, body):
+        """Sends an update until a node acknowledges it, sometimes to two nodes at once."""
         self.unacknowledged += 1
         target = self.random.randrange(len(self.clients))
         tries = [self._until_acknowledged(call, bot, body, target)]
@@ -101,7 +106,6 @@ class Customers:
             # The other copy's fate is not ours to know; its answer does not count.
             tries.append(self._try(bot, body, target + 1))
         await asyncio.gather(*tries)
-        bot.users.append(user)
 
     async def _until_acknowledged(self, call, bot, body, target):
         wait = 0.0

@@ -21,11 +21,12 @@ from driver.processes import Cluster, binary
 from driver.seeding import administrator, wait_receiving
 from driver.waiting import free_ports, pause, wait_until
 
-from . import checks, namespaces, program
+from . import checks, lost_requests, namespaces, program
 from .disks import Disks, can_mount
 from .faults import CATCHING_UP_SECONDS, KINDS, plan
 from .history import History, read_history
 from .membership import Members
+from .menu_bot import MENU
 from .pages import Pages
 from .proxies import Proxies
 from .shim import Shim, build, compiler, faketime
@@ -36,6 +37,8 @@ from .workload import Workload
 WARM_UP_SECONDS, COOL_DOWN_SECONDS = 2.0, 2.0
 # After the last fault: until every update is acknowledged, and until all nodes are level.
 FINISH_SECONDS, LEVEL_SECONDS = 90.0, 60.0
+# Until the menu's timeouts must have handed over every request.
+MENU_SECONDS = 30.0
 SHOWN_PROBLEMS = 20
 # So little is kept of the log that a node that was away for some seconds needs a snapshot.
 LIMITS = {"trailingEntries": 300, "diskReserveMiB": 16}
@@ -200,19 +203,34 @@ class Run:
             node.wait_ready()
         wait_until("the spools are empty", lambda: all(
             node.status()["spooledClicks"] == 0 for node in nodes), LEVEL_SECONDS)
+        self.history.close()
+        operations = read_history(self.directory / "history.jsonl")
+        self._wait_for_menu_timeouts(operations)
         level = self.cluster.wait_level(LEVEL_SECONDS)
         exports = wait_until(
             "equal exports", lambda: self._exports(nodes, admin), LEVEL_SECONDS, every=1.0)
         links = admin.at(nodes[0].url).get("/api/v1/links")["items"]
-        self.history.close()
         workload = self.workload
         return checks.Evidence(
-            read_history(self.directory / "history.jsonl"), exports, links,
+            operations, exports, links,
             [workload.seeded[0].project], workload.lists,
             [(int(each["applied"]), each["digest"]) for each in level],
             [each for each in workload.bot_api.sent if each[1] != program.ANSWER],
             self.supervisor.unexcused(), sorted(set(workload.customers.surprises)),
-            self.storm.members.lost_clicks, workload.program_project)
+            self.storm.members.lost_clicks, workload.program_project, workload.menu_project,
+            workload.listed(nodes[0].url))
+
+    def _wait_for_menu_timeouts(self, operations):
+        """Gives the menu time to hand over its last requests. The checks report any that stay."""
+        workload, deadline = self.workload, time.monotonic() + MENU_SECONDS
+        finishes = [each for each in operations if each.op == "finished"]
+        while time.monotonic() < deadline:
+            pause(MENU["timeoutSeconds"])
+            sessions = workload.admin.at(self.cluster.nodes[0].url).export_sessions()
+            chats = lost_requests.chats_of(
+                [each for each in sessions if each["project"] == workload.menu_project], operations)
+            if not [*lost_requests.unread(chats, finishes), *lost_requests.unserved(chats)]:
+                return
 
     def _exports(self, nodes, admin):
         """Every node's sessions; again when a deadline changed some meanwhile, in which case the

@@ -5,7 +5,7 @@ import threading
 
 from driver.seeding import SECRET, seed, sign_in_all
 
-from . import program
+from . import menu_bot, program
 from .client import Browser, NodeClient
 from .customers import Bot, Customers
 from .desk import Agent, Manager
@@ -21,7 +21,8 @@ TURN, CLAIM = 0, 1
 
 
 class Workload:
-    """Two projects with six agents and a manager, one with a program and an agent, customers."""
+    """Two projects with six agents and a manager, one with a program, one with a menu, and the
+    customers of all four."""
 
     def __init__(self, history, seed_number, rate, click_rate):
         self.history = history
@@ -78,8 +79,33 @@ class Workload:
             self.history, Browser(clients, admin.cookie), first.project, lists_of(everybody),
             self.seed)
         self.lists = {each.project: everybody for each in self.seeded}
-        self.bot_api = BotAPI(hub, bot_port)
-        return browsers
+        self.bot_api = BotAPI(hub, bot_port, self.history)
+        return [*browsers, self._prepare_menu(clients, limits)]
+
+    def _prepare_menu(self, clients, limits):
+        """Makes the project with the menu; gives its agent's signed-in browser."""
+        seeded = seed(
+            self.admin, [("mia", "Mia", "password of mia")],
+            {"name": "Menu", "botUsername": "menu_bot", "token": menu_bot.TOKEN,
+             "ratings": menu_bot.RATINGS}, (), limits, PERMISSIONS)
+        menu_bot.set_up(self.admin, seeded.project)
+        self.menu_project = seeded.project
+        [self.menu_browser] = sign_in_all(self.admin.url, seeded)
+        bot = Bot(seeded.project, len(self.bots), 0, [])
+        self.menu_customers = [
+            menu_bot.MenuCustomer(self.customers, bot, self.bot_api, f"{self.seed} {number}")
+            for number in range(menu_bot.CUSTOMERS_AT_ONCE)]
+        self.hasty = menu_bot.HastyAgent(
+            self.history, Browser(clients, self.menu_browser.cookie), str(self.seed))
+        return self.menu_browser
+
+    def listed(self, url):
+        """The sessions in the lists of the menu's agent. The queue is read twice, because a session
+        may move between the lists meanwhile."""
+        api = self.menu_browser.at(url)
+        return sorted({
+            session["id"] for which in ("waiting", "mine", "waiting")
+            for session in api.sessions(which, fresh=1)})
 
     def start(self):
         """Begins."""
@@ -93,7 +119,7 @@ class Workload:
     def finish(self, seconds):
         """Makes nothing new, and waits until every webhook is acknowledged and every agent is
         away. False when that takes longer."""
-        for each in (self.customers, self.manager, self.partner, *self.agents):
+        for each in (self.customers, self.manager, self.partner, self.hasty, *self.agents):
             each.stopping = True
         self._done.wait(seconds)
         self.check()
@@ -111,7 +137,9 @@ class Workload:
         customers = asyncio.create_task(self.customers.run())
         await asyncio.gather(
             customers, self.program.run(customers), self.partner.run(), self.manager.run(),
-            *(agent.run() for agent in self.agents))
+            self.hasty.run(),
+            menu_bot.turn_day_and_night(self.customers, self.manager.browser, self.menu_project),
+            *(each.run() for each in (*self.agents, *self.menu_customers)))
         self._done.set()
         # The Bot API stays for what the outbox still holds; the process ends it.
         await asyncio.Event().wait()
