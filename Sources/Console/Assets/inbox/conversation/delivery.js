@@ -50,6 +50,7 @@ function decisionButton(name, decide, failure) {
         type: 'button', disabled: !isWritable(),
         onclick: async (click) => {
             const button = click.currentTarget;
+            const alertOf = alertsAbout();
             button.disabled = true;
             try {
                 await decide();
