@@ -196,6 +196,14 @@ import Testing
         }
     }
 
+    @Test func `No request is lost when customers ignore the menu and agents race them`() throws {
+        let runs = try (4..<10).map { try Run.run(seed: $0, faults: .menu(seed: $0)).requests }
+        #expect(runs.map(\.requests).reduce(0, +) > 100)
+        for count in [\RequestCounts.answers, \.comments, \.races] {
+            #expect(runs.map { $0[keyPath: count] }.reduce(0, +) > 0)
+        }
+    }
+
     @Test func `Nodes that were away while logs were cut are brought back by snapshots`() throws {
         var faults = Faults()
         faults.stormMilliseconds = 2_000

@@ -82,7 +82,8 @@ struct FinalCheck {
             if case .inbound(let message) = item.what { seen[message.messageID, default: 0] += 1 }
         }
         for (id, sent) in workload.sent {
-            let count = seen[id] ?? 0
+            guard case .message(let message) = sent.update.content else { continue }
+            let count = seen[message.messageID] ?? 0
             guard count <= 1, count == 1 || !sent.isAcknowledged else {
                 throw Violation(
                     "update \(id), acknowledged: \(sent.isAcknowledged), is there \(count) times")

@@ -12,15 +12,21 @@ public struct MenuCounts: Sendable {
 }
 
 /// Checks after every committed command that a step advances once, along an edge of the menu that
-/// its conversation began in, and that nobody who has asked something is left in a menu.
+/// its conversation began in or to the step of an old button, and that nobody who has asked
+/// something is left in a menu.
 ///
 /// It applies the log to a state of its own, and follows each conversation by its history rows.
 struct MenuWatch {
     private struct Walk {
         var menu: Menu
+        var version: Int64?
         var step: Menu.Step
         var visited: Set<Text>
-        /// When the customer last did something, if they have written more than commands.
+        /// The log index at which the customer came to the step.
+        var prompt: Int64
+        /// When the step's message was last queued.
+        var promptedAt: LogTime
+        /// When the timeout last began, if the customer has written more than commands.
         var askedAt: LogTime?
     }
 
@@ -28,8 +34,16 @@ struct MenuWatch {
     private(set) var counts = MenuCounts()
     private var time = LogTime(milliseconds: 0)
     private var walks: [SessionID: Walk] = [:]
-    /// The prompts whose buttons have taken effect.
+    /// The prompts whose buttons have taken effect below level 5.
     private var answered: Set<Int64> = []
+    /// Each customer's latest accepted press, until something else happens in their chat.
+    private var lastPresses: [TelegramID: (press: ButtonPress, at: LogTime)] = [:]
+    /// The label of each button, by its data. The workload labels a button with its step.
+    private var labels: [Text: Text] = [:]
+    /// The step of each prompt.
+    private var sources: [Int64: Text] = [:]
+
+    private static let doubleTapMilliseconds: Int64 = 10_000
 
     /// Takes the next committed command.
     mutating func commits(_ entry: Entry) throws(Violation) {
@@ -49,48 +63,92 @@ struct MenuWatch {
             throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
         }
         for case .handedOver(_, let cause) in applied.events { counts.causes.insert(cause) }
-        let isAccepted = try notePress(command, outcome, at: entry.index)
-        for case (let id, .menu(let visit)) in items {
-            guard isAccepted == (visit.via == .button || visit.via == .back) || visit.via == .closed
-            else { throw Violation("at \(entry.index) session \(id) moves by \(visit.via)") }
-            try follow(visit, in: id, at: entry.index)
+        let press = try notePress(command, outcome, items, at: entry.index)
+        for (id, what) in items {
+            if case .outbound(let message) = what { note(message, in: id) }
+            guard case .menu(let visit) = what else { continue }
+            // From level 5, an old button may start a fresh menu.
+            let mayFollowPress = visit.via == .closed || (visit.via == .start && hasOldButtons)
+            let isPressed = visit.via == .button || visit.via == .back
+            guard (press != nil) == isPressed || (mayFollowPress && !isPressed) else {
+                throw Violation("at \(entry.index) session \(id) moves by \(visit.via)")
+            }
+            try follow(visit, in: id, by: isPressed ? press : nil, at: entry.index)
         }
         for case .sessionChanged(let id) in applied.events {
-            let session = state.routing.session(id)
-            guard let place = session?.menuPlace, session?.state == .bot else {
+            guard let session = state.routing.session(id), let place = session.menuPlace,
+                session.state == .bot, var walk = walks[id]
+            else {
                 walks[id] = nil
                 continue
             }
-            walks[id]?.askedAt = place.hasAsked ? session?.place : nil
+            walk.askedAt = place.hasAsked ? max(session.place, walk.promptedAt) : nil
+            walks[id] = walk
         }
         try checkTimeouts(at: entry.index)
     }
 
-    /// Returns whether the command is a press that took effect.
-    private mutating func notePress(_ command: Command, _ outcome: Outcome, at index: LogIndex)
-        throws(Violation) -> Bool
-    {
-        guard case .update(let update) = command, case .callback(_, let data) = update.content,
-            let press = ButtonPress(data: data), press.feature == .menu,
-            case .done(let id) = outcome, let result = PressResult(rawValue: id)
-        else { return false }
-        counts.presses[result, default: 0] += 1
-        guard result != .accepted || answered.insert(press.numbers[0]).inserted else {
-            throw Violation("at \(index) a second press advances prompt \(press.numbers[0])")
+    private var hasOldButtons: Bool { state.routing.level >= .fifth }
+
+    private mutating func note(_ message: HistoryItem.Outbound, in id: SessionID) {
+        walks[id]?.promptedAt = time
+        for button in (message.keyboard?.buttons ?? []).joined() {
+            labels[button.data] = button.text
         }
-        return result == .accepted
     }
 
-    private mutating func follow(_ visit: MenuVisit, in id: SessionID, at index: LogIndex)
-        throws(Violation)
-    {
+    /// Returns the press, if the command is one that took effect.
+    private mutating func notePress(
+        _ command: Command, _ outcome: Outcome, _ items: [(SessionID, HistoryItem.What)],
+        at index: LogIndex
+    ) throws(Violation) -> ButtonPress? {
+        let before = lastPresses
+        for (id, _) in items {
+            if let user = state.routing.session(id)?.user { lastPresses[user] = nil }
+        }
+        guard case .update(let update) = command,
+            case .callback(let user, let data) = update.content,
+            let press = ButtonPress(data: data), press.feature == .menu,
+            case .done(let id) = outcome, let result = PressResult(rawValue: id)
+        else { return nil }
+        counts.presses[result, default: 0] += 1
+        guard result == .accepted else { return nil }
+        let isDoubleTap = before[user].map {
+            $0.press == press && time < $0.at.adding(milliseconds: Self.doubleTapMilliseconds)
+        }
+        guard isDoubleTap != true, hasOldButtons || answered.insert(press.numbers[0]).inserted
+        else { throw Violation("at \(index) a second press advances prompt \(press.numbers[0])") }
+        lastPresses[user] = (press, time)
+        return press
+    }
+
+    private mutating func follow(
+        _ visit: MenuVisit, in id: SessionID, by press: ButtonPress?, at index: LogIndex
+    ) throws(Violation) {
         let before = visit.via.isStart ? nil : walks[id]
-        let latest = state.routing.session(id).flatMap { state.routing.activeMenu(of: $0.project) }
-        guard let menu = visit.via.isStart ? latest : before?.menu,
-            let step = menu.steps.first(where: { $0.id == visit.step }),
-            before.map({ leads($0, to: visit) }) ?? true
-        else { throw Violation("at \(index) session \(id) has no way to step \(visit.step)") }
-        walks[id] = Walk(menu: menu, step: step, visited: (before?.visited ?? []).union([step.id]))
+        let session = state.routing.session(id)
+        let latest = session.flatMap { state.routing.activeMenu(of: $0.project) }
+        var menu = visit.via.isStart ? latest : before?.menu
+        var hasWay = before.map { leads($0, to: visit) } ?? true
+        if let press, hasOldButtons, press.numbers[0] != before?.prompt {
+            hasWay = visit.via == .back || labels[press.data] == visit.step
+        }
+        // A press leads into the latest version once the conversation or its version is gone.
+        if press != nil, hasOldButtons,
+            before == nil || session?.menuPlace?.version != before?.version
+        {
+            menu = latest ?? menu
+        }
+        guard hasWay, let menu, let step = menu.steps.first(where: { $0.id == visit.step }) else {
+            throw Violation("at \(index) session \(id) has no way to step \(visit.step)")
+        }
+        // An old button's own step joins the path, and Back leads there.
+        let source = press.flatMap { sources[$0.numbers[0]] }.map { [$0] } ?? []
+        sources[Int64(index.rawValue)] = step.id
+        walks[id] = Walk(
+            menu: menu, version: session?.menuPlace?.version, step: step,
+            visited: (before?.visited ?? []).union(source + [step.id]),
+            prompt: Int64(index.rawValue), promptedAt: time)
     }
 
     private func leads(_ walk: Walk, to visit: MenuVisit) -> Bool {

@@ -60,6 +60,8 @@ struct Oracle {
     var program: ProgramWatch?
     /// Nil unless the project may get a menu.
     var menu: MenuWatch?
+    /// Nil unless the project may get a bot program or a menu.
+    var requests: RequestWatch?
     /// Nil unless the project may send broadcasts.
     var broadcasts: BroadcastWatch?
     /// Nil unless the project may report conversions.
@@ -246,6 +248,7 @@ struct Oracle {
             commands += 1
             try program?.commits(entry)
             try menu?.commits(entry)
+            try requests?.commits(entry)
             try broadcasts?.commits(entry)
             try conversions?.commits(entry)
             try phones?.commits(entry)

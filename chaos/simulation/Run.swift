@@ -34,6 +34,8 @@ public struct Run {
         public var program = ProgramCounts()
         /// What happened in the menu.
         public var menu = MenuCounts()
+        /// What became of the customers' messages in a project with a bot.
+        public var requests = RequestCounts()
         /// What the broadcasts did.
         public var broadcasts = BroadcastCounts()
         /// What happened on phones.
@@ -122,6 +124,7 @@ public struct Run {
         report.decisions = cluster.oracle.turns.decisions
         report.program = cluster.oracle.program?.counts ?? ProgramCounts()
         report.menu = cluster.oracle.menu?.counts ?? MenuCounts()
+        report.requests = cluster.oracle.requests?.counts ?? RequestCounts()
         report.broadcasts = cluster.oracle.broadcasts?.counts ?? BroadcastCounts()
         report.phones = cluster.oracle.phones?.counts ?? PhoneCounts()
         report.conversions = cluster.oracle.conversions?.kinds ?? []

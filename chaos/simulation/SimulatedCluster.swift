@@ -108,6 +108,7 @@ public final class SimulatedCluster {
     private let clockDrift: Int64
     private let seed: UInt64
     var oracle = Oracle()
+    let telegram = TelegramChats()
     private var queue = HappeningQueue()
     var cuts: [Cut] = []
     var clogs: [Clog] = []
@@ -151,6 +152,7 @@ public final class SimulatedCluster {
         highestID = ids[ids.count - 1]
         if scenario.rounds.contains(where: { $0.program > 0 }) { oracle.program = ProgramWatch() }
         if scenario.rounds.contains(where: { $0.menus > 0 }) { oracle.menu = MenuWatch() }
+        if oracle.program != nil || oracle.menu != nil { oracle.requests = RequestWatch(telegram) }
         if scenario.rounds.contains(where: { $0.broadcasts > 0 }) {
             oracle.broadcasts = BroadcastWatch()
         }

@@ -31,14 +31,14 @@ extension Workload {
         return .setDeskBook(project, by: nil, book)
     }
 
-    /// What the sender is told of a message.
+    /// Telegram accepts a message, and tells the sender so.
     func result(of message: OutboxMessage) -> DeliveryResult {
-        let number = message.id.rawValue
+        let number = show(message)
         guard message.file != nil else { return .sent(messageID: number) }
         guard message.companions.isEmpty else {
             return .sentAlbum(
                 ([message.id] + message.companions).map {
-                    Album.SentPart($0, messageID: $0.rawValue, SentFile(fileID: "F1"))
+                    Album.SentPart($0, messageID: show(message, part: $0), SentFile(fileID: "F1"))
                 })
         }
         return .sentFile(messageID: number, SentFile(fileID: "F1", thumbnailID: "T1"))

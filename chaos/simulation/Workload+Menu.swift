@@ -3,8 +3,15 @@ import Routing
 import Wire
 
 /// A menu, its customers, and the manager who changes it. Every step starts from any node's
-/// possibly stale view, so some presses are for old buttons.
+/// possibly stale view.
 extension Workload {
+    /// What each of the menu's questions asks for, by its text.
+    static let questions: [Text: Menu.Answer] = [
+        "Your order?": .number, "Your name?": .text, "Your address?": .email,
+    ]
+    /// The step that hands over. Every button has the ID of its step as its label.
+    static let personStep: Text = "person"
+
     /// One step.
     func actInMenu(_ project: ProjectID) throws {
         guard let state = view?.state, state.level >= .fourth else { return }
@@ -13,10 +20,13 @@ extension Workload {
             return
         }
         switch cluster.chance.number(0...199) {
-        case 0..<110: try useMenu(project, state)
-        case 110..<130: try send()
-        case 130..<134: try takeFromBot(Chat(project: project, user: user), state)
-        case 134..<190: try giveChatBack(project, state)
+        case 0..<40: try useMenu(project, state)
+        // Only a leader's view can send. Most customers react at once.
+        case 40..<90: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
+        case 90..<110: try actForRatings(project)
+        case 110..<114: try beginNight(project, state)
+        case 114..<118: try takeFromBot(Chat(project: project, user: user), state)
+        case 118..<190: try giveChatBack(project, state)
         case 190..<194: try recordCommands(project)
         case 194..<199: try publishMenu(project)
         default: try submit(.menu(.unpublish(project, by: agents[0])))
@@ -33,13 +43,21 @@ extension Workload {
     }
 
     private func publishMenu(_ project: ProjectID) throws {
-        let buttons = ["more", "order", "person", "faq"].map { Menu.Button("choice", step: $0) }
-        let question = Menu.Question(.number, field: "order", next: "person")
+        let buttons = ["more", "order", Self.personStep, "faq"].map {
+            Menu.Button(Localized($0), step: $0)
+        }
+        func question(_ id: Text, _ text: Text, next: Text) -> Menu.Step {
+            let question = Menu.Question(Self.questions[text]!, field: id, next: next)
+            return Menu.Step(id: id, text: Localized(text), action: .question(question))
+        }
+        let person = Menu.Destination(language: "de", whenClosed: "email")
         var steps = [
             Menu.Step(id: "main", text: "Hello", action: .buttons(buttons)),
             Menu.Step(id: "more", text: "Which?", action: .buttons(Array(buttons.dropFirst()))),
-            Menu.Step(id: "order", text: "Your order?", action: .question(question)),
-            Menu.Step(id: "person", text: "Wait", action: .handover(.init(language: "de"))),
+            question("order", "Your order?", next: "name"),
+            question("name", "Your name?", next: "faq"),
+            Menu.Step(id: Self.personStep, text: "Wait", action: .handover(person)),
+            question("email", "Your address?", next: "faq"),
             Menu.Step(id: "faq", text: "Nine to five", action: .end),
         ]
         // The same position is then another step than in the previous version.
@@ -53,34 +71,41 @@ extension Workload {
         try submit(.menu(.publish(project, by: agents[0])))
     }
 
-    private func useMenu(_ project: ProjectID, _ state: RoutingState) throws {
-        let candidates = (0..<8).map { _ in user }
-        let session = candidates.lazy
-            .compactMap { state.latestSession(project: project, user: $0).flatMap(state.session) }
-            .first { $0.menuPlace != nil }
-        guard let session, let place = session.menuPlace, cluster.chance.happens(permille: 700)
-        else {
-            let text: Text = cluster.chance.pick(["/start", "/order", "42", "hello"])
-            let message = InboundMessage(
-                user: session?.user ?? candidates[0], name: "", messageID: nextUpdate, text: text,
-                start: text == "/start" ? .plain : nil)
-            return try receive(newUpdate(project, .message(message)))
+    /// Closes the project for a second or two.
+    private func beginNight(_ project: ProjectID, _ state: RoutingState) throws {
+        guard var settings = state.project(project)?.settings else { return }
+        let hours = settings.hours ?? Hours(zone: "UTC", week: [])
+        if settings.hours == nil {
+            settings.hours = hours
+            try submit(.updateProject(project, by: agents[0], settings))
         }
-        let data = ButtonPress(.menu, [place.prompt, cluster.chance.number(0...4)]).data
-        let press = newUpdate(project, .callback(user: session.user, data: data))
-        try receive(press)
-        // Telegram repeats the update, or the customer taps twice.
-        if cluster.chance.happens(permille: 200) { try receive(press) }
-        if cluster.chance.happens(permille: 300) { try receive(newUpdate(project, press.content)) }
+        let end = state.entryTime.adding(milliseconds: cluster.chance.pick([500, 2_000]))
+        try submit(.resolveHours(project, hours, OpenTimes(spans: [], end: end)))
     }
 
-    /// What Telegram answers to a menu's message, if it does not accept it.
+    /// A customer goes on in the menu, or comes back to it.
+    private func useMenu(_ project: ProjectID, _ state: RoutingState) throws {
+        let candidates = (0..<4).map { _ in user }
+        let inMenu = candidates.first {
+            state.latestSession(project: project, user: $0).flatMap(state.session)?.menuPlace != nil
+        }
+        let chat = Chat(project: project, user: inMenu ?? candidates[0])
+        guard inMenu == nil, cluster.chance.happens(permille: 700) else {
+            return try react(in: chat)
+        }
+        try write(cluster.chance.pick(["/start", "/order"]), in: chat)
+    }
+
+    /// What the sender hears of a menu's message, if that is not Telegram's confirmation.
     func mishap(of message: OutboxMessage) -> DeliveryResult? {
-        guard cluster.faults.menus > 0, message.keyboard != nil,
-            cluster.chance.happens(permille: 300)
+        guard cluster.faults.menus > 0,
+            message.keyboard != nil || Self.questions[message.text] != nil,
+            cluster.chance.happens(permille: 150)
         else { return nil }
-        return cluster.chance.pick([
-            .uncertain(reason: "timeout"), .failed(reason: "400", unreachable: nil),
-        ])
+        guard cluster.chance.happens(permille: 600) else {
+            return .failed(reason: "400", unreachable: nil)
+        }
+        if cluster.chance.happens(permille: 500) { show(message) }
+        return .uncertain(reason: "timeout")
     }
 }

@@ -31,7 +31,7 @@ extension Workload {
             try submit(.outcomes(.correct(outcome.id, in: id, by: agents[0], change)))
         case (2, _):
             let message = InboundMessage(
-                user: customer, name: "customer", messageID: nextUpdate, text: "payment")
+                user: customer, name: "customer", messageID: nextMessageID, text: "payment")
             var update = newUpdate(project, .message(message))
             update.payment =
                 isRefund

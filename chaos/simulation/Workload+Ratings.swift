@@ -15,13 +15,13 @@ extension Workload {
             return try submit(.updateProject(project, by: agents[0], settings))
         }
         try send()
-        if !commentPrompts.isEmpty, cluster.chance.happens(permille: 300) {
-            return try comment(on: commentPrompts.removeFirst())
-        }
         let asked = state.sessions(in: project, limit: 60).compactMap(state.session)
             .filter(\.wasAskedForRating)
         if !asked.isEmpty, cluster.chance.happens(permille: 600) {
-            return try rate(cluster.chance.pick(asked))
+            let session = cluster.chance.pick(asked)
+            let chat = Chat(project: project, user: session.user)
+            let hasPrompt = cluster.telegram[chat.user].contains { $0.keyboard == .forceReply }
+            return try hasPrompt ? react(in: chat) : rate(session)
         }
         guard let (session, owner) = owned() else { return }
         try submit(.reply(session.id, by: owner, text: "solved")) { [self] _ in
@@ -34,22 +34,8 @@ extension Workload {
         let chat = Chat(project: session.project, user: session.user)
         let press = ButtonPress(.rating, [session.id.rawValue, 1, cluster.chance.number(1...5)])
         for _ in 0..<cluster.chance.number(1...2) where !session.isErased {
-            let update = newUpdate(chat.project, .callback(user: chat.user, data: press.data))
-            try receive(update) { [self] answer in
-                guard case .applied(let index, .done(PressResult.accepted.rawValue)) = answer else {
-                    return
-                }
-                // A simulated message has the ID of its outbox entry.
-                commentPrompts.append((chat, Int64(index.rawValue) * OutboxMessage.partsPerReply))
-            }
+            try receive(newUpdate(chat.project, .callback(user: chat.user, data: press.data)))
         }
-    }
-
-    private func comment(on prompt: (chat: Chat, messageID: Int64)) throws {
-        var message = InboundMessage(
-            user: prompt.chat.user, name: "customer", messageID: nextUpdate, text: "comment")
-        message.extras.replyTo = prompt.messageID
-        try receive(newUpdate(prompt.chat.project, .message(message)))
     }
 }
 

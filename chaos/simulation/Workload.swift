@@ -42,6 +42,8 @@ final class Workload {
     private(set) var logins: [Text: Fate] = [:]
     private(set) var texts: [Text: Fate] = [:]
     private(set) var nextUpdate: Int64 = 1_000
+    /// Telegram's ID of the next message, be it a customer's or the bot's.
+    var nextMessageID: Int64 { nextUpdate + cluster.telegram.count }
     private var nextClick: UInt64 = 1
     private var winners: [String: AgentID] = [:]
     /// When a step of the setting up that nobody answered is taken again.
@@ -53,8 +55,6 @@ final class Workload {
     var twoFactor = TwoFactorRecord()
     /// The outcomes that a caller of the API was told of.
     var acknowledgedOutcomes: Set<OutcomeID> = []
-    /// The comment prompts that may have followed a rating, oldest first.
-    var commentPrompts: [(chat: Chat, messageID: Int64)] = []
     /// Requests with keys.
     let keyed: KeyedRequests
     private let agentCount: Int
@@ -70,6 +70,9 @@ final class Workload {
     /// One more command of somebody.
     func act() throws {
         guard let project, link != nil else { return try setUp() }
+        if cluster.oracle.requests != nil, cluster.chance.happens(permille: 30) {
+            return try raceCustomer()
+        }
         let program = cluster.faults.program
         if program > 0, cluster.chance.happens(permille: program) {
             return try actForProgram(project)
@@ -215,11 +218,11 @@ final class Workload {
     var user: TelegramID { TelegramID(cluster.chance.number(Self.users)) }
 
     func message(_ project: ProjectID) throws {
-        let id = nextUpdate
+        let (id, messageID) = (nextUpdate, nextMessageID)
         nextUpdate += 1
         var message = InboundMessage(
             user: user, name: "customer", language: cluster.chance.pick(["de", "en-GB", ""]),
-            messageID: id, text: "hello")
+            messageID: messageID, text: "hello")
         if let link, cluster.chance.happens(permille: 100) {
             message.start = .click(
                 link: link,
@@ -237,7 +240,7 @@ final class Workload {
     /// A message that no client keeps an eye on.
     func write(_ project: ProjectID, as user: TelegramID) throws {
         let message = InboundMessage(
-            user: user, name: "visitor", language: "", messageID: nextUpdate, text: "hello")
+            user: user, name: "visitor", language: "", messageID: nextMessageID, text: "hello")
         try receive(newUpdate(project, .message(message)))
     }
 
@@ -493,14 +496,24 @@ final class Workload {
             .startSending(ready.map(\.id), epoch: epoch), at: view.node
         ) { [self] answer in
             guard case .applied = answer else { return }
-            // One lost result keeps a broadcast from ending until the next election.
-            for message in ready
-            where cluster.chance.happens(permille: message.broadcast == nil ? 800 : 970) {
-                let result =
-                    mishap(ofBroadcast: message) ?? mishap(of: message) ?? result(of: message)
-                try? submit(.finishSending(message.id, epoch: epoch, result))
-            }
+            for message in ready { try? call(with: message, epoch: epoch) }
         }
+    }
+
+    /// Telegram gets a message, and the cluster usually hears the result.
+    private func call(with message: OutboxMessage, epoch: UInt64) throws {
+        // One lost result stalls a broadcast or a menu's chat until the next election.
+        let isSteady = message.broadcast != nil || cluster.faults.menus > 0
+        let isReported = cluster.chance.happens(permille: isSteady ? 970 : 800)
+        let mishap = isReported ? mishap(ofBroadcast: message) ?? mishap(of: message) : nil
+        let result = mishap ?? result(of: message)
+        // A customer's answer can overtake Telegram's response.
+        let reacts = cluster.faults.menus > 0 && cluster.chance.happens(permille: 700)
+        let reactsFirst = reacts && cluster.chance.happens(permille: 300)
+        let chat = Chat(project: message.project, user: message.chat)
+        if reactsFirst { try react(in: chat) }
+        if isReported { try submit(.finishSending(message.id, epoch: epoch, result)) }
+        if reacts, !reactsFirst { try react(in: chat) }
     }
 
     private func changeLimits() throws {

@@ -1,0 +1,319 @@
+import Raft
+import Replica
+import Routing
+import Wire
+
+/// What a run's customers and agents did, so that tests can tell that `RequestWatch` had work.
+public struct RequestCounts: Sendable {
+    /// Messages that had to reach a person.
+    public var requests = 0
+    /// Messages that answered a menu's question.
+    public var answers = 0
+    /// Messages that became comments on ratings.
+    public var comments = 0
+    /// Completions that were refused because the customer had written meanwhile.
+    public var races = 0
+}
+
+/// Checks after every committed command, from feature level 5 on, that no request is lost: a
+/// customer's message reaches a person or the program unless it is a command or an answer, and a
+/// customer who asked for a person stays in a list until an agent ends the conversation.
+///
+/// The clients' records decide what is an answer and what an agent has read. The history rows only
+/// show what the cluster did. The workload sets no flood limit and archives no project.
+struct RequestWatch {
+    /// What a person still has to see in an open session.
+    private struct Debt {
+        /// The customer's messages, with their positions in the history.
+        var messages: [(id: Int64, ordinal: Int64)] = []
+        var hasAskedForPerson = false
+        /// Whether an agent has replied since the last of these.
+        var hasReply = false
+    }
+
+    /// A history item that the current entry added.
+    private typealias Item = (session: SessionID, ordinal: Int64, what: HistoryItem.What)
+
+    private static let commentMilliseconds: Int64 = 600_000
+
+    private let telegram: TelegramChats
+    private var state = ReplicatedState()
+    private var time = LogTime(milliseconds: 0)
+    private(set) var counts = RequestCounts()
+    /// The length of the history that an agent had read when they gave a command.
+    private var readings: [Command: Int64] = [:]
+    private var debts: [SessionID: Debt] = [:]
+    /// The messages with which each session's current step has asked its question.
+    private var questions: [SessionID: [OutboxID]] = [:]
+    /// The questions and comment prompts that have had their answer.
+    private var answered: Set<OutboxID> = []
+    private var scoredAt: [TelegramID: LogTime] = [:]
+    /// The data of the menu's buttons that ask for a person.
+    private var personButtons: Set<Text> = []
+    /// The conversations with the bot that began below level 5.
+    private var exempt: Set<SessionID> = []
+
+    init(_ telegram: TelegramChats) { self.telegram = telegram }
+
+    /// An agent gives a command after reading this many items of the session's history.
+    mutating func agent(hasRead count: Int64, before command: Command) {
+        readings[command] = max(count, readings[command] ?? 0)
+    }
+
+    /// Takes the next committed command.
+    mutating func commits(_ entry: Entry) throws(Violation) {
+        var applied = Applied()
+        let (command, outcome): (Command, Outcome)
+        var items: [Item] = []
+        do {
+            (command, outcome) = try state.replay(entry, time: &time, into: &applied)
+            for row in applied.rows where row.table == .history {
+                guard let item = try row.value.map({ try HistoryItem(value: $0) }),
+                    item.index == entry.index.rawValue
+                else { continue }
+                items.append((SessionID(row.major), row.minor, item.what))
+            }
+        } catch {
+            throw Violation("entry \(entry.index) or one of its rows is unreadable: \(error)")
+        }
+        do throws(Violation) {
+            try judge(command, outcome, items, applied)
+        } catch {
+            throw Violation("at \(entry.index) \(error)")
+        }
+    }
+
+    private var isGuaranteed: Bool { state.routing.level >= .fifth }
+
+    private mutating func judge(
+        _ command: Command, _ outcome: Outcome, _ items: [Item], _ applied: Applied
+    ) throws(Violation) {
+        var update: InboundUpdate?
+        if case .done = outcome {
+            if case .update(let inbound) = command { update = inbound }
+            if case .update(let inbound, _, _)? = command.asProgram { update = inbound }
+            if case .resend(let id, _) = command, let session = state.routing.outbox(id)?.session {
+                debts[session]?.hasReply = true
+            }
+        }
+        if outcome == .refused(.customerWrote) { counts.races += 1 }
+        var request: Int64?
+        if let update, case .message(let message) = update.content, isRequest(message, in: update) {
+            let isQueued = applied.rows.contains { $0.table == .programUpdate && $0.value != nil }
+            if !isQueued { request = message.messageID }
+        }
+        for item in items { try follow(item, request: request, read: readings[command]) }
+        if let update { try check(update, outcome, items) }
+        for case .sessionChanged(let id) in applied.events { try checkPlace(of: id) }
+    }
+
+    // MARK: What customers do
+
+    /// Whether a message must reach a person or the program. Notes the question that it answers.
+    private mutating func isRequest(_ message: InboundMessage, in update: InboundUpdate) -> Bool {
+        guard message.start == nil, message.text.utf8.first != UInt8(ascii: "/"),
+            !isDiscarded(update, of: message.user)
+        else { return false }
+        let received = telegram[message.user].filter { $0.id < message.messageID }
+        // A deposed leader's call can arrive late, so the newest question is the one queued last.
+        let question = received.filter { Workload.questions[$0.text] != nil }
+            .max { $0.outbox < $1.outbox }
+        if let question, let kind = Workload.questions[question.text], Self.fits(message, kind),
+            answered.insert(question.outbox).inserted
+        {
+            return false
+        }
+        return update.payment == nil
+    }
+
+    private static func fits(_ message: InboundMessage, _ kind: Menu.Answer) -> Bool {
+        let text = message.text.utf8
+        guard message.kind == "text", !text.isEmpty else { return false }
+        return switch kind {
+        case .text: true
+        case .number: text.allSatisfy { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+        case .email: text.contains(UInt8(ascii: "@"))
+        case .phone: false
+        }
+    }
+
+    private func isDiscarded(_ update: InboundUpdate, of user: TelegramID) -> Bool {
+        update.verdict?.action == .block || state.routing.isBarred(user, of: update.project)
+    }
+
+    private mutating func check(_ update: InboundUpdate, _ outcome: Outcome, _ items: [Item])
+        throws(Violation)
+    {
+        let program = state.routing.project(update.project)?.settings.botProgram
+        let hasProgram = program?.enabled == true
+        switch update.content {
+        case .message(let message):
+            guard update.payment == nil, !isDiscarded(update, of: message.user) else { return }
+            let chat = Chat(project: update.project, user: message.user)
+            try checkStored(message, in: chat, items)
+            if hasProgram, program?.handoverCommands.contains(message.text) == true {
+                try noteAsking(in: chat)
+            }
+        case .callback(let user, let data):
+            guard !isDiscarded(update, of: user) else { return }
+            let chat = Chat(project: update.project, user: user)
+            if hasProgram, data == BotButton.agent { try noteAsking(in: chat) }
+            if personButtons.contains(data), outcome != .done(id: PressResult.repeated.rawValue) {
+                try noteAsking(in: chat)
+            }
+        case .edit, .blocked, .unsupported: break
+        }
+    }
+
+    /// A message joins a session, unless it is the first and timely reply to a comment prompt.
+    private mutating func checkStored(_ message: InboundMessage, in chat: Chat, _ items: [Item])
+        throws(Violation)
+    {
+        var isComment = false
+        for item in items {
+            if case .inbound(let own) = item.what, own.messageID == message.messageID { return }
+            if case .rating(let rating) = item.what, rating.step == .commented { isComment = true }
+        }
+        let prompt = telegram[chat.user].first {
+            $0.id == message.extras.replyTo && $0.keyboard == .forceReply
+        }
+        let isFirst = prompt.map { answered.insert($0.outbox).inserted } ?? false
+        guard isGuaranteed else { return }
+        let name = "message \(message.messageID) of customer \(chat.user)"
+        guard isComment else { throw Violation("\(name) is in no session") }
+        guard isFirst, let since = scoredAt[chat.user],
+            time <= since.adding(milliseconds: Self.commentMilliseconds)
+        else { throw Violation("\(name) became a comment, but is no first reply to the prompt") }
+        if let id = latestSession(in: chat)?.id, questions[id] != nil {
+            throw Violation("\(name) became a comment while the menu's question was open")
+        }
+        counts.comments += 1
+    }
+
+    private mutating func noteAsking(in chat: Chat) throws(Violation) {
+        guard isGuaranteed else { return }
+        guard let session = latestSession(in: chat), session.state != .completed else {
+            throw Violation("customer \(chat.user) asked for a person, and has no open session")
+        }
+        // An agent who has the conversation already need not be told again.
+        guard session.state == .bot, !exempt.contains(session.id) else { return }
+        debts[session.id, default: Debt()].hasAskedForPerson = true
+        try checkPlace(of: session.id)
+    }
+
+    private func latestSession(in chat: Chat) -> Session? {
+        state.routing.latestSession(project: chat.project, user: chat.user)
+            .flatMap(state.routing.session)
+    }
+
+    // MARK: What the cluster does
+
+    private mutating func follow(_ item: Item, request: Int64?, read: Int64?) throws(Violation) {
+        let id = item.session
+        let isChecked = isGuaranteed && !exempt.contains(id)
+        if case .inbound(let message) = item.what, message.messageID == request, isChecked {
+            debts[id, default: Debt()].messages.append((message.messageID, item.ordinal))
+            debts[id]?.hasReply = false
+            counts.requests += 1
+        } else if case .outbound(let message) = item.what {
+            follow(message, in: id)
+        } else if case .menu(let visit) = item.what {
+            let asked = questions.removeValue(forKey: id) ?? []
+            guard isChecked else { return }
+            if visit.kind == .handover { debts[id, default: Debt()].hasAskedForPerson = true }
+            guard visit.via == .answer else { return }
+            guard asked.contains(where: answered.contains) else {
+                throw Violation("session \(id) has an answer to a question that had not arrived")
+            }
+            counts.answers += 1
+        } else if case .rating(let rating) = item.what, rating.step == .scored {
+            guard let user = state.routing.session(id)?.user else { return }
+            scoredAt[user] = max(time, scoredAt[user] ?? time)
+        } else if let ending = Ending(item.what) {
+            try end(id, ending, read: read)
+        }
+    }
+
+    private mutating func follow(_ message: HistoryItem.Outbound, in id: SessionID) {
+        guard message.agent == .automatic else {
+            debts[id]?.hasReply = true
+            return
+        }
+        if Workload.questions[message.text] != nil {
+            questions[id, default: []].append(message.outbox)
+        }
+        for button in (message.keyboard?.buttons ?? []).joined()
+        where isGuaranteed && button.text == Workload.personStep {
+            personButtons.insert(button.data)
+        }
+    }
+
+    /// Why nobody will look at a session again.
+    private enum Ending {
+        case agent, timer, bot, block
+
+        init?(_ what: HistoryItem.What) {
+            if case .completed = what {
+                self = .agent
+            } else if case .returnedToBot = what {
+                self = .agent
+            } else if case .botEnded(let agent) = what {
+                self = agent == nil ? .bot : .agent
+            } else if what == .autoCompleted {
+                self = .timer
+            } else if case .barred(_, true) = what {
+                self = .block
+            } else if case .unreachable = what {
+                self = .block
+            } else if what == .blocked(true) {
+                self = .block
+            } else {
+                return nil
+            }
+        }
+    }
+
+    /// An agent who does not say what they have read, as an API client may, is trusted.
+    private mutating func end(_ id: SessionID, _ ending: Ending, read: Int64?) throws(Violation) {
+        guard let debt = debts.removeValue(forKey: id) else { return }
+        switch ending {
+        case .agent:
+            guard let read, let unread = debt.messages.first(where: { $0.ordinal >= read }) else {
+                return
+            }
+            throw Violation("an agent ended session \(id) without reading message \(unread.id)")
+        case .timer:
+            guard !debt.hasReply, !debt.messages.isEmpty else { return }
+            throw Violation("session \(id) completed itself without a reply: \(debt)")
+        case .bot: throw Violation("the bot ended session \(id), which needed a person: \(debt)")
+        case .block: break
+        }
+    }
+
+    /// A session with a debt is in a person's list, or a timer will put it there.
+    private mutating func checkPlace(of id: SessionID) throws(Violation) {
+        let routing = state.routing
+        let session = routing.session(id)
+        if session?.state != .bot {
+            questions[id] = nil
+            exempt.remove(id)
+        } else if !isGuaranteed {
+            exempt.insert(id)
+        }
+        guard let debt = debts[id] else { return }
+        guard let session, isListed(session, in: routing), !routing.viewers(of: id).isEmpty else {
+            throw Violation("session \(id) is in nobody's list, and needs a person: \(debt)")
+        }
+    }
+
+    private func isListed(_ session: Session, in routing: RoutingState) -> Bool {
+        let (id, project) = (session.id, session.project)
+        return switch session.state {
+        case .unassigned:
+            routing.waiting(in: project, limit: routing.waitingCount(in: project)).contains(id)
+        case .assigned: session.owner.map { routing.openSessions(of: $0).contains(id) } ?? false
+        case .bot: session.menuPlace?.due != nil || !routing.hasBot(project)
+        case .completed: false
+        }
+    }
+}
