@@ -7,8 +7,10 @@ from driver.api import Api, Seen, request
 from driver.seeding import SECRET, administrator
 from playwright.sync_api import Page, expect
 
+# What the console logs when it shows a placeholder.
+UNDRAWN = "could not be drawn"
 # Console messages that fail a test, like any uncaught exception.
-FAULTS = ("Content Security Policy", "missing translation")
+FAULTS = ("Content Security Policy", "missing translation", UNDRAWN)
 
 
 class Office:

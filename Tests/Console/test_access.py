@@ -43,6 +43,8 @@ def test_typing_never_changes_a_session(desk):
     desk.keyboard.press("Alt+e")
     expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
     address = desk.url
+    # Complete is ignored for a second in a session that the agent has not chosen.
+    open_session(desk, "Second One")
     desk.keyboard.press("Alt+e")
     expect(desk.locator(".head")).to_contain_text("Completed")
     changes.clear()

@@ -84,9 +84,8 @@ def test_transfers_to_nobody_to_an_absent_agent_and_with_a_note(office):
     assert violations(page) == []
     assert owner(office, marta) == "Ana"
     dialog.get_by_role("button", name="Transfer anyway").click()
-    expect(page.get_by_text("This session is not available")).to_be_visible()
+    expect(page.locator(".head h1")).to_have_text(TOM)
     wei = office.desk_of("Wei")
-    open_session(page, TOM)
     action(page, "Transfer").click()
     dialog.get_by_role("radio", name="Wei").check()
     dialog.get_by_label("Team note").fill("Knows invoices")
