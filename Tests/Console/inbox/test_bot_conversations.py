@@ -211,6 +211,27 @@ def test_a_handover_while_reading_keeps_the_draft_and_explains_itself(office, sh
     expect(other.locator(".first-unread + li")).to_contain_text("The bot asked for a person")
 
 
+def test_an_agent_reads_an_order_and_the_answer_that_was_refused(office, shop):
+    page, user = shop.reading()
+    office.admin.put(shop.path, {"botProgram": {"duringHandover": "refuse"}})
+    button(page, "Take over").click()
+    expect(button(page, "Return to bot")).to_be_visible()
+    data = '{"order": 12345678901234567890, "items": [{"name": "%s", "count": 2}]}'
+    office.webhook({"message": {
+        "message_id": next(office.numbers), "date": 1_770_000_000,
+        "from": {"id": user, "first_name": "Marta"}, "chat": {"id": user, "type": "private"},
+        "web_app_data": {"button_text": "Order", "data": data.replace("%s", MARKUP)}}})
+    expect(page.locator(".message .summary")).to_contain_text(
+        f"order: 12345678901234567890 items: 1. name: {MARKUP} count: 2")
+
+    assert shop.program.attempt("sendMessage", chat_id=user, text=MARKUP, reply_markup={
+        "inline_keyboard": [[{"text": "Download", "url": "https://example.com/"}]]}).status == 400
+    refusal = page.locator(".event", has_text="did not get this message from the bot")
+    expect(refusal).to_contain_text(MARKUP)
+    expect(refusal.get_by_role("link", name="Download")).to_be_visible()
+    expect_accessible(page)
+
+
 def test_an_idle_conversation_leaves_the_list_and_its_reader_is_told(office, shop):
     page, _ = shop.reading()
     office.admin.put(shop.path, {"botProgram": {"idleSeconds": 1}})

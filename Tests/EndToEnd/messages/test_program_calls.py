@@ -218,12 +218,12 @@ def test_bad_requests_get_errors_in_telegrams_format(program):
         assert_error(answer_on(connect(program, head)), status)
 
 
-def test_wrong_tokens_are_limited_without_locking_the_program_out(program, new_desk):
+def test_wrong_tokens_are_limited_without_locking_the_program_out(program):
     def get_me(token):
         return program.raw("GET", f"{PROGRAM_PATH}/bot{token}/getMe", source="127.0.0.34")
 
     wrong = program.desk.token[:-1] + "Z"
-    for token in (wrong, "nonsense", new_desk("Wei").token):
+    for token in (wrong, "nonsense"):
         assert get_me(token).json() == {
             "ok": False, "error_code": 401, "description": "Unauthorized"}
     head = f"POST {PROGRAM_PATH}/bot{wrong}/sendDocument HTTP/1.1\r\nTransfer-Encoding: chunked"
@@ -235,6 +235,26 @@ def test_wrong_tokens_are_limited_without_locking_the_program_out(program, new_d
     metrics = request(f"http://{node.operations}", "GET", "/metrics").body.decode()
     assert "/api/telegram/bot*/*" in metrics
     assert secret not in metrics + node.log.read_text()
+
+
+def test_a_valid_token_gets_a_502_while_the_program_is_off(cluster, standin, new_desk):
+    program = Program(cluster, standin)
+    api = program.api()
+
+    def turn(is_on):
+        program.desk.admin.put(program.project, {"botProgram": {"enabled": is_on}})
+        program.desk.wait_known()
+
+    turn(False)
+    # More calls than the limit of wrong tokens allows.
+    for method in ("getUpdates", "getMe", "deleteWebhook", "sendMessage", "requestAgent") * 5:
+        assert_error(api.attempt(method), 502, "turned off")
+    assert_error(program.raw("GET", f"{PROGRAM_PATH}/file/bot{program.desk.token}/a"), 502)
+    upload = f"POST {program.path}/sendDocument HTTP/1.1\r\nTransfer-Encoding: chunked"
+    assert_error(answer_on(connect(program, upload)), 502)
+    assert_error(program.raw("GET", f"{PROGRAM_PATH}/bot{new_desk('Wei').token}/getMe"), 502)
+    turn(True)
+    assert api.poll() == []
 
 
 def test_the_history_has_buttons_edits_and_deletions(program):
@@ -289,15 +309,38 @@ def test_request_agent_routes_the_chat_and_a_late_answer_is_refused(cluster, sta
     assert (session["state"], session["pool"]["id"], session["tags"],
             session["spokenLanguage"]) == ("unassigned", pool["id"], ["refund"], "de")
     assert_error(api.attempt("sendMessage", chat_id=user, text="Late"), 400, "agent")
-    assert_error(api.attempt("editMessageText", chat_id=user, message_id=early, text="Late"), 400)
+    assert_error(api.attempt("editMessageText", chat_id=user, message_id=early, text="Edit"), 400)
     api.call("editMessageReplyMarkup", chat_id=user, message_id=early)
 
     admin.put(program.project, {"botProgram": {"duringHandover": "pass"}})
     program.desk.wait_known()
     api.call("sendMessage", chat_id=user, text="Shipped")
     assert program.texts(user) == ["Wait", "Shipped"]
-    program.bot_items(user, 3)
+    program.bot_items(user, 5)
     assert program.session(user)["unansweredSince"] == session["unansweredSince"] is not None
+
+
+def test_the_history_shows_each_refused_call_once(cluster, standin):
+    program = Program(cluster, standin, duringHandover="refuse")
+    api, user = program.api(), program.customer()
+    api.call("requestAgent", chat_id=user)
+    for method, arguments in [
+        *[("sendMessage", {"text": "Your key: K-17", "reply_markup": INLINE})] * 30,
+        ("sendMessageDraft", {"draft_id": 1, "text": "Your"}),
+        ("sendDocument", {"document": "https://example.com/book.pdf", "caption": "Your book"}),
+        ("sendVideoNote", {"video_note": "DQAC"}),
+        ("sendMediaGroup", {"media": [{"type": "photo", "media": "AgAC", "caption": "Prints"}]}),
+        ("copyMessage", {"from_chat_id": -5, "message_id": 1}),
+    ]:
+        assert_error(api.attempt(method, chat_id=user, **arguments), 400, "agent")
+    items = program.bot_items(user, 5)
+    assert {(item["kind"], item["bot"]["action"]) for item in items} == {("refused", "refused")}
+    assert [(item["messageKind"], item["text"]) for item in items] == [
+        ("text", "Your key: K-17"), ("document", "Your book\nhttps://example.com/book.pdf"),
+        ("video_note", ""), ("media_group", "Prints"), ("copy", "")]
+    assert items[0]["bot"]["buttons"] == SHOWN and "file" in items[2]
+    assert program.texts(user) == []
+    assert "K-17" in json.dumps(program.desk.admin.get(f"{program.project}/customers/{user}"))
 
 
 @pytest.mark.alone

@@ -164,6 +164,20 @@ def test_the_program_misses_what_is_written_to_a_person(shop):
     assert shop.received(user) == ["Before", "After"]
 
 
+def test_the_programs_continue_after_the_setting_was_off(shops):
+    pollers = [shop for shop in shops.values() if shop.mode == "polling"]
+    for shop in pollers:
+        shop.desk.admin.put(shop.path, {"botProgram": {"enabled": False}})
+    for shop in pollers:
+        shop.wait("the program is refused", lambda s=shop: "turned off" in s.log.read_text())
+        shop.desk.admin.put(shop.path, {"botProgram": {"enabled": True}})
+        shop.desk.wait_known()
+    for shop in pollers:
+        user = new_user()
+        shop.act(user, "send", text="Still there?")
+        shop.reply(user, text="Echo: Still there?")
+
+
 def test_no_update_is_lost_or_reordered_when_the_leader_is_killed(balancer, shops):
     chats = [(shop, new_user()) for shop in shops.values() for _ in range(2)]
     texts = [f"Message {number}" for number in range(24)]

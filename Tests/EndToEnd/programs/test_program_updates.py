@@ -38,6 +38,10 @@ class Shop(Desk):
         assert self.post_update(telegram.update(number, kind, content)).status == 200
         return {"update_id": number, kind: content}
 
+    def press(self, user, data, **sender):
+        return self.send("callback_query", {
+            "id": data, "from": {"id": user, **sender}, "message": message(user), "data": data})
+
     def status(self):
         return self.admin.get(f"{self.url}/bot-program", fresh=1)
 
@@ -220,6 +224,68 @@ def test_a_persons_conversation_is_withheld_except_for_payments_and_presses(node
     shop.send("edited_message", {**private, "text": "For the agent, corrected"})
     passed.append(shop.send("message", message(user, text="For the bot")))
     assert shop.program.poll() == passed
+
+
+def test_a_mini_apps_order_passes_like_a_press(nodes, standin):
+    shop, user = Shop(nodes, standin), new_user()
+    shop.admin.put(f"{shop.url}/moderation", {
+        "rules": [{"text": "oolong", "match": "word", "direction": "both", "action": "block"}]})
+    shop.wait_known()
+
+    def order(data):
+        return shop.send(
+            "message", message(user, web_app_data={"button_text": "Order", "data": data}))
+
+    passed = [order('{"before": 1}')]
+    shop.write(user, "/agent")
+    shop.send("message", message(user, contact={"phone_number": "+1202555", "first_name": "C"}))
+    passed += [
+        order('{"during": 2}'), order("oolong, 2 kg"),
+        shop.send("message", message(user, users_shared={"request_id": 1, "users": []})),
+        shop.send("message", message(user, chat_shared={"request_id": 2, "chat_id": -7}))]
+    assert shop.program.poll() == passed
+    history = json.dumps(shop.admin.history(shop.session_of(user)["id"]))
+    assert "during" in history and "2 kg" not in history
+
+
+@pytest.mark.parametrize("data", ["support", "roundhouse:agent"])
+@pytest.mark.parametrize("was_notified", [False, True])
+def test_a_customer_from_before_the_move_gets_a_person(nodes, standin, data, was_notified):
+    shop, user = Shop(nodes, standin), new_user()
+    if was_notified:
+        standin.customer_writes(shop.bot, user, "Before the move")
+        shop.program.call("sendMessage", chat_id=user, text="Your parcel has left")
+    shop.press(user, data, first_name="Greta", username="greta", language_code="de")
+    if data == "support":
+        assert shop.program.call("requestAgent", chat_id=user) is True
+    session = shop.admin.get(f"{shop.url}/customers/{user}/summary", fresh=1)["session"]
+    assert (session["state"], session["customer"]["name"], session["spokenLanguage"]) == (
+        "unassigned", "Greta", "de")
+
+
+def test_a_failing_update_delays_only_its_queue_and_its_chat_gets_a_person(nodes, standin):
+    shop = Shop(nodes, standin, unreachableSeconds=3)
+    presser, writer, other = new_user(), new_user(), new_user()
+
+    def respond(update):
+        is_good = update.get("message", {}).get("text", "Poison") != "Poison"
+        return 200 if is_good else 500, None
+
+    def are_handed_over():
+        shop.write(other, "All is well")
+        return all(shop.state_of(user) == "unassigned" for user in (presser, writer))
+
+    with contextlib.closing(Webhook(respond)) as webhook:
+        shop.program.call("setWebhook", url=webhook.url)
+        shop.press(presser, "broken")
+        shop.write(presser, "After the press")
+        shop.write(writer, "Poison")
+        wait_until("the message passes", lambda: "After the press" in webhook.accepted())
+        wait_until("both chats have a person", are_handed_over)
+        status = shop.status()
+    assert (status["connected"], status["unreachable"], status["backlog"]["failing"]) == (
+        False, False, 1)
+    assert shop.state_of(other) == "bot"
 
 
 def test_a_press_outside_the_private_chat_is_only_the_programs(nodes, standin):

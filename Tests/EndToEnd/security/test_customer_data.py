@@ -99,6 +99,16 @@ def agent_file(customer, marker):
     assert request(ana.url, "POST", path, headers, b"A file").status == 201
 
 
+def refused_bot_message(customer, marker):
+    desk = customer.desk
+    desk.admin.put(customer.project, {"botProgram": {"enabled": True, "duringHandover": "refuse"}})
+    desk.wait_known()
+    program = BotApi(desk.cluster[1].url + PROGRAM_PATH, desk.token)
+    assert program.attempt("sendMessage", chat_id=customer.user, text=marker).status == 400
+    desk.admin.put(customer.project, {"botProgram": {"enabled": False, "duringHandover": "pass"}})
+    desk.wait_known()
+
+
 def bot_message(customer, marker):
     desk = customer.desk
     desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
@@ -219,6 +229,7 @@ STORED = {
         "reply", text="Hallo", original={"text": m, "language": "en"}),
     "original of an edit": translated_edit,
     "bot program's message": bot_message,
+    "bot program's refused message": refused_bot_message,
     "profile field": profile_field,
     "transaction ID": transaction_id,
     "charge ID": lambda c, m: c.sends(successful_payment={
