@@ -97,7 +97,8 @@ extension Workload {
 
     private func customerActs(in chat: Chat) throws {
         func message(_ text: Text, kind: Text = "text") -> InboundMessage {
-            InboundMessage(user: chat.user, name: "", messageID: nextMessageID, kind: kind, text: text)
+            InboundMessage(
+                user: chat.user, name: "", messageID: nextMessageID, kind: kind, text: text)
         }
         let content: InboundUpdate.Content
         switch cluster.chance.number(0...11) {
