@@ -4,17 +4,22 @@ import json
 import pathlib
 import shutil
 import subprocess
+import time
 
 import pytest
 from desk import Desk, new_update_id, new_user
 from driver import telegram
 from driver.api import Api, ApiError, request
+from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.configuration import make_cluster, write_secret
 from driver.processes import Cluster, binary
 from driver.seeding import SECRET
 from driver.waiting import free_ports, wait_until
+from fixture_level_4 import evicted_sessions, facts_since_level_4
 from held_levels import NEWEST
 from make_fixture import KEY, facts_of, facts_since_level_3, make
+from setup_folders import roundhouse
+from storm.shim import Shim, build
 
 OUTDATED = 76
 # Beyond the update ids and users of the fixture.
@@ -22,6 +27,9 @@ NEW = 10_000
 NOT_NOW = 75
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
+SINCE_LEVEL_4 = sorted(FIXTURES.glob("level-[4-9]"))
+# `level-2` was written before release 0.1.0, which added fields to its rows.
+REPLAYED = sorted(FIXTURES.glob("level-[13-9]"))
 # The level that is not released yet: what this build writes it must open.
 UNRELEASED = "newest"
 
@@ -46,22 +54,44 @@ def force_offline(api, agent):
     return api.post(f"/api/v1/agents/{agent}/offline", {})
 
 
+def name_of(directory):
+    return getattr(directory, "name", directory)
+
+
+def without_new_fields(found, kept):
+    """`found` without the JSON fields that releases have added since `kept` was recorded."""
+    if isinstance(found, dict) and isinstance(kept, dict):
+        return {name: without_new_fields(found[name], kept[name]) for name in kept if name in found}
+    if isinstance(found, list) and isinstance(kept, list) and len(found) == len(kept):
+        return list(map(without_new_fields, found, kept))
+    return found
+
+
+@pytest.fixture(scope="module")
+def unreleased(tmp_path_factory):
+    return make(tmp_path_factory.mktemp("made"), has_corner_cases=False)
+
+
 @pytest.fixture
-def old_node(tmp_path, request):
+def old_cluster(tmp_path, request):
     """A node over a copy of a level's data directory: that of a release that knew no levels,
     another one's, or one that the present build writes first."""
     directory = getattr(request, "param", FIXTURES / "level-1")
     if directory is UNRELEASED:
-        (tmp_path / "made").mkdir()
-        directory = make(tmp_path / "made")
+        directory = request.getfixturevalue("unreleased")
     [ports] = zip(*[iter(free_ports(3))] * 3)
     write_secret(tmp_path / "cluster.key", KEY)
     write_secret(tmp_path / "admin.password", "password of admin")
     make_cluster(tmp_path, [ports], name="fixture")
     shutil.copytree(directory, tmp_path / "node1")
     cluster = Cluster(tmp_path, bound=True)
-    yield cluster.nodes[0]
+    yield cluster
     cluster.kill()
+
+
+@pytest.fixture
+def old_node(old_cluster):
+    return old_cluster[1]
 
 
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
@@ -114,8 +144,7 @@ def test_data_of_level_1_is_opened_served_raised_and_goes_on(old_node, rows):
     write(new_user() + NEW)
 
 
-@pytest.mark.parametrize(
-    "old_node", [*LATER, UNRELEASED], ids=lambda path: getattr(path, "name", path), indirect=True)
+@pytest.mark.parametrize("old_cluster", [*LATER, UNRELEASED], ids=name_of, indirect=True)
 @pytest.mark.parametrize("rows", ["its rows", "its log alone"])
 def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     kept = json.loads((old_node.data / "expected.json").read_text())
@@ -141,6 +170,100 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
     old_node.start()
     old_node.wait_ready()
     assert len(facts_of(admin, kept["project"])["sessions"]) == len(kept["facts"]["sessions"]) + 1
+
+
+@pytest.mark.parametrize("old_cluster", REPLAYED, ids=name_of, indirect=True)
+def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster):
+    """Node 1 continues the release's digest of every row change. Node 2 computes its own."""
+    old_cluster.start()
+    node, ports = old_cluster[1], free_ports(3)
+    assert level(node, "raise").returncode == 0
+    roundhouse("members", "update", 1, node.configuration["peer"]["listen"], "--config", node.path)
+    roundhouse("members", "add", 2, f"127.0.0.1:{ports[2]}", "--config", node.path)
+    joiner = old_cluster.join(2, ports)
+    joiner.wait_ready()
+    statuses = old_cluster.wait_level()
+    assert [status["base"] for status in statuses] == [0, 0], "no snapshot replaced the log"
+    assert len({status["digest"] for status in statuses}) == 1
+
+
+def start_when_recorded(node, tmp_path):
+    """Starts the node with its clock at the end of the recording, so that no timer has run out.
+
+    Returns the expected facts and the administrator.
+    """
+    kept = json.loads((node.data / "expected.json").read_text())
+    (node.data / "expected.json").unlink()
+    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
+    shim.set_clock(kept["time"] - int(time.time()))
+    node.start(environment=shim.environment)
+    node.wait_ready()
+    admin = Api(node.url)
+    admin.sign_in("admin", "password of admin")
+    return kept, admin
+
+
+@pytest.mark.parametrize("old_cluster", [*SINCE_LEVEL_4, UNRELEASED], ids=name_of, indirect=True)
+@pytest.mark.parametrize("rows", ["its rows", "its log alone"])
+def test_the_features_of_level_4_are_found_before_and_after_the_raise(old_node, tmp_path, rows):
+    if rows == "its log alone":
+        (old_node.data / "state.db").unlink()
+    kept, admin = start_when_recorded(old_node, tmp_path)
+    assert evicted_sessions(old_node) >= 2
+    for _ in range(2):
+        found = facts_since_level_4(admin, kept["made4"])
+        assert without_new_fields(found, kept["since4"]) == kept["since4"]
+        assert level(old_node, "raise").returncode == 0
+
+
+@pytest.mark.parametrize("old_cluster", SINCE_LEVEL_4, ids=name_of, indirect=True)
+@pytest.mark.parametrize("raised", [False, True], ids=["at its level", "raised"])
+def test_conversations_in_progress_go_on(old_node, tmp_path, raised):
+    kept, admin = start_when_recorded(old_node, tmp_path)
+    made = kept["made4"]
+    if raised:
+        assert level(old_node, "raise").returncode == 0
+
+    def act(name, role, button=None, **message):
+        """A customer presses a button or writes. Returns the facts about the customer."""
+        user, number = made[name]["customers"][role], new_update_id() + NEW
+        sender = {"id": user, "is_bot": False, "first_name": "Customer"}
+        common = {"chat": {"id": user, "type": "private"}, "date": kept["time"]}
+        if button:
+            body = telegram.update(number, "callback_query", {
+                "id": str(number), "from": sender, "data": button["data"],
+                "message": {"message_id": button["message_id"], **common}})
+        else:
+            body = telegram.update(
+                number, "message", {"message_id": number, "from": sender, **common, **message})
+        answer = request(
+            old_node.url, "POST", f"/telegram/{made[name]['id']}",
+            {"Content-Type": "application/json", telegram.SECRET_HEADER: SECRET}, body)
+        assert answer.status == 200
+        return facts_since_level_4(admin, made)[name]["customers"][role]
+
+    def ratings(customer):
+        return [item["rating"] for item in customer["history"] if item["kind"] == "rating"]
+
+    assert act("menu", "at the buttons", made["menu"]["button"])["owner"] == "Mel"
+    customer = act("menu", "at the question", text="4512")
+    assert (customer["profile"], customer["owner"]) == ({"order": 4512}, "Mel")
+
+    customer = act("ratings", "asked for a score", made["ratings"]["button"])
+    assert 4 in [rating.get("score") for rating in ratings(customer)]
+    customer = act("ratings", "asked for a comment", text="Quick",
+                   reply_to_message={"message_id": made["ratings"]["prompt"]})
+    assert customer["state"] == "completed"
+    assert "commented" in [rating["step"] for rating in ratings(customer)]
+
+    assert "snoozedUntil" in kept["since4"]["shop"]["customers"]["snoozed"]
+    assert "snoozedUntil" not in act("shop", "snoozed", text="Any news?")
+
+    updates = BotApi(old_node.url + PROGRAM_PATH, made["program"]["token"]).poll()
+    assert len(updates) == kept["since4"]["backlog"]
+    assert [each["callback_query"]["data"] for each in updates if "callback_query" in each] == [
+        "large"]
+    assert act("program", "with the program", text="/agent")["owner"] == "Pat"
 
 
 def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):

@@ -1,6 +1,6 @@
 """Writes the data directory of the present release's newest feature level to Tests/Fixtures.
 
-    make build && python3 Tests/EndToEnd/support/make_fixture.py
+    make build venv && .venv/bin/python Tests/EndToEnd/support/make_fixture.py
 
 To be run once, with the last build before a level is released; test_levels.py opens what is there.
 """
@@ -10,6 +10,7 @@ import pathlib
 import shutil
 import sys
 import tempfile
+import time
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parents[2] / "cluster")]
@@ -19,11 +20,15 @@ from driver import telegram  # noqa: E402
 from driver.authenticator import Authenticator  # noqa: E402
 from driver.configuration import make_cluster, write_secret  # noqa: E402
 from driver.processes import Cluster  # noqa: E402
+from driver.standin import StandIn  # noqa: E402
 from driver.waiting import free_ports, wait_until  # noqa: E402
+from fixture_corner_cases import add_corner_cases  # noqa: E402
+from fixture_level_4 import facts_since_level_4, use_level_4  # noqa: E402
 
 # The cluster's key of every fixture.
 KEY = "6c6576656c2d312d666978747572652d6f662d74686520726f757465722121ab"
 FILES = ["log.db", "members", "spool.db", "state.db"]
+SETTINGS = {"limits": {"diskReserveMiB": 16, "passwordCost": 10}}
 ALL = ("view", "reply", "transfer", "manage")
 
 
@@ -125,13 +130,34 @@ def facts_since_level_3(admin):
     }
 
 
-def make(base):
+def run_with_standin(directory, ports, has_corner_cases):
+    """Runs the node while Telegram responds, and returns what `use_level_4` made."""
+    [port] = free_ports(1)
+    with StandIn(port, directory / "standin.log") as standin:
+        make_cluster(directory, ports, name="fixture", telegram=standin.url,
+                     changes={**SETTINGS, "hooks": {"allowPrivate": True}})
+        cluster = Cluster(directory, bound=True)
+        try:
+            cluster.start()
+            if has_corner_cases:
+                add_corner_cases(cluster, standin)
+            made = use_level_4(cluster, standin)
+            cluster.stop()
+            return made
+        finally:
+            cluster.kill()
+
+
+def make(base, has_corner_cases=True):
     """Runs one node, lets people work, and keeps its files in a directory named by its level."""
     with tempfile.TemporaryDirectory() as name:
         directory = pathlib.Path(name)
         write_secret(directory / "cluster.key", KEY)
         write_secret(directory / "admin.password", "password of admin")
-        make_cluster(directory, [tuple(free_ports(3))], name="fixture")
+        ports = [tuple(free_ports(3))]
+        made = run_with_standin(directory, ports, has_corner_cases)
+        # Telegram is unreachable from here on, so replies stay in the outbox.
+        make_cluster(directory, ports, name="fixture", changes=SETTINGS)
         cluster = Cluster(directory, bound=True)
         try:
             cluster.start()
@@ -143,7 +169,9 @@ def make(base):
             level = node.status()["level"]
             kept = {"level": level, "project": desk.id, "facts": facts_of(desk.admin, desk.id)}
             kept["since3"] = facts_since_level_3(desk.admin)
+            kept["made4"], kept["since4"] = made, facts_since_level_4(desk.admin, made)
             node.stop()
+            kept["time"] = int(time.time()) + 1
             target = base / f"level-{level}"
             if target.exists():
                 sys.exit(f"{target} is there already; what is released is never made anew")
