@@ -103,7 +103,7 @@ def variants(world, method, path, start):
     known = {
         "GET /sessions": [
             {"list": name, "limit": limit, **project} for limit in (1, 2, 50)
-            for name in ("mine", "snoozed", "waiting", "completed", "all", "alerted")
+            for name in ("mine", "snoozed", "waiting", "completed", "all", "alerted", "undelivered")
             for project in projects],
         "GET /search": [
             {"limit": limit, **query, **project} for limit in (1, 50)

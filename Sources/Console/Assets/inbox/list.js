@@ -195,7 +195,9 @@ function tabModel(name) {
     // The bot's sessions are kept current only while their list is shown.
     const count = name === 'bot' && !isHere ? 0 : edits || countOf(name);
     const isArchive = !edits && (name === 'completed' || name === 'all');
-    const isCalling = name === 'mine' ? unansweredCount() > 0 : !isArchive && !QUIET.includes(name);
+    // The tab of undelivered replies is a warning as a whole.
+    const isCalling = name === 'mine' ? unansweredCount() > 0
+        : !isArchive && !QUIET.includes(name) && name !== 'undelivered';
     const stamp = `${count} ${isCalling} ${isHere} ${textOf(name)}`;
     return { key: name, stamp, count, isArchive, isCalling, isHere };
 }
