@@ -89,3 +89,61 @@ def test_an_agent_takes_sessions_with_the_console_closed(new_office):
         page.reload()
         expect(section).to_contain_text("did not open two sessions")
         expect(page.locator("#alerts")).to_be_empty()
+
+
+def test_an_open_console_warns_of_an_end_that_the_agent_did_not_choose(new_office):
+    office = new_office(**SETTINGS)
+    office.add_agent("Ana")
+    project = f"/api/v1/projects/{office.project}"
+    office.admin.put(project, {"pushNotifications": True, "phoneAvailabilitySeconds": 3600})
+    with PushService() as service:
+        office.api_of("Ana").post("/api/v1/me/push/devices", service.subscribe().json)
+        page = office.desk_of("Ana")
+        section, alerts = page.locator(".phonesection"), page.locator("#alerts")
+        page.locator(".statusbutton").click()
+
+        def turn_on():
+            section.get_by_role("button", name="For 1 h").click()
+            expect(section).to_contain_text("On until")
+
+        turn_on()
+        section.get_by_role("button", name="Stop").click()
+        expect(section).not_to_contain_text("On until")
+        expect(alerts).to_be_empty()
+        turn_on()
+        office.api_of("Ana").put("/api/v1/me/phone-availability", {"seconds": 1})
+        expect(alerts).to_contain_text("The period has ended.")
+        turn_on()
+        office.admin.put(project, {"phoneAvailabilitySeconds": 0})
+        expect(alerts).to_contain_text("None of your projects allows it any more.")
+
+
+def test_only_what_the_page_did_not_receive_is_pushed_when_it_is_hidden(new_office):
+    office = new_office(**SETTINGS)
+    office.add_agent("Ana")
+    office.admin.put(f"/api/v1/projects/{office.project}", {
+        "pushNotifications": True, "phoneAvailabilitySeconds": 3600})
+    with PushService() as service:
+        phone, ana, link = service.subscribe(), office.api_of("Ana"), {"receives": True}
+        ana.post("/api/v1/me/push/devices", phone.json)
+        ana.put("/api/v1/me/phone-availability", {"seconds": 3600})
+        page = office.desk_of("Ana")
+
+        def relay(socket):
+            socket.connect_to_server().on_message(
+                lambda message: link["receives"] and socket.send(message))
+
+        page.route_web_socket("**/api/v1/live*", relay)
+        page.reload()
+        expect(page.locator(".belief")).to_have_attribute("data-seen", "receiving")
+        seen = office.customer_writes("Olga", "Hello")
+        expect(page.locator("main").get_by_text("Olga")).to_be_visible()
+        link["receives"] = False
+        unseen = office.customer_writes("Umar", "Hello")
+        assert "isUnopened" not in office.session_of(unseen)
+        page.evaluate(HIDE, True)
+        # Playwright relays messages only while it is being called.
+        wait_until("a push", lambda: page.title() and phone.payloads)
+        assert [each["sessionId"] for each in phone.payloads] == [office.session_of(unseen)["id"]]
+        assert office.session_of(unseen)["openDueAt"]
+        assert "isUnopened" not in office.session_of(seen)

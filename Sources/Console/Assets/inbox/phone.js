@@ -6,7 +6,7 @@ import { duration } from '../lib/format.js';
 import { loadTexts, t } from '../lib/i18n.js';
 import { alertOf, warn } from '../lib/notice.js';
 import { moment } from '../lib/words.js';
-import { isWritable } from '../state/store.js';
+import { isWritable, state } from '../state/store.js';
 
 await loadTexts('phone');
 
@@ -26,15 +26,28 @@ function announceStop(at) {
 
 /**
  * Builds the section in `host`, and returns its draw function. That takes `phone` of /me/status
- * and the end of the present period. `onChanged` is called after each change.
+ * (undefined once no project allows it) and the end of the present period. `onChanged` is called
+ * after each change.
  */
 export function phoneSection(host, onChanged) {
     let stamp = null;
+    let wasOn = false;
+    let isStoppedHere = false;
+
+    /** Warns of an end that the agent did not choose. `announceStop` reports missed sessions. */
+    function announceEnd(phone, until) {
+        const hasEnded = wasOn && !until;
+        wasOn = Boolean(until);
+        if (!hasEnded || isStoppedHere || state.me?.agent.away || phone?.stoppedAt) return;
+        warn(t('phone.stoppedTitle'), t(phone ? 'phone.ended' : 'phone.disallowed'));
+    }
 
     async function choose(seconds) {
+        isStoppedHere = seconds === 0;
         try {
             await put('/me/phone-availability', { seconds });
         } catch (problem) {
+            isStoppedHere = false;
             alertOf(problem, t('phone.notChanged'));
         }
         onChanged();
@@ -62,6 +75,9 @@ export function phoneSection(host, onChanged) {
         const next = JSON.stringify([phone, until, isWritable()]);
         if (next === stamp) return;
         stamp = next;
+        announceEnd(phone, until);
+        if (!until) isStoppedHere = false;
+        if (!phone) return;
         announceStop(phone.stoppedAt);
         const hadFocus = host.contains(document.activeElement);
         host.replaceChildren(...[

@@ -151,8 +151,8 @@ export function openStatus() {
 
     function showPhone() {
         phoneHost.hidden = !status?.phone || !drawPhone;
+        drawPhone?.(status?.phone, phoneUntil(status));
         if (!status?.phone) return;
-        drawPhone?.(status.phone, phoneUntil(status));
         phoneLoading ??= queued(() => import('./phone.js')).then(({ phoneSection }) => {
             drawPhone = phoneSection(phoneHost, read);
             showPhone();
