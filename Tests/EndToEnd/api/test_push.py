@@ -145,7 +145,7 @@ def test_a_manager_hears_of_a_mention_and_a_missed_target(desk, service):
 
 def test_the_responses_of_a_service_are_obeyed(desk, service):
     ana = desk.browser("Ana")
-    by_seconds, by_date, gone = (subscribe(ana, service) for _ in range(3))
+    by_seconds, by_date, edge, gone = (subscribe(ana, service) for _ in range(4))
     by_seconds.answer(403)
     send_test(ana, by_seconds)
     assert "hooks.pushContact" in last_result(ana, 403)["error"]
@@ -157,17 +157,18 @@ def test_the_responses_of_a_service_are_obeyed(desk, service):
     by_seconds.pushes.clear()
     by_seconds.answer(429, {"Retry-After": "3"})
     by_date.answer(503, {"Retry-After": wsgiref.handlers.format_date_time(time.time() + 8)})
+    edge.answer(406, {"Retry-After": "3", "X-WNS-Status": "appthrottled"})
     gone.answer(410)
-    for browser in (by_seconds, by_date, gone):
+    for browser in (by_seconds, by_date, edge, gone):
         send_test(ana, browser)
         wait_until("an attempt", lambda browser=browser: browser.pushes)
         browser.answer(201)
-    for browser in (by_seconds, by_date):
+    for browser in (by_seconds, by_date, edge):
         browser.wait(1)
         refused, accepted = browser.pushes
         assert accepted.at - refused.at > 2.9
     assert [each["id"] for each in ana.get(PUSH)["devices"]] == [
-        by_seconds.device["id"], by_date.device["id"]]
+        by_seconds.device["id"], by_date.device["id"], edge.device["id"]]
 
 
 def test_a_device_is_renewed_replaced_and_ends_at_sign_out(desk, service):
