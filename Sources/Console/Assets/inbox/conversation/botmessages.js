@@ -77,7 +77,7 @@ export function renderBotItem(row) {
 /** A message that the customer did not get. It is no bubble, so that it does not look sent. */
 function refusal(row) {
     const { buttons, lastRefusal } = row.item.bot;
-    return eventLine(row, 'warn', t('bot.refused'), [
+    return eventLine(row, 'warn', t('event.kind.refused'), [
         h('div.change', messageContent(row), buttons.length > 0 && buttonList(buttons)),
         lastRefusal && h('p', t('bot.lastRefusal')),
     ]);

@@ -45,6 +45,7 @@ const RENDERERS = {
         row, 'banknote', outcomeSentence(row.item.outcome, actor(row.item))),
     rating,
     reaction: line('info', null, ({ quote, id }) => quoteOf(quote, id, t('message.reactionTo'))),
+    refused: line('warn', null, note('p.remark')),
     remarked: line('people', (item) => item.mentions && 'remarkedTo', note('p.remark')),
     reopened: line('reopen', (item) => item.agent && 'reopenedBy'),
     replyTarget: line('clock'),
