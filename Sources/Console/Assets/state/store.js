@@ -305,9 +305,9 @@ export function newsOf({ lastMessage, editedAt, openedAt }) {
 export const isEdited = (each) => Boolean(each.editedAt) && newsOf(each) === each.editedAt;
 
 /** Whether the customer wrote or edited a message between two copies of a session. */
-export const hasWrittenSince = (before, now) => now.unread > before.unread
-    || now.editedAt > (before.editedAt ?? '')
-    || (now.lastMessage?.from === 'customer' && now.lastMessage.at !== before.lastMessage?.at);
+export const hasWrittenSince = (before, now) => now.editedAt > (before.editedAt ?? '')
+    || (now.lastMessage?.from === 'customer'
+        && (now.unread > before.unread || now.lastMessage.at !== before.lastMessage?.at));
 
 /** Whether the customer edited a message after this agent's session was completed. */
 export const isEditedLate = (each) => each.lastOwner?.id === state.me.agent.id;
