@@ -17,7 +17,7 @@ struct PushWatch {
         /// History rows since. Each may cause a notification, and only the latest are held.
         var laterRows = 0
     }
-    private static let maxLaterRows = 30
+    private static let maxLaterRows = 15
 
     private var debts: [AgentID: Debt] = [:]
     private var state = ReplicatedState()

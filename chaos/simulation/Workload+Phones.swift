@@ -34,7 +34,7 @@ extension Workload {
             let unopened = view.state.openSessions(of: agent).last {
                 view.state.opening(of: view.state.session($0)!).isAwaited
             }
-            guard let unopened, cluster.chance.happens(permille: 150) else { return }
+            guard let unopened, cluster.chance.happens(permille: 210) else { return }
             try submit(.phone(.opened(unopened, by: agent)))
         }
     }
