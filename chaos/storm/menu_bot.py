@@ -1,7 +1,6 @@
 """A bot with a menu and ratings, its untidy customers, and the agent who races them."""
 
 import asyncio
-import contextlib
 import itertools
 import random
 import time
@@ -41,11 +40,13 @@ FIELDS = [{"key": key, "label": key, "type": "text"} for key in ("order", "given
 DAY, NIGHT = {"zone": "", "week": []}, {"zone": "UTC", "week": [], "outside": "route"}
 
 CUSTOMERS_AT_ONCE = 4
-ACTIONS_PER_CUSTOMER = (2, 16)
+ACTIONS_PER_CUSTOMER = (4, 24)
 SECONDS_BETWEEN_ACTIONS = 0.5
 SECONDS_BETWEEN_LOOKS = 0.1
 SECONDS_TO_READ = 0.15
-SECONDS_PER_HALF_DAY = 5.0
+SECONDS_OF_DAY, SECONDS_OF_NIGHT = 3.0, 7.0
+# How often a customer who was asked nothing waits for the bot's next message.
+PATIENCE = 0.7
 # What a customer does next; the numbers are weights.
 HABITS = {"obey": 50, "twice": 8, "text": 8, "photo": 4, "oldButton": 12, "oldReply": 8,
           "command": 10}
@@ -96,6 +97,9 @@ class MenuCustomer:
         keyboards = [each for each in chat if buttons_of(each)]
         prompts = [each for each in chat if forces_reply(each)]
         text = QUESTIONS.get(last.get("text", ""), "My refund never arrived")
+        is_asked = last.get("text") in QUESTIONS or forces_reply(last) or buttons_of(last)
+        if not is_asked and self.random.random() < PATIENCE:
+            return
         [habit] = self.random.choices(list(HABITS), list(HABITS.values()))
         if habit == "obey" and buttons_of(last):
             await self._press(last)
@@ -205,14 +209,13 @@ class HastyAgent:
 
 
 async def turn_day_and_night(customers: Customers, admin: Browser, project: str) -> None:
-    """Opens and closes the project in turn, until the customers stop."""
-    for turn in itertools.count():
-        await asyncio.sleep(SECONDS_PER_HALF_DAY)
+    """Closes and opens the project in turn, until the customers stop."""
+    nodes = itertools.cycle(range(len(admin.clients)))
+    for hours, seconds in itertools.cycle([(NIGHT, SECONDS_OF_NIGHT), (DAY, SECONDS_OF_DAY)]):
+        while not customers.stopping and not await attempt(
+                customers.history.invoke("hours", zone=hours["zone"]),
+                admin.call(next(nodes), "PUT", f"/api/v1/projects/{project}", {"hours": hours})):
+            await asyncio.sleep(SECONDS_BETWEEN_ACTIONS)
         if customers.stopping:
             return
-        with contextlib.suppress(NotSent, NoAnswer):
-            answer = await admin.call(
-                turn % len(admin.clients), "PUT", f"/api/v1/projects/{project}",
-                {"hours": DAY if turn % 2 else NIGHT})
-            if answer.status == 422:
-                customers.surprises.append(f"the business hours were refused: {answer.json()}")
+        await asyncio.sleep(seconds)
