@@ -135,7 +135,7 @@ def test_the_preview_and_outline_follow_the_menu_and_edits_are_protected(office,
         write.press("Enter")
     expect(chat.get_by_text("Your order number?")).to_have_count(2)
     expect(chat.locator(".mn-note")).to_have_text(
-        ["Outside business hours", "The conversation ends"])
+        ["Outside business hours", "Handed over to a person"])
     for scheme, rules in (("light", None), ("dark", COLOUR_RULES)):
         page.emulate_media(color_scheme=scheme)
         assert violations(page, rules) == []
@@ -173,6 +173,7 @@ def test_the_agent_sees_the_path_and_answers_and_the_report_counts_them(office, 
     wait_until("the first step again", lambda: [
         each.get("text") for each in office.chat(user)].count("How can we help?") == 2)
     press(office, user, "Orders")
+    wait_until("the question", lambda: office.chat(user)[-1].get("text") == "Your order number?")
     office.customer_writes(MARTA, "1042", user=user)
     open_session(agent, MARTA)
     expect(agent.locator(".menu-path dd")).to_have_text(["main › Orders › person", "1042"])

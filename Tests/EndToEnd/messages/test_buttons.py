@@ -141,7 +141,8 @@ def test_aiogram_accepts_every_call_of_a_menu_and_a_rating(node, standin, record
         f"/api/v1/sessions/{session}/complete", {"version": shop.session_of(user)["version"]})
     assert standin.press(shop.bot, user, "4 ★") == ""
     standin.reply(shop.bot, user, "Good")
-    assert standin.press(shop.bot, user, call_me) == "This button is out of date."
+    assert standin.press(shop.bot, user, {**call_me, "data": "roundhouse:r:1:1:1"}) == (
+        "This button is out of date.")
     shop.admin.post(f"{shop.project}/menu/unpublish")
     shop.wait_commands(user)
 

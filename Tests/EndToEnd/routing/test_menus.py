@@ -117,17 +117,70 @@ def test_answers_reach_the_profile_and_the_agent_sees_the_path(desk):
     assert profile["fields"] == {"order": 4711, "phone": "+12025550100"}
 
 
-def test_a_double_tap_acts_once_and_an_old_button_says_so(desk):
+def test_a_double_tap_acts_once_and_an_old_button_works_until_a_person_has_the_chat(desk):
     customer = Customer(desk)
-    questions, order = customer.button("Questions"), customer.button("Order")
-    assert [customer.presses(each) for each in (questions, questions, order)] == ["", "", OUTDATED]
-    customer.presses("‹ Back")
-    customer.sees("Hello")
-    assert customer.presses(order) == OUTDATED
-    customer.presses("Person")
+    questions, person = customer.button("Questions"), customer.button("Person")
+    assert [customer.presses(questions) for _ in range(2)] == ["", ""]
+    customer.presses("Shipping")
+    customer.sees("Two days")
+    assert customer.presses(person) == ""
     assert path_of(customer.handed_over()[1]) == [
-        ("main", None), ("faq", "Questions"), ("main", None), ("person", "Person")]
-    assert customer.received() == ["Hello", "Topics", "Hello"]
+        ("main", None), ("faq", "Questions"), ("shipping", "Shipping"), ("person", "Person")]
+    assert customer.presses(questions) == OUTDATED
+    assert customer.received() == ["Hello", "Topics", "Two days"]
+
+
+def test_an_erased_customers_old_button_still_reaches_a_person(desk):
+    customer = Customer(desk)
+    person = customer.button("Person")
+    desk.admin.send("DELETE", f"{desk.project}/customers/{customer.id}")
+    assert customer.presses(person) == ""
+    assert customer.cause() == "menu"
+    assert customer.handed_over()[0]["customer"]["name"]
+
+
+def test_a_second_quick_message_answers_nothing_and_a_what_if_replays_it(desk):
+    with_journals(desk).open_consoles()
+    start = desk.admin.get("/api/v1/cluster")["logTime"]
+    publish(desk.admin, desk.id, {"start": "name", "steps": [
+        question("name", "Name?", "text", "phone", "order"),
+        question("order", "Number?", "number", "order", "bye"), end("bye", "Thank you")]})
+    customer = Customer(desk)
+    customer.sees("Name?")
+    # Telegram holds both messages back until the second is written.
+    desk.admin.put(desk.project, {"intake": "webhook"})
+    wait_until("polling has stopped", lambda: desk.admin.get(desk.project)["intake"] == "webhook")
+    customer.writes("Zoë")
+    customer.writes("17")
+    desk.admin.put(desk.project, {"intake": "polling"})
+    customer.sees("Number?")
+    customer.writes("4512")
+    _, history = customer.handed_over()
+    assert path_of(history) == [("name", None), ("order", "Zoë"), ("bye", "4512")]
+    assert "17" in [item.get("text") for item in history]
+    assert ask(desk, 2, start)["record"] == {"compared": 1, "different": 0}
+    expected = {"reached": 1, "handedOver": 1}
+    wait_until("the report", lambda: report(desk)[1].get("bye") == expected, every=0.2)
+
+
+@pytest.mark.parametrize("kind", ["text", "file"])
+def test_an_agents_first_reply_removes_the_contact_button(desk, kind):
+    desk.open_console("Ana")
+    publish(desk.admin, desk.id, shop(desk, start="phone"))
+    customer = Customer(desk)
+    for count in (1, 2):
+        wait_until("the question", lambda count=count: len(customer.received()) == count)
+        customer.writes("I would rather not")
+    session = f"/api/v1/sessions/{customer.handed_over()[0]['id']}"
+    assert desk.standin.screen(*customer.chat)["keyboard"]
+    ana = desk.browser("Ana")
+    if kind == "text":
+        ana.post(f"{session}/reply", {"text": "No need"})
+    else:
+        headers = {"Cookie": ana.cookie, "Origin": ana.url, "Content-Type": "text/plain"}
+        path = f"{session}/files?kind=document&name=a.txt"
+        assert request(ana.url, "POST", path, headers, b"a").status == 201
+    wait_until("it is removed", lambda: not desk.standin.screen(*customer.chat)["keyboard"])
 
 
 def test_commands_and_links_start_at_their_steps_until_the_menu_is_off(desk):
@@ -164,7 +217,9 @@ def test_nobody_gets_stuck_and_a_what_if_replays_it(desk):
     typing.sees("Hello")
     typing.writes("Where is my parcel?")
     wrong.presses("Order")
+    wrong.sees("Number?")
     wrong.writes("4711")
+    wrong.sees("Phone?")
     for _ in range(2):
         desk.standin.share_contact(*wrong.chat, "+12025550199", owner=typing.id)
     reading.presses("Shipping")
@@ -186,16 +241,18 @@ def test_a_menu_goes_on_after_the_leader_is_killed(new_cluster, standin):
     cluster = new_cluster(telegram=standin.url)
     desk = with_menu(Desk(cluster, standin, ["Ana"]))
     customer = Customer(desk)
-    order = customer.button("Order")
-    customer.presses(order)
+    customer.presses("Order")
     customer.sees("Number?")
-    leader = cluster.wait_leader()
-    # The answer and a repeated press race with the failover.
     customer.writes("4711")
-    leader.kill()
-    standin.customer_acts(*customer.chat, "press", **order)
-    desk.admin = desk.admin.at(cluster.wait_leader().url)
+    customer.sees("Phone?")
+    leader = cluster.wait_leader()
+    [session] = desk.admin.get("/api/v1/sessions", state="bot", project=desk.id, fresh=1)["items"]
+    wait_until("the question is confirmed", lambda: desk.admin.history(
+        session["id"])[-1]["delivery"]["state"] == "sent")
+    # The answer races with the failover.
     standin.share_contact(*customer.chat, "+12025550100")
+    leader.kill()
+    desk.admin = desk.admin.at(cluster.wait_leader().url)
     session, history = customer.handed_over()
     assert [step for step, _ in path_of(history)] == ["main", "order", "phone", "team"]
     assert session["tags"] == ["order"]

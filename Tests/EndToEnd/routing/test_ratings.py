@@ -49,14 +49,13 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     path = f"/api/v1/projects/{desk.id}"
     desk.admin.post(f"{path}/hooks", {
         "url": receiver.url, "events": ["rating.received", "rating.poor"], "includeContent": True})
-    (user, session), (_, unrated) = answered(desk), answered(desk)
+    (user, session), (other, unrated) = answered(desk), answered(desk)
     for each in (session, unrated):
         complete(desk, each)
     assert [standin.press(desk.bot, user, "2 ★") for _ in range(2)] == ["", ""]
     prompt = wait_until("the prompt", lambda: standin.screen(desk.bot, user)["force_reply"])
-    for text in ("=Too slow", "And rude"):
-        standin.reply(desk.bot, user, text, to=prompt)
-    wait_until("the events arrive", lambda: len(receiver.events()) == 4)
+    standin.reply(desk.bot, user, "=Too slow", to=prompt)
+    wait_until("the events arrive", lambda: len(receiver.events()) == 3)
     receiver.close()
     assert receiver.events()[:2] == ["rating.received", "rating.poor"]
     assert receiver.taken()[2].document["data"]["rating"] == {
@@ -73,6 +72,11 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     assert sum(each["figures"]["asked"] for each in report["periods"]) == 2
     csv = request(node[1].url, "GET", f"{path}/ratings?format=csv", {"Cookie": desk.admin.cookie})
     assert csv.body.decode().splitlines()[2].endswith(",2,1,0.5,2.0,0.0,0,1,0,0,0")
+    standin.press(desk.bot, other, "3 ★")
+    second_prompt = wait_until("the prompt", lambda: standin.screen(desk.bot, other)["force_reply"])
+    standin.reply(desk.bot, other, "And rude")
+    wait_until("the comment", lambda: len(steps(desk.admin, unrated)) == 3)
+    report = desk.admin.get(f"{path}/ratings")
     first = desk.admin.get(f"{path}/ratings/comments", limit=1)
     second = desk.admin.get(f"{path}/ratings/comments", limit=1, cursor=first["next"])
     assert [page["items"][0]["text"] for page in (first, second)] == ["And rude", "=Too slow"]
@@ -84,8 +88,12 @@ def test_a_poor_rating_reaches_the_report_the_managers_and_a_webhook(node, stand
     desk.admin.put(path, {"ratings": {"enabled": False}})
     assert standin.press(desk.bot, user, "5 ★") == "This button is out of date."
     assert desk.admin.attempt("DELETE", f"{path}/customers/{user}").status == 202
-    assert desk.admin.get(f"{path}/ratings/comments")["items"] == []
+    comments = desk.admin.get(f"{path}/ratings/comments")["items"]
+    assert [each["text"] for each in comments] == ["And rude"]
     assert desk.admin.get(f"{path}/ratings")["all"] == report["all"]
+
+    standin.reply(desk.bot, other, "My refund never arrived", to=second_prompt)
+    wait_until("it reaches Ana", lambda: desk.session_of(other)["state"] == "assigned")
 
 
 def test_the_setting_is_checked_merged_and_imported(node, tmp_path):

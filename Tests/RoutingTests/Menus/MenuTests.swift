@@ -5,88 +5,7 @@ import Wire
 
 /// A customer's way through a menu ends with a person or an answer, whatever happens.
 @Suite struct MenuTests {
-    /// An online agent, in a project with `Menu.shop`. Customer 7 writes.
-    private struct Shop {
-        var world = World.newest
-        let ana: AgentID
-        let project: ProjectID
-        let pool: PoolID
-
-        init(_ change: (inout Menu) -> Void = { _ in }) {
-            ana = world.agent("ana")
-            project = world.project([ana]) { $0.botUsername = "shop_bot" }
-            pool = world.pool(project, "Sales", MemberRule(agents: [ana]))
-            var book = DeskBook()
-            (book.welcome, book.privacyNotice, book.tags) = ("Welcome", "Privacy", ["vip"])
-            world.done(.setDeskBook(project, by: nil, book))
-            let fields = [
-                CustomerField(key: "order", label: "Order", kind: .number),
-                CustomerField(key: "contact", label: "Contact", kind: .text),
-            ]
-            world.done(.profile(.setSchema(project, by: nil, CustomerSchema(fields: fields))))
-            world.done(.beginEpoch(1))
-            world.show(ana)
-            publish(change)
-        }
-
-        var chat: Chat { Chat(project: project, user: TelegramID(7)) }
-        var session: Session {
-            world.state.session(world.state.latestSession(project: project, user: chat.user)!)!
-        }
-        var items: [HistoryItem.What] { world.history(session.id).map(\.what) }
-        var visits: [MenuVisit] {
-            items.compactMap { if case .menu(let v) = $0 { v } else { nil } }
-        }
-        var step: Text? { session.menuPlace == nil ? nil : visits.last?.step }
-        var sent: [HistoryItem.Outbound] {
-            items.compactMap { if case .outbound(let message) = $0 { message } else { nil } }
-        }
-        var buttons: [BotMessage.Button] { sent.last?.keyboard?.buttons.flatMap { $0 } ?? [] }
-        var causes: [HandoverCause] {
-            items.compactMap { if case .handover(let h) = $0 { h.cause } else { nil } }
-        }
-        var answers: [Text] { session.profile.values.map(\.text) }
-
-        mutating func publish(_ change: (inout Menu) -> Void = { _ in }) {
-            var menu = Menu.shop(pool: pool)
-            change(&menu)
-            world.done(.menu(.saveDraft(project, by: nil, menu)))
-            world.done(.menu(.publish(project, by: nil)))
-        }
-
-        mutating func write(
-            _ text: Text = "/start", user: Int64 = 7,
-            _ change: (inout InboundMessage) -> Void = { _ in }
-        ) {
-            var message = world.message(user, text, start: text == "/start" ? .plain : nil)
-            change(&message)
-            world.updateID += 1
-            var update = InboundUpdate(
-                project: project, updateID: world.updateID, content: .message(message))
-            update.reading = world.state.menuReading(of: update)
-            world.done(.update(update))
-        }
-
-        func data(_ label: Text) -> Text { buttons.first { $0.text == label }!.data }
-
-        mutating func tap(_ labels: Text...) {
-            for label in labels { #expect(press(data(label)) == .accepted) }
-        }
-
-        mutating func press(_ data: Text, user: Int64 = 7) -> PressResult? {
-            let outcome = world.update(project, .callback(user: TelegramID(user), data: data))
-            return if case .done(let id) = outcome { PressResult(rawValue: id) } else { nil }
-        }
-
-        /// Sends everything that is queued, and gives the last message this result.
-        mutating func deliver(_ result: DeliveryResult) {
-            while let id = world.due().first {
-                let isLast = world.state.outbox(of: chat).count == 1
-                world.done(.startSending([id], epoch: 1))
-                world.done(.finishSending(id, epoch: 1, isLast ? result : .sent(messageID: 1)))
-            }
-        }
-    }
+    private typealias Shop = MenuShop
 
     @Test func `Buttons and a question lead to a person, who sees the path`() throws {
         var shop = Shop()
@@ -125,8 +44,8 @@ import Wire
         shop.tap("订单", "‹ 返回")
     }
 
-    @Test func `A double tap acts once, and other presses are out of date`() {
-        var shop = Shop()
+    @Test func `A double tap acts once, and at level 4 other presses are out of date`() {
+        var shop = Shop(in: .level4)
         shop.write()
         shop.write(user: 8)
         let (orders, hours) = (shop.data("Orders"), shop.data("Hours"))
@@ -237,11 +156,7 @@ import Wire
 
     @Test func `Outside business hours a handover branches once`() {
         var shop = Shop()
-        let hours = Hours(zone: "UTC", week: [.init(day: 1, from: 540, to: 1020)], outside: .hold)
-        shop.world.change(shop.project) { $0.hours = hours }
-        let opens = shop.world.time.adding(milliseconds: 1_000_000)
-        let span = OpenTimes.Span(from: opens, to: opens.adding(milliseconds: 1000))
-        shop.world.done(.resolveHours(shop.project, hours, OpenTimes(spans: [span], end: span.to)))
+        shop.close()
         shop.write()
         shop.tap("Person")
         #expect(shop.visits.last?.via == .closed && shop.sent.last?.text == "Your email?")
@@ -368,7 +283,7 @@ import Wire
 
     @Test func `Random traffic keeps the invariants, and a what-if replays it exactly`() throws {
         var causes: Set<HandoverCause> = []
-        for seed in 0..<8 as Range<UInt64> {
+        for seed in 0..<16 as Range<UInt64> {
             var random = RandomWorld(seed: 35_000 + 2 * seed, hasBots: seed % 4 == 3)
             random.hasMenus = true
             for _ in 0..<100 { random.step() }

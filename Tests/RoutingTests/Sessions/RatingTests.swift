@@ -9,12 +9,13 @@ import Wire
 
     /// A project with ratings, an agent and a manager.
     private struct Team {
-        var world = World.newest
+        var world: World
         let ana: AgentID
         let boss: AgentID
         let project: ProjectID
 
-        init(_ change: (inout ProjectSettings) -> Void = { _ in }) {
+        init(in start: World = .newest, _ change: (inout ProjectSettings) -> Void = { _ in }) {
+            world = start
             (ana, boss) = (world.agent("ana"), world.agent("boss", isAdmin: true))
             project = world.project([ana]) {
                 ($0.ratings.enabled, $0.ratings.delaySeconds) = (true, 0)
@@ -72,8 +73,10 @@ import Wire
             return PressResult(rawValue: world.done(press))
         }
 
-        func reply(_ text: Text, to message: OutboxMessage) -> InboundUpdate.Content {
-            var reply = world.message(7, text)
+        func reply(_ text: Text, to message: OutboxMessage, user: Int64 = 7)
+            -> InboundUpdate.Content
+        {
+            var reply = world.message(user, text)
             reply.extras.replyTo = message.id.rawValue
             return .message(reply)
         }
@@ -120,8 +123,8 @@ import Wire
         #expect(team.state(id) == .assigned && team.ratings(id).count == 3)
     }
 
-    @Test func `only a text within the limit is a comment`() throws {
-        var team = Team()
+    @Test func `at level 4, only a text within the limit is a comment`() throws {
+        var team = Team(in: .level4)
         let id = team.finished()
         let prompt = try team.prompt(id)
         team.write("/help", to: prompt)
@@ -131,6 +134,45 @@ import Wire
         #expect(team.state(id) == .completed && team.deliver().count == 1)
         team.write("more", to: prompt)
         #expect(team.state(id) == .assigned)
+    }
+
+    @Test(arguments: ["second", "late", "command"])
+    func `only the first text within ten minutes is a comment`(reply: String) throws {
+        var team = Team()
+        let id = team.finished()
+        team.world.pass(milliseconds: RatingLimits.commentMilliseconds)
+        let prompt = try team.prompt(id)
+        team.world.pass(milliseconds: RatingLimits.commentMilliseconds - (reply == "late" ? 0 : 1))
+        if reply == "second" { team.write("Fine", to: prompt) }
+        team.write(reply == "command" ? "/help" : "My refund never arrived", to: prompt)
+        #expect(team.ratings(id).map(\.comment).last == (reply == "second" ? "Fine" : ""))
+        #expect(team.world.state.isWithPerson(Chat(project: team.project, user: TelegramID(7))))
+        try team.check()
+    }
+
+    @Test(arguments: ["menu", "program", "person"])
+    func `a forced reply that is still selected goes to whoever asked last`(asker: String) throws {
+        var team = Team()
+        let id = team.finished()
+        let prompt = try team.prompt(id)
+        if asker == "menu" {
+            var menu = Menu.shop()
+            menu.start = "number"
+            team.world.done(.menu(.saveDraft(team.project, by: nil, menu)))
+            team.world.done(.menu(.publish(team.project, by: nil)))
+        }
+        if asker == "program" { team.world.change(team.project) { $0.botProgram.enabled = true } }
+        if asker == "person" {
+            team.world.done(.reopen(id, by: team.ana, version: team.world.version(id)))
+        } else {
+            let data = asker == "menu" ? ButtonPress(.menu, [1, 1]).data : "orders"
+            team.world.done(team.command(.callback(user: TelegramID(7), data: data)))
+        }
+        team.write("4512", to: prompt)
+        #expect(team.ratings(id).map(\.step) == [.asked, .scored])
+        let latest = team.world.state.latestSession(project: team.project, user: TelegramID(7))
+        let session = try #require(latest.flatMap(team.world.state.session))
+        #expect(session.last?.text == "4512" && session.state != .completed)
     }
 
     @Test func `nobody is asked without an answer, after Undo or while blocked`() throws {
@@ -197,13 +239,16 @@ import Wire
         let prompt = try team.prompt(id, score: 2)
         team.press(id, 1)
         team.write("Slow", to: prompt)
+        let other = team.finished(user: 8)
+        team.press(other, 4, user: 8)
+        let second = try #require(team.deliver().last)
         var flagged = InboundUpdate(
-            project: team.project, updateID: 900, content: team.reply("Rude", to: prompt))
+            project: team.project, updateID: 900, content: team.reply("Rude", to: second, user: 8))
         flagged.verdict = Verdict(.confirm, version: 1, rule: "rude")
         team.world.done(.update(flagged))
         let state = team.world.state
         let queued = state.deliveries(to: hook, after: 0, limit: .max)
-        #expect(queued.map(\.what.kind) == [.rated, .ratedPoor, .rated, .rated, .rated])
+        #expect(queued.map(\.what.kind) == [.rated, .ratedPoor, .rated, .rated, .rated, .rated])
         #expect(queued.compactMap { state.content(of: $0, to: hook)?.text } == ["Slow"])
         #expect(state.unreadMentions(of: team.boss).map(\.session) == [id])
         #expect(state.unreadMentions(of: team.ana).isEmpty)
@@ -259,8 +304,8 @@ import Wire
     @Test func `a what-if opens no session for a late comment or its repetition`() throws {
         var team = Team()
         let id = team.finished()
-        let prompt = try team.prompt(id)
         team.world.pass(milliseconds: 3 * Self.day)
+        let prompt = try team.prompt(id)
         var tape = try Tape(after: team.world)
         let (comment, start) = (team.command(team.reply("Late", to: prompt)), team.world.time)
         let other = team.command(.message(team.world.message(8)))

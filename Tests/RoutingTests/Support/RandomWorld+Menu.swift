@@ -42,6 +42,12 @@ extension RandomWorld {
             .filter { $0.menuPlace != nil }
         let session = inMenu.isEmpty || dice.once(in: 5) ? nil : dice.pick(inMenu)
         let user = session?.user ?? TelegramID(Int64(dice.roll(1...25)))
+        // Most questions arrive before the customer writes again.
+        if let session, let receipt = session.menuPlace?.receipt, receipt.messageID == nil,
+            !world.state.outbox(of: session.chat).isEmpty, !dice.once(in: 4)
+        {
+            return deliverNext(to: session.chat)
+        }
         let content: InboundUpdate.Content
         switch dice.roll(1...12) {
         case 1: return handingOver()
@@ -50,6 +56,10 @@ extension RandomWorld {
             let prompt = session!.menuPlace!.prompt - (dice.once(in: 8) ? 1 : 0)
             let press = ButtonPress(.menu, [prompt, dice.pick([0, 1, 1, 1, 2, 3, 4, 5])])
             content = .callback(user: user, data: press.data)
+        case 10 where world.state.level >= .fifth:
+            let steps: [Text] = ["main", dice.pick(["orders", "hours", "person", "gone"])]
+            let numbers = [Int64(dice.roll(1...3)), Int64(dice.roll(0...4))] + steps.map(Menu.key)
+            content = .callback(user: user, data: ButtonPress(.menu, numbers).data)
         default:
             let text = dice.pick(["help", "42", "a@b.example", "/hours", "/start"] as [Text])
             content = .message(
@@ -70,10 +80,13 @@ extension RandomWorld {
 
     /// Moves a chat's first message on. A menu's prompt often fails or stays uncertain.
     private mutating func deliverNext(to chat: Chat) -> Command {
-        guard let message = world.state.outbox(of: chat).first else { return .advance }
+        let outbox = world.state.outbox(of: chat)
+        guard let message = outbox.first(where: { !$0.state.isStuck }) else { return .advance }
         if message.state == .queued { return .startSending([message.id], epoch: epoch) }
         let results: [DeliveryResult] = [
-            .sent(messageID: 4), .failed(reason: "no", unreachable: nil),
+            // Customers' messages have the ID 5.
+            .sent(messageID: 4), .sent(messageID: 4), .sent(messageID: 6),
+            .failed(reason: "no", unreachable: nil),
             .uncertain(reason: "lost"),
         ]
         return .finishSending(message.id, epoch: epoch, dice.pick(results))

@@ -1,0 +1,206 @@
+import Testing
+import Wire
+
+@testable import Routing
+
+/// A menu loses no request of a customer who ignores its instructions.
+@Suite struct MenuRequestTests {
+    /// The question `name` leads to `number`, and that to `next`.
+    private static func form(endingAt next: Text = "person") -> MenuShop {
+        MenuShop { menu in
+            menu.start = "name"
+            menu.steps[7].action = .question(.init(.text, field: "contact", next: "number"))
+            menu.steps[4].action = .question(.init(.number, field: "order", next: next))
+        }
+    }
+
+    @Test func `An old button leads to its step, in the menu and after its end`() throws {
+        var shop = MenuShop()
+        shop.write()
+        let (orders, hours, person) = (shop.data("Orders"), shop.data("Hours"), shop.data("Person"))
+        #expect(
+            [orders, orders, hours].map { shop.press($0) } == [.accepted, .repeated, .accepted])
+        #expect(shop.session.state == .completed && shop.press(hours) == .repeated)
+        #expect(shop.press(orders) == .accepted)
+        shop.tap("‹ Back")
+        #expect([person, person].map { shop.press($0) } == [.accepted, .repeated])
+        #expect(
+            shop.visits.map(\.step) == ["main", "orders", "hours", "orders", "main", "person"])
+        #expect(shop.session.owner == shop.ana && shop.session.pool == shop.pool)
+        #expect(shop.press(orders) == .outdated && shop.session.owner == shop.ana)
+        try shop.world.checkRestart()
+    }
+
+    @Test func `An old button survives a new version, or brings a fresh menu`() throws {
+        var shop = MenuShop()
+        shop.write()
+        let (orders, person) = (shop.data("Orders"), shop.data("Person"))
+        shop.tap("Hours")
+        shop.publish {
+            $0.steps[0].action = .buttons([Menu.Button("Help", step: "person")])
+            $0.steps.reverse()
+        }
+        #expect(shop.press(orders) == .accepted && shop.visits.last?.via == .start)
+        #expect(shop.buttons.map(\.text) == ["Help"] && shop.press(orders) == .repeated)
+        #expect(shop.press(person) == .accepted && shop.visits.last?.text == "Help")
+        #expect(shop.causes == [.menu])
+        try shop.world.checkRestart()
+    }
+
+    @Test func `Data that names no button of the menu only brings a fresh menu`() {
+        var shop = MenuShop()
+        let (main, name) = (Menu.key(of: "main"), Menu.key(of: "name"))
+        for numbers in [[1, 1], [2, 1, main, name], [3, 0, main, name], [4, .max, .max, 0]] {
+            #expect(shop.press(ButtonPress(.menu, numbers).data) == .accepted)
+            #expect(shop.step == "main" && shop.visits.last?.via == .start)
+        }
+        #expect(shop.sent.first?.text == "Privacy")
+    }
+
+    @Test(arguments: [false, true])
+    func `With the menu off, an old button still reaches a person`(hasProgram: Bool) throws {
+        var shop = MenuShop()
+        shop.write()
+        let (orders, person) = (shop.data("Orders"), shop.data("Person"))
+        shop.tap("Hours")
+        shop.world.done(.menu(.unpublish(shop.project, by: nil)))
+        shop.world.change(shop.project) { $0.botProgram.enabled = hasProgram }
+        for (data, result) in [(orders, PressResult.outdated), (person, .accepted)] {
+            shop.world.updateID += 1
+            let update = InboundUpdate(
+                project: shop.project, updateID: shop.world.updateID,
+                content: .callback(user: shop.chat.user, data: data))
+            #expect(shop.world.done(.bot(.receive(update, asks: nil))) == result.rawValue)
+        }
+        #expect(shop.causes == [.button] && shop.session.pool == shop.pool)
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: ["answer", "silence", "back", "command"])
+    func `Whoever asks for a person at night is queued`(sequel: String) throws {
+        var shop = MenuShop {
+            $0.steps[5].action = .question(.init(.email, field: "contact", next: "hours"))
+        }
+        shop.close()
+        shop.write()
+        let hours = shop.data("Hours")
+        shop.tap("Person")
+        try shop.world.checkRestart()
+        switch sequel {
+        case "answer": shop.write("a@b.example")
+        case "silence": shop.world.pass(milliseconds: 30_000)
+        case "back": #expect(shop.press(hours) == .accepted)
+        default: shop.write("/hours")
+        }
+        #expect(shop.session.state == .unassigned && shop.session.pool == shop.pool)
+        #expect(shop.world.state.tags(of: shop.session.id) == ["vip"])
+        #expect(shop.causes == [sequel == "silence" ? .timeout : .menu])
+        try shop.world.checkRestart()
+    }
+
+    @Test func `A message from before a question does not answer it`() throws {
+        var shop = Self.form()
+        shop.write()
+        shop.write("Zoë")
+        shop.writeAtOnce("17")
+        try shop.world.checkRestart()
+        shop.deliver()
+        // This one was written before the question too, but arrives after its confirmation.
+        shop.write("18") { $0.messageID -= 2 }
+        #expect(shop.step == "number" && shop.answers == ["Zoë"] && shop.sent.count == 3)
+        shop.write("19")
+        #expect(shop.visits.last?.text == "19" && shop.causes == [.menu])
+    }
+
+    @Test(arguments: [true, false])
+    func `An answer that overtakes the confirmation waits for it`(isConfirmed: Bool) throws {
+        var shop = Self.form()
+        shop.write()
+        shop.write("Zoë")
+        let question = try #require(shop.world.due().first)
+        shop.world.done(.startSending([question], epoch: 1))
+        shop.writeAtOnce("17")
+        shop.messageID += 1
+        let sent = DeliveryResult.sent(messageID: shop.messageID)
+        for text: Text in ["one moment", "18", "19"] { shop.writeAtOnce(text) }
+        #expect(shop.step == "number")
+        try shop.world.checkRestart()
+        shop.world.done(isConfirmed ? .finishSending(question, epoch: 1, sent) : .beginEpoch(2))
+        shop.world.pass(milliseconds: 1)
+        #expect(shop.visits.last?.text == (isConfirmed ? "18" : "Zoë"))
+        #expect(shop.causes == [isConfirmed ? .menu : .undelivered])
+        try shop.world.checkRestart()
+    }
+
+    @Test func `Nothing answers a question that may be lost`() {
+        var shop = Self.form()
+        shop.write()
+        shop.write("Zoë")
+        shop.deliver(.uncertain(reason: "lost"))
+        shop.write("17")
+        #expect(shop.sent.suffix(2).map(\.text) == ["Your number?", "Your number?"])
+        shop.write("18")
+        #expect(shop.visits.last?.text == "18")
+    }
+
+    @Test(arguments: ["none", "opening", "early", "invalid"])
+    func `An end hands over unless every message was a command or an answer`(extra: String) {
+        var shop = Self.form(endingAt: "hours")
+        shop.write(extra == "opening" ? "My parcel is lost" : "/start")
+        shop.write("Zoë")
+        if extra == "early" { shop.writeAtOnce("My parcel is lost") }
+        if extra == "invalid" { shop.write("") { $0.kind = "photo" } }
+        shop.write("17")
+        #expect(shop.sent.last?.text == "Nine to five")
+        #expect(shop.causes == (extra == "none" ? [] : [.freeText]))
+        #expect(shop.session.state == (extra == "none" ? .completed : .assigned))
+    }
+
+    @Test(arguments: [true, false], [HandoverCause.invalidAnswer, .timeout, .disabled])
+    func `A handover uses the only pool that it could reach`(isOnly: Bool, cause: HandoverCause) {
+        var shop = MenuShop { menu in
+            menu.start = "number"
+            menu.steps[4].action = .question(.init(.number, field: "order", next: "main"))
+            if !isOnly { menu.steps[2].action = .handover(Menu.Destination()) }
+        }
+        shop.write()
+        shop.write("twelve")
+        if cause == .invalidAnswer { shop.write("a dozen") }
+        if cause == .disabled { shop.world.done(.menu(.unpublish(shop.project, by: nil))) }
+        shop.world.pass(milliseconds: 30_000)
+        #expect(shop.causes == [cause] && shop.session.pool == (isOnly ? shop.pool : nil))
+    }
+
+    @Test func `The next message without buttons removes the contact button`() throws {
+        var shop = MenuShop { $0.start = "phone" }
+        shop.write("hello")
+        shop.world.pass(milliseconds: 30_000)
+        try shop.world.checkRestart()
+        for text: Text in ["One", "Two"] {
+            shop.world.done(.reply(shop.session.id, by: shop.ana, text: text))
+        }
+        #expect(shop.sent.suffix(2).map(\.keyboard) == [.remove, nil])
+
+        // A customer who lets the question expire gets it removed in their next conversation.
+        shop = MenuShop { $0.start = "phone" }
+        shop.write()
+        shop.world.pass(milliseconds: 3 * 86_400_000)
+        shop.publish()
+        shop.write()
+        shop.tap("Hours")
+        #expect(shop.sent.count { $0.keyboard == .remove } == 1)
+        #expect(!shop.session.hasStaleContactButton)
+    }
+
+    @Test func `Presses count towards the flood limit`() {
+        var shop = MenuShop()
+        shop.world.change(shop.project) { $0.messagesPerMinute = 3 }
+        shop.write()
+        let hours = shop.data("Hours")
+        shop.tap("Orders", "‹ Back")
+        #expect(shop.press(shop.data("Orders")) == .limited && shop.press(hours) == .limited)
+        #expect(shop.visits.count == 3 && shop.items.last == .flooded)
+        shop.world.pass(milliseconds: 60_000)
+        shop.tap("Orders")
+    }
+}
