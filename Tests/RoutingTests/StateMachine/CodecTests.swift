@@ -117,6 +117,9 @@ import Wire
         case .project: state.project(ProjectID(key.major))!.withoutIntake.encoded().count == count
         case .link: state.link(LinkID(key.major))!.encoded(at: .first).count == count
         case .session: state.session(SessionID(key.major))!.withoutExtras.encoded().count == count
+        case .deskBook: state.deskBook(of: ProjectID(key.major)).olderLengths.contains(count)
+        case .programUpdate:
+            try! QueuedUpdate(id: key.minor, value: value).withoutFailure.encoded().count == count
         // Pages are loaded without being decoded. Their rows' checksums reveal a cut.
         case .transactionIndex: true
         case .click: try! Click(value: value).encodedAlone().count == count
@@ -154,9 +157,24 @@ extension Session {
         (session.packedProfile, session.routingTag, session.previousAgent) = ([], nil, nil)
         (session.earlierOwner, session.withheldThrough, session.isBotOnly) = (nil, 0, false)
         (session.packedOutcomes, session.translatedThrough) = ([], 0)
-        session.writtenIndex = 0
+        (session.writtenIndex, session.undelivered, session.refusedCalls) = (0, nil, [])
+        (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)
         return session
+    }
+}
+
+extension QueuedUpdate {
+    fileprivate var withoutFailure: QueuedUpdate {
+        QueuedUpdate(id: id, at: at, awaitsAnswer: awaitsAnswer, update: update)
+    }
+}
+
+extension DeskBook {
+    /// The lengths of its row without the extras, and also without the out-of-hours text.
+    fileprivate var olderLengths: [Int] {
+        let length = encodedAlone().count
+        return [length, length - outOfHours.encodedAlone().count]
     }
 }
 
