@@ -205,6 +205,18 @@ class Workload:
             "description": "Something is wrong"})
         self._upload(api, path, "document")
 
+    def agent_completes_an_undelivered_reply(self, _project: str, _user: int) -> None:
+        project, user = self._new_chat(self.plain)
+        self.agent_is_refused_by_telegram(project, user)
+        self._act(user, "complete")
+
+    def agent_translates(self, _project: str, _user: int) -> None:
+        project, user = self._new_chat(self.plain)
+        self.office.customer_writes("Marta", TEXTS[1], user, project)
+        api, path = self._owner(user)
+        ordinal = (self._last(user, "customer") or {})["ordinal"]
+        api.post(f"{path}/translations", {"languages": ["en"], "ordinals": [ordinal]})
+
     def agent_sends_a_photo(self, _project: str, user: int) -> None:
         self._upload(*self._owner(user), "photo")
 
@@ -272,6 +284,8 @@ class Workload:
         broadcast = self.admin.post(f"{path}/broadcasts", {
             "name": name, "segmentId": segment, "text": "Sale", "buttons": [{"label": "Yes"}]})
         self.admin.post(f"{path}/broadcasts/{broadcast['id']}/start")
+        # A customer without a session answers, so the history gets a copy of the broadcast.
+        self._press(project, next(self.office.numbers), f"roundhouse:b:{broadcast['id']}:0")
 
     def manager_erases(self, project: str, user: int) -> None:
         self.admin.send("DELETE", f"/api/v1/projects/{project}/customers/{user}")

@@ -9,7 +9,7 @@ from driver.translation import NODE_SETTINGS
 from playwright.sync_api import expect
 from random_workload import Workload
 
-LISTS = ["mine", "waiting", "completed", "all", "alerted", "snoozed", "bot"]
+LISTS = ["mine", "waiting", "completed", "all", "alerted", "snoozed", "bot", "undelivered"]
 REPORTS = ["board", "customers", "assignments", "ratings", "broadcasts"]
 # Opens an address, and resolves when the page's requests for it have been answered and drawn.
 VISIT = """async (address) => {
@@ -64,9 +64,13 @@ def test_every_list_and_conversation_is_drawn_after_a_random_workload(new_office
     sessions = sessions_of(office.admin)
     assert any(each["lastMessage"] is None and each["unansweredSince"]
                for each in sessions.values())
+    kinds = {item["kind"] for each in sessions for item in office.admin.history(each)}
+    assert kinds >= {"broadcast", "translation", "menu", "rating", "handover", "outcome"}
     reports = [f"admin/{name}?project={each}" for name in REPORTS for each in workload.projects]
     phone = office.desk_of("Ana", width=390, height=844, locale="zh-CN")
-    own = [f"mine/{each}" for each in sessions_of(workload.agents["Ana"])]
+    # A waiting session could go to Mia during the tour, and Ana would lose sight of it.
+    own = [f"mine/{each['id']}" for name in ("mine", "snoozed", "completed")
+           for each in workload.agents["Ana"].sessions(name)]
     tours = [(ana, LISTS[:3]), (phone, LISTS[:3] + own),
              (mia, LISTS + [f"all/{each}" for each in sessions] + reports + ["all"])]
     faults = [fault for page, addresses in tours for address in addresses
