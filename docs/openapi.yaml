@@ -6606,6 +6606,7 @@ components:
             - confirm_text
             - cross_site
             - current_password_required
+            - customer_wrote
             - deleted
             - disk_full
             - disks_full
@@ -6667,7 +6668,6 @@ components:
             - unknown_outcome
             - upgrade_required
             - version_conflict
-            - customer_wrote
             - version_missing
             - wrong_code
             - wrong_current_password

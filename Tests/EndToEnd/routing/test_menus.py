@@ -248,7 +248,7 @@ def test_a_menu_goes_on_after_the_leader_is_killed(new_cluster, standin):
     leader = cluster.wait_leader()
     [session] = desk.admin.get("/api/v1/sessions", state="bot", project=desk.id, fresh=1)["items"]
     wait_until("the question is confirmed", lambda: desk.admin.history(
-        session["id"])[-1]["delivery"]["state"] == "sent")
+        session["id"])[-1]["delivery"] == "sent")
     # The answer races with the failover.
     standin.share_contact(*customer.chat, "+12025550100")
     leader.kill()

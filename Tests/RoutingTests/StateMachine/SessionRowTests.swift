@@ -53,6 +53,9 @@ import Wire
         session.outcomes = [.sample]
         session.translatedThrough = 7
         session.writtenIndex = 32
+        (session.refusedCalls, session.hasStaleContactButton) = ([33], true)
+        session.undelivered = UndeliveredReplies(
+            messages: [OutboxID(34)], index: 35, author: AgentID(36))
         let receipt = BroadcastReceipt(
             broadcast: BroadcastID(30), at: time(17_000), session: SessionID(31), isAnswered: true)
         session.broadcastMark = BroadcastMark(receipt: receipt, press: "a", pressedAt: time(18_000))
