@@ -7516,8 +7516,7 @@ components:
         undelivered:
           description: >-
             Present while replies of agents are `failed` or `uncertain` and await a decision, in any state of the
-            session. A reply leaves it when it is resent, dismissed, withdrawn or confirmed, and all leave when an agent
-            replies again. From feature level 5.
+            session. A reply leaves it when it is resent, dismissed, withdrawn or confirmed. From feature level 5.
           type: object
           required: [messages, index, author]
           properties:

@@ -17,6 +17,13 @@ extension RoutingState {
         }
         let outcome = receive(update, isPayment: update.paymentKind != nil)
         let withheld = BotReceipt(outcome: outcome, isForBot: false)
+        if level >= .fifth, outcome.isDone, asks == .button, let chat = update.chat {
+            if isWithPerson(chat) {
+                noteRequestForPerson(in: chat)
+            } else if !hasProgram(chat.project) {
+                handOver(chat, HandoverRequest(.button), presser: update.presser)
+            }
+        }
         guard outcome.isDone, let slot = roomSlots[update.project],
             rooms[slot].project.settings.botProgram.enabled
         else { return withheld }
@@ -63,6 +70,16 @@ extension RoutingState {
         }
         if let asks { handOver(chat, HandoverRequest(asks), presser: update.presser) }
         return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
+    }
+
+    /// A customer whom a person has asks for one. A Complete that is on its way must not bury that.
+    mutating func noteRequestForPerson(in chat: Chat, recordsPress: Bool = false) {
+        var session = sessions[latest[chat]!]!
+        noteWriting(in: &session)
+        if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: roomSlots[chat.project]!) {
+            record(.callback(data: BotButton.agent), in: &session)
+        }
+        store(session)
     }
 
     /// A message of a customer without an open session begins a conversation with the bot.
@@ -145,6 +162,7 @@ extension RoutingState {
             session.unread = 0
         }
         if case .bot(let message) = what { tellHooks(fromBot: message, in: session) }
+        if preview != nil { overtakeCommentPrompt(in: &session) }
         record(what, in: &session)
         store(session)
         return session.id

@@ -25,7 +25,9 @@ extension RoutingState {
             return .refused(.notFound)
         }
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
-        guard hasBot(chat.project) else { return .refused(.wrongState) }
+        // The button outlives the program that sent it.
+        let isPress = level >= .fifth && request.cause == .button
+        guard hasBot(chat.project) || isPress else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
@@ -53,7 +55,11 @@ extension RoutingState {
                 chat, after: known, isContinued: isContinued, presser: presser, in: slot)
             session.unreachable = nil
         }
-        route(&session, as: request, in: slot)
+        if isPress, session.menuPlace != nil {
+            handOverFromMenu(&session, .button)
+        } else {
+            route(&session, as: request, in: slot)
+        }
         store(session)
         return .done(id: session.id.rawValue)
     }

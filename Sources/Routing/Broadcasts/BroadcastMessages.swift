@@ -111,6 +111,7 @@ extension RoutingState {
         message.isDocument = broadcast.content.file != nil && broadcast.content.isDocument
         keep(message)
         record(message.historyWhat, in: &session)
+        overtakeCommentPrompt(in: &session)
         store(session)
         return session.id
     }

@@ -63,6 +63,13 @@ extension RoutingState {
         return last
     }
 
+    /// The message that was to remove the contact button may not have arrived.
+    mutating func keepContactButton(in chat: Chat) {
+        guard var session = latest[chat].flatMap({ sessions[$0] }) else { return }
+        session.hasStaleContactButton = true
+        store(session)
+    }
+
     /// The last message of a prompt became `sent`, `failed`, `uncertain` or `withdrawn`. An
     /// uncertain one can still become `sent`.
     mutating func promptSettled(_ message: OutboxMessage, of feature: ButtonPress.Feature) {

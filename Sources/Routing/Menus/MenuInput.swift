@@ -97,6 +97,22 @@ extension RoutingState {
         ask(&run, &session)
     }
 
+    /// A menu cannot tell what an edit has added, so a person must read it.
+    mutating func followEditInMenu(by user: TelegramID, in slot: Int) {
+        let chat = Chat(project: rooms[slot].project.id, user: user)
+        guard hasMenu(chat.project), var session = latest[chat].flatMap({ sessions[$0] }),
+            session.state == .bot || session.hadOnlyBotConversation
+        else { return }
+        guard var run = menuRun(of: session), run.place.delivery != .failed else {
+            handOver(chat, HandoverRequest(.freeText))
+            return
+        }
+        (run.place.hasAsked, run.place.hasUnreadMessage) = (true, true)
+        noteActivity(in: &session, slot)
+        awaitCustomer(&run, &session)
+        store(session)
+    }
+
     /// Nil outside a menu, and if the conversation's version is no longer kept.
     func menuRun(of session: Session) -> MenuRun? {
         guard let place = session.menuPlace,

@@ -16,7 +16,7 @@ extension RoutingState {
         guard var session = known, hasMenu(chat.project), session.menuPlace?.prompt == press.prompt
         else {
             if known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
-            guard level >= .fifth, user.rawValue > 0, !isWithPerson(chat) else { return .outdated }
+            guard level >= .fifth, user.rawValue > 0 else { return .outdated }
             return pressOldButton(press, keys: Array(numbers[2...]), chat, known, presser, in: slot)
         }
         if var run = menuRun(of: session) {
@@ -33,7 +33,7 @@ extension RoutingState {
     }
 
     /// An old button leads to its step if the menu still has that button, and otherwise starts the
-    /// menu again. Once the menu is off, only a button that leads to a person works.
+    /// menu again. Once the menu is off, it leads to a person.
     private mutating func pressOldButton(
         _ press: MenuPress, keys: [Int64], _ chat: Chat, _ known: Session?, _ presser: Presser?,
         in slot: Int
@@ -42,7 +42,12 @@ extension RoutingState {
             return .outdated
         }
         let way = stored.way(of: press.choice, keys: keys, from: known?.menuPlace)
-        guard stored.isEnabled || way?.target.action.kind == .handover else { return .outdated }
+        guard !isWithPerson(chat) else {
+            if way?.isHandover == true { noteRequestForPerson(in: chat, recordsPress: true) }
+            return .outdated
+        }
+        // A program has the conversations that ask for no person.
+        if hasProgram(chat.project), way?.isHandover == false { return .outdated }
         var known = known
         if known != nil, isFlooding(&known!, MessageExtras(), in: slot) { return .limited }
         var session = sessionInMenu(of: chat, known, presser, in: slot)
@@ -69,11 +74,9 @@ extension RoutingState {
     /// Whether an update is the press of a menu's button that works without a session.
     func isWorkingMenuPress(_ update: InboundUpdate) -> Bool {
         guard level >= .fifth, case .callback(_, let data) = update.content,
-            let press = ButtonPress(data: data), press.feature == .menu,
-            [2, 4].contains(press.numbers.count), let stored = menus[update.project]
+            let press = ButtonPress(data: data), press.feature == .menu
         else { return false }
-        let way = stored.way(of: press.numbers[1], keys: Array(press.numbers[2...]), from: nil)
-        return stored.isEnabled || way?.target.action.kind == .handover
+        return [2, 4].contains(press.numbers.count) && menus[update.project]?.published != nil
     }
 
     /// The session in the state `bot` that a press continues or begins; the caller stores it.
@@ -104,6 +107,8 @@ private struct ButtonWay {
     var path: [UInt32]
     var target: Menu.Step
     var label: Text
+
+    var isHandover: Bool { target.action.kind == .handover }
 }
 
 extension ProjectMenu {

@@ -194,6 +194,9 @@ extension RoutingState {
         write(message.historyItem, message.session, ordinal: message.ordinal)
         if let broadcast = message.broadcast { return broadcastSettled(message, of: broadcast) }
         if message.origin == nil { tellHooks(settled: message) }
+        if level >= .fifth, message.keyboard == .remove, state.isStuck {
+            keepContactButton(in: message.address)
+        }
         if let feature = message.feature { promptSettled(message, of: feature) }
     }
 }

@@ -1,8 +1,8 @@
 import Wire
 
 /// The mark on a session whose agents' replies failed or may not have arrived. It lasts until each
-/// of them is resent, dismissed, withdrawn or confirmed, or until an agent replies again. The
-/// replies stay in the outbox meanwhile, which also keeps the session from being evicted.
+/// of them is resent, dismissed, withdrawn or confirmed. The replies stay in the outbox meanwhile,
+/// which also keeps the session from being evicted.
 public struct UndeliveredReplies: Hashable, Sendable {
     /// Ascending and not empty. `Outbox.chatLimit` bounds their number.
     public internal(set) var messages: [OutboxID]

@@ -96,6 +96,8 @@ struct RatingRequest: Hashable, Sendable {
     var promptVersion: UInt64 = 0
     /// When the prompt was queued (level 5).
     var promptedAt: LogTime?
+    /// Whether a program's message or a broadcast has followed the prompt (level 5).
+    var isOvertaken = false
 
     /// Whether the prompt is unanswered and recent.
     func awaitsComment(at time: LogTime) -> Bool {
@@ -120,7 +122,7 @@ extension RatingRequest: Coded {
         .init(1, \.score), .init(2, \.changes, default: 0), .init(3, \.comments, default: 0),
         .init(4, \.isReported, default: false), .init(5, \.questionID, default: 0),
         .init(6, \.prompt), .init(7, \.promptID, default: 0), .init(8, \.promptVersion, default: 0),
-        .init(9, \.promptedAt),
+        .init(9, \.promptedAt), .init(10, \.isOvertaken, default: false),
     ])
 
     func encode(into writer: inout ByteWriter) {

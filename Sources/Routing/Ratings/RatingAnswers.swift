@@ -86,6 +86,11 @@ extension RoutingState {
             && holder.id == request.session && holder.version == request.promptVersion
     }
 
+    /// How many comments the latest question to an update's customer has.
+    func commentCount(ofSender update: InboundUpdate) -> UInt8 {
+        update.chat.flatMap { latest[$0] }.flatMap { sessions[$0] }?.rating.request?.comments ?? 0
+    }
+
     /// Applies a message for which `isRatingComment` holds.
     mutating func takeComment(_ message: InboundMessage, _ verdict: Verdict?, in slot: Int)
         -> Outcome

@@ -119,6 +119,27 @@ extension RoutingState {
         store(session)
     }
 
+    /// Notes that the customer has got a later message, which their next one may answer.
+    func overtakeCommentPrompt(in session: inout Session) {
+        guard level >= .fifth, session.hasRating, session.rating.request?.prompt != nil else {
+            return
+        }
+        session.rating.request?.isOvertaken = true
+    }
+
+    /// Removes a message's reference to a comment prompt that was overtaken, so that it is not
+    /// taken as a comment. The ingress calls this, because the routing journal has neither a
+    /// program's messages nor broadcasts to decide it from.
+    public func detachOvertakenPrompt(from update: inout InboundUpdate) {
+        guard case .message(var message) = update.content, let target = message.commentTarget,
+            let holder = update.chat.flatMap({ latest[$0] }).flatMap({ sessions[$0] }),
+            let request = holder.rating.request, request.isOvertaken,
+            request.awaitsComment(at: now.time), [0, target].contains(request.promptID)
+        else { return }
+        message.extras.replyTo = 0
+        update.content = .message(message)
+    }
+
     /// Makes the questions due that `resetTime` left in the future.
     mutating func resetRatingTimes() {
         let present = QueuePlace(since: now.time, session: SessionID(.max))

@@ -330,7 +330,9 @@ extension RoutingState {
         edited.extras = message.extras
         let writtenAt = message.extras.context?.writtenAt
         if level >= .fourth, message.isCorrection {
-            return correct(message, edited, verdict, in: slot)
+            let outcome = correct(message, edited, verdict, in: slot)
+            if level >= .fifth { followEditInMenu(by: message.user, in: slot) }
+            return outcome
         }
         guard case .location = message.extras.enclosure else {
             return note(.edited(edited), verdict, message.user, writtenAt: writtenAt, in: slot)

@@ -97,8 +97,6 @@ extension RoutingState {
         let slot = roomSlots[session.project]!
         endWait(&session, by: agent, writtenAt: now.time)
         markAnswered(&session, in: slot)
-        // The agent has seen the failures so far, and this reply takes their place.
-        session.undelivered = nil
         noteReplyToRate(in: &session, by: agent, slot)
         session.last = Session.Preview(
             of: text, kind: kind, at: now.time, from: .agent, level: level)
@@ -170,6 +168,8 @@ extension RoutingState {
             if !session.isBotOnly { rooms[slot].sessions.insert(session.id) }
         case .completed: preconditionFailure("the session is completed already")
         }
+        // The conversation has moved on since a comment was asked for.
+        if level >= .fifth, session.hasRating { session.rating.request?.prompt = nil }
         close(&session, in: slot)
     }
 

@@ -52,9 +52,8 @@ struct Recording: Sendable {
         let before = entry.command.deed.flatMap { state.sessions[$0.session] }
         let pace = before.flatMap { paces[$0.chat] } ?? Pace()
         let lost = lostChat(entry.command)
-        let comment = entry.command.journalUpdate.flatMap {
-            state.isRatingComment($0, at: entry.time) ? $0 : nil
-        }
+        let update = entry.command.journalUpdate
+        let comments = update.map(state.commentCount)
         menus.note(before: entry, in: state)
         applied.removeAll()
         let outcome = state.apply(
@@ -73,11 +72,12 @@ struct Recording: Sendable {
             menus.note(session, after: entry)
             if owners.note(session) { paces[session.chat, default: Pace()].hands += 1 }
         }
-        if let comment { return notes[entry.index] = .ignored(comment) }
+        // A deadline in the same entry can decide whether a message is a comment.
+        if let update, state.commentCount(ofSender: update) > comments! {
+            return notes[entry.index] = .ignored(update)
+        }
         let isPress = entry.command.menuPress != nil || entry.command.broadcastPress != nil
-        if isPress, outcome != .done(id: PressResult.accepted.rawValue),
-            let update = entry.command.journalUpdate
-        {
+        if isPress, outcome != .done(id: PressResult.accepted.rawValue), let update {
             return notes[entry.index] = .ignored(update)
         }
         if let chat = entry.command.messageChat, outcome.isDone {

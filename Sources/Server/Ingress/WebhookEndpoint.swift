@@ -68,15 +68,22 @@ extension APIServer {
             inbound.verdict = verdict(on: text, .inbound, in: project)
         }
         if hasMenu(project) { inbound.reading = state.menuReading(of: inbound) }
-        if case .callback(_, let data) = inbound.content, ButtonPress(data: data)?.feature == .menu
-        {
-            inbound.presser = presser(in: update)
+        var asksForPerson = false
+        switch inbound.content {
+        case .callback(_, let data):
+            if ButtonPress(data: data)?.feature == .menu { inbound.presser = presser(in: update) }
+            // A program's button for a person also works after the program is gone.
+            asksForPerson = data == BotButton.agent && node.level >= .fifth
+        case .message(let message):
+            if message.extras.replyTo != 0 { state.detachOvertakenPrompt(from: &inbound) }
+        case .edit, .blocked, .unsupported: break
         }
         inbound.payment = payment(in: update)
         let hasProgram = hasProgram(project)
         let sequel = hasProgram ? Sequel(besideProgram: update) : Sequel(of: update)
         let (id, isTruncated) = (update.id, update.isTruncated)
-        submit(inbound, forProgram: hasProgram ? (body, presser(in: update)) : nil) {
+        submit(inbound, forProgram: hasProgram || asksForPerson ? (body, presser(in: update)) : nil)
+        {
             [self] answer in
             switch answer {
             case .applied(_, .done(let result)):

@@ -139,6 +139,12 @@ def test_an_erased_customers_old_button_still_reaches_a_person(desk):
     assert customer.handed_over()[0]["customer"]["name"]
 
 
+def test_the_button_of_a_replaced_program_still_reaches_a_person(desk):
+    customer = Customer(desk)
+    assert customer.presses({**customer.button("Order"), "data": "roundhouse:agent"}) == ""
+    assert customer.cause() == "button"
+
+
 def test_a_second_quick_message_answers_nothing_and_a_what_if_replays_it(desk):
     with_journals(desk).open_consoles()
     start = desk.admin.get("/api/v1/cluster")["logTime"]

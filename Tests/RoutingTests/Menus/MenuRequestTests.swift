@@ -65,14 +65,16 @@ import Wire
         shop.tap("Hours")
         shop.world.done(.menu(.unpublish(shop.project, by: nil)))
         shop.world.change(shop.project) { $0.botProgram.enabled = hasProgram }
-        for (data, result) in [(orders, PressResult.outdated), (person, .accepted)] {
+        let presses: [(Text, PressResult)] =
+            hasProgram ? [(orders, .outdated), (person, .accepted)] : [(orders, .accepted)]
+        for (data, result) in presses {
             shop.world.updateID += 1
             let update = InboundUpdate(
                 project: shop.project, updateID: shop.world.updateID,
                 content: .callback(user: shop.chat.user, data: data))
             #expect(shop.world.done(.bot(.receive(update, asks: nil))) == result.rawValue)
         }
-        #expect(shop.causes == [.button] && shop.session.pool == shop.pool)
+        #expect(shop.causes == [.button] && shop.session.pool == (hasProgram ? shop.pool : nil))
         try shop.world.checkRestart()
     }
 
@@ -192,6 +194,57 @@ import Wire
         #expect(!shop.session.hasStaleContactButton)
     }
 
+    @Test func `The contact button is removed again if its removal fails`() {
+        var shop = MenuShop { $0.start = "phone" }
+        shop.write()
+        for _ in 0..<2 { shop.write("no") }
+        for text: Text in ["One", "Two"] {
+            shop.world.done(.reply(shop.session.id, by: shop.ana, text: text))
+            #expect(shop.sent.last?.keyboard == .remove)
+            shop.deliver(.failed(reason: "400", unreachable: nil))
+        }
+    }
+
+    @Test(arguments: ["answer", "silence", "ended"])
+    func `An edit reaches a person`(sequel: String) throws {
+        var shop = Self.form(endingAt: "hours")
+        shop.write()
+        shop.write("Zoë")
+        if sequel == "ended" { shop.write("17") }
+        _ = shop.world.update(shop.project, .edit(shop.world.message(7, "Zoë. Please call me")))
+        try shop.world.checkRestart()
+        if sequel == "answer" { shop.write("17") }
+        shop.world.pass(milliseconds: 30_000)
+        #expect(shop.causes == [sequel == "silence" ? .timeout : .freeText])
+        #expect(shop.session.owner == shop.ana)
+    }
+
+    @Test(arguments: ["in the menu", "menu off", "unknown customer"])
+    func `A program's button for a person works without the program`(state: String) throws {
+        var shop = MenuShop()
+        if state != "unknown customer" { shop.write() }
+        if state == "menu off" { shop.tap("Hours") }
+        if state != "in the menu" { shop.world.done(.menu(.unpublish(shop.project, by: nil))) }
+        shop.pressProgramsButton()
+        #expect(shop.causes == [.button] && shop.session.owner == shop.ana)
+        #expect(shop.session.pool == (state == "in the menu" ? shop.pool : nil))
+        try shop.world.checkRestart()
+    }
+
+    @Test(arguments: [true, false])
+    func `A request for a person stops a Complete that is on its way`(isOfMenu: Bool) {
+        var shop = MenuShop()
+        shop.write()
+        let person = shop.data("Person")
+        shop.tap("Person")
+        shop.world.pass(milliseconds: 10_000)
+        let complete = SeenCommand.complete(
+            shop.session.id, by: shop.ana, version: shop.session.version, seen: shop.world.index)
+        if isOfMenu { _ = shop.press(person) } else { shop.pressProgramsButton() }
+        #expect(shop.items.last == .callback(data: BotButton.agent))
+        #expect(shop.world.apply(.ifSeen(complete)) == .refused(.customerWrote))
+    }
+
     @Test func `Presses count towards the flood limit`() {
         var shop = MenuShop()
         shop.world.change(shop.project) { $0.messagesPerMinute = 3 }
@@ -202,5 +255,15 @@ import Wire
         #expect(shop.visits.count == 3 && shop.items.last == .flooded)
         shop.world.pass(milliseconds: 60_000)
         shop.tap("Orders")
+    }
+}
+
+extension MenuShop {
+    fileprivate mutating func pressProgramsButton() {
+        world.updateID += 1
+        let update = InboundUpdate(
+            project: project, updateID: world.updateID,
+            content: .callback(user: chat.user, data: BotButton.agent))
+        world.done(.program(.update(update, asks: .button, nil)))
     }
 }

@@ -169,7 +169,7 @@ private struct Team {
         try team.check()
     }
 
-    @Test func `Only a reply that is written after the failure replaces the lost one`() throws {
+    @Test func `A later reply does not hide the lost one`() throws {
         for isWrittenAfter in [true, false] {
             var team = Team()
             let lost = team.reply()
@@ -178,7 +178,7 @@ private struct Team {
             if !isWrittenAfter { team.finish(lost) }
             team.finish(next, .sent(messageID: 3))
             team.complete()
-            #expect(team.marked == (isWrittenAfter ? [] : [lost]))
+            #expect(team.marked == [lost])
             #expect(team.outbox.map(\.id) == team.marked)
             try team.check()
         }

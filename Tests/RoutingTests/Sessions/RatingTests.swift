@@ -57,7 +57,8 @@ import Wire
 
         mutating func command(_ content: InboundUpdate.Content) -> Command {
             world.updateID += 1
-            let update = InboundUpdate(project: project, updateID: world.updateID, content: content)
+            var update = InboundUpdate(project: project, updateID: world.updateID, content: content)
+            world.state.detachOvertakenPrompt(from: &update)
             guard world.state.hasProgram(project) else { return .update(update) }
             let copy = ProgramUpdate(
                 kind: "message", role: .message, lane: 7, user: TelegramID(7), fields: [1])
@@ -150,7 +151,7 @@ import Wire
         try team.check()
     }
 
-    @Test(arguments: ["menu", "program", "person"])
+    @Test(arguments: ["menu", "program", "program unasked", "person", "person who left"])
     func `a forced reply that is still selected goes to whoever asked last`(asker: String) throws {
         var team = Team()
         let id = team.finished()
@@ -161,9 +162,15 @@ import Wire
             team.world.done(.menu(.saveDraft(team.project, by: nil, menu)))
             team.world.done(.menu(.publish(team.project, by: nil)))
         }
-        if asker == "program" { team.world.change(team.project) { $0.botProgram.enabled = true } }
-        if asker == "person" {
+        if asker.hasPrefix("program") {
+            team.world.change(team.project) { $0.botProgram.enabled = true }
+        }
+        if asker.hasPrefix("person") {
             team.world.done(.reopen(id, by: team.ana, version: team.world.version(id)))
+            if asker == "person who left" { team.complete(id) }
+        } else if asker == "program unasked" {
+            let chat = Chat(project: team.project, user: TelegramID(7))
+            team.world.done(.botCall(.record(chat, BotMessage(.sent, messageID: 9))))
         } else {
             let data = asker == "menu" ? ButtonPress(.menu, [1, 1]).data : "orders"
             team.world.done(team.command(.callback(user: TelegramID(7), data: data)))
