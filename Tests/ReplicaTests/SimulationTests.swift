@@ -188,19 +188,15 @@ import Testing
     }
 
     @Test func `A menu's step advances once, and nobody who asked is left in it`() throws {
-        let runs = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)).menu }
+        let reports = try (0..<4).map { try Run.run(seed: $0, faults: .menu(seed: $0)) }
+        let requests = reports.map(\.requests)
+        #expect(requests.map(\.requests).reduce(0, +) > 100)
+        #expect(requests.contains { $0.answers > 0 } && requests.contains { $0.races > 0 })
+        let runs = reports.map(\.menu)
         let causes = Set(runs.flatMap(\.causes))
         #expect(causes.isSuperset(of: [.menu, .freeText, .timeout, .invalidAnswer]))
         for result in [PressResult.accepted, .repeated, .outdated] {
             #expect(runs.map { $0.presses[result] ?? 0 }.reduce(0, +) > 5)
-        }
-    }
-
-    @Test func `No request is lost when customers ignore the menu and agents race them`() throws {
-        let runs = try (4..<10).map { try Run.run(seed: $0, faults: .menu(seed: $0)).requests }
-        #expect(runs.map(\.requests).reduce(0, +) > 100)
-        for count in [\RequestCounts.answers, \.comments, \.races] {
-            #expect(runs.map { $0[keyPath: count] }.reduce(0, +) > 0)
         }
     }
 

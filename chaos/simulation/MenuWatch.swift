@@ -9,6 +9,12 @@ public struct MenuCounts: Sendable {
     public var presses: [PressResult: Int] = [:]
     /// The causes of the handovers.
     public var causes: Set<HandoverCause> = []
+
+    /// The counts in one line of a trace.
+    var summary: String {
+        let results = presses.map { "\($0.key) \($0.value)" }.sorted()
+        return "menu presses: \(results), handovers: \(causes.map(\.word).sorted())"
+    }
 }
 
 /// Checks after every committed command that a step advances once, along an edge of the menu that

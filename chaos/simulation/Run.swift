@@ -102,6 +102,8 @@ public struct Run {
             if run.cluster.oracle.corrupted.isEmpty {
                 try FinalCheck(run.cluster, run.workload).check()
             }
+            if let watch = run.cluster.oracle.requests { run.cluster.note { "\(watch.counts)" } }
+            if let watch = run.cluster.oracle.menu { run.cluster.note { watch.counts.summary } }
             return run.report
         } catch {
             run.cluster.note { "violation: \(error)" }

@@ -25,6 +25,10 @@ extension Workload {
             case .email?: "ada@example.com"
             case .text?, .phone?, nil: "hello"
             }
+        // Some customers cannot answer a question, however often it is asked.
+        if answer != "hello", chat.user.rawValue.isMultiple(of: 5) {
+            return try write("I do not know", in: chat)
+        }
         switch cluster.chance.number(0...19) {
         case 0..<11:
             if let last = keyboards.last, last.id == shown.last?.id {

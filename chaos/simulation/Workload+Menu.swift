@@ -23,7 +23,8 @@ extension Workload {
         case 0..<40: try useMenu(project, state)
         // Only a leader's view can send. Most customers react at once.
         case 40..<90: for _ in 0..<(cluster.ids.count + 1) / 2 { try send() }
-        case 90..<110: try actForRatings(project)
+        case 90..<96: try actForRatings(project)
+        case 96..<110: try solve(project, state)
         case 110..<114: try beginNight(project, state)
         case 114..<118: try takeFromBot(Chat(project: project, user: user), state)
         case 118..<190: try giveChatBack(project, state)
@@ -69,6 +70,26 @@ extension Workload {
             links: link.map { [Menu.LinkStart(link: $0, step: "more")] } ?? [], steps: steps)
         try submit(.menu(.saveDraft(project, by: agents[0], menu)))
         try submit(.menu(.publish(project, by: agents[0])))
+    }
+
+    /// An agent answers a customer and completes the session, so that the customer can rate it.
+    private func solve(_ project: ProjectID, _ state: RoutingState) throws {
+        guard var settings = state.project(project)?.settings, settings.ratings.enabled else {
+            return try actForRatings(project)
+        }
+        // The workload's short retention would close every rating before its comment.
+        if settings.sessionRetentionMilliseconds != nil {
+            settings.sessionRetentionMilliseconds = nil
+            try submit(.updateProject(project, by: agents[0], settings))
+        }
+        let open =
+            state.waiting(in: project, limit: 20) + agents.flatMap { state.openSessions(of: $0) }
+        guard !open.isEmpty else { return }
+        let id = cluster.chance.pick(open)
+        try submit(.reply(id, by: agents[0], text: "solved")) { [self] _ in
+            guard let version = view?.state.session(id)?.version else { return }
+            try? submit(.complete(id, by: agents[0], version: version))
+        }
     }
 
     /// Closes the project for a second or two.

@@ -507,8 +507,9 @@ final class Workload {
         let isReported = cluster.chance.happens(permille: isSteady ? 970 : 800)
         let mishap = isReported ? mishap(ofBroadcast: message) ?? mishap(of: message) : nil
         let result = mishap ?? result(of: message)
+        let asks = message.keyboard != nil || Self.questions[message.text] != nil
+        let reacts = cluster.faults.menus > 0 && cluster.chance.happens(permille: asks ? 850 : 150)
         // A customer's answer can overtake Telegram's response.
-        let reacts = cluster.faults.menus > 0 && cluster.chance.happens(permille: 700)
         let reactsFirst = reacts && cluster.chance.happens(permille: 300)
         let chat = Chat(project: message.project, user: message.chat)
         if reactsFirst { try react(in: chat) }
