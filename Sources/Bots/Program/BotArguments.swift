@@ -16,6 +16,8 @@ package struct BotArguments: Sendable {
     private var values: [Text: Text] = [:]
     /// The names of the multipart fields that hold files.
     package private(set) var fileNames: Set<Text> = []
+    /// The names that the program gave those files, in the order of the body.
+    package private(set) var uploadNames: [Text] = []
     /// Whether a part of the body could not be read. The arguments before it are known.
     package private(set) var isMalformed = false
 
@@ -72,7 +74,8 @@ package struct BotArguments: Sendable {
 
     private mutating func read(_ parts: [Multipart.Part]) {
         for part in parts {
-            if part.fileName != nil {
+            if let name = part.fileName {
+                uploadNames.append(name)
                 fileNames.insert(part.name)
             } else if part.bytes.count <= Self.maxTextBytes {
                 add(part.name, Text(Array(part.bytes)))

@@ -8,6 +8,8 @@ extension BotMessage {
     private static let maxFileIDBytes = 256
     /// The items of an album.
     private static let maxMedia = 10
+    /// Each item can have a thumbnail.
+    private static let maxUploads = 2 * maxMedia
 
     /// The kinds of messages whose file is in the argument of the same name.
     private static let fileKinds: [Text] = [
@@ -25,9 +27,11 @@ extension BotMessage {
         "title", "question", "text", "caption", "description", "address", "latitude", "longitude",
         "first_name", "last_name", "phone_number",
     ]
+    /// The arguments that name the original of a copy or forward. They are shown with their names.
+    private static let sourceArguments: [Text] = ["from_chat_id", "message_id", "message_ids"]
 
     /// What a refused call would have shown, judged by its arguments. The text keeps its markup,
-    /// and an upload is not kept. Nil for a draft, which the final message repeats.
+    /// and of an upload only the name is kept. Nil for a draft, which the final message repeats.
     init?(refused method: ProgramMethod, _ arguments: BotArguments) {
         guard method.sends || method.edits else { return nil }
         let fileKind = Self.fileKinds.first {
@@ -36,6 +40,12 @@ extension BotMessage {
         let named = method.name.hasPrefix("send") ? Text(String(method.name.dropFirst(4))) : nil
         let kind = fileKind ?? Self.otherKinds[method.name] ?? named ?? Self.copyKind
         var lines = Self.shownArguments.compactMap { arguments[$0] }
+        lines += Self.links(arguments.json("entities") ?? arguments.json("caption_entities"))
+        if arguments["from_chat_id"] != nil {
+            lines += Self.sourceArguments.compactMap { name in
+                arguments[name].map { Text("\(name.string): \($0.string)") }
+            }
+        }
         var fileID: Text = ""
         if let file = fileKind.flatMap({ arguments[$0] }) {
             if Self.isWebAddress(file) {
@@ -47,9 +57,13 @@ extension BotMessage {
         if let media = arguments.json("media") {
             for item in (media.elements ?? [media]).prefix(Self.maxMedia) {
                 if let caption = item["caption"]?.text { lines.append(caption) }
-                if let file = item["media"]?.text, Self.isWebAddress(file) { lines.append(file) }
+                lines += Self.links(item["caption_entities"])
+                if let file = item["media"]?.text, !file.utf8.starts(with: "attach://".utf8) {
+                    lines.append(file)
+                }
             }
         }
+        lines += arguments.uploadNames.prefix(Self.maxUploads)
         let text = lines.filter { !$0.isEmpty }
             .map { $0.prefix(bytes: Self.maxRefusedBytes).string }.joined(separator: "\n")
         self.init(
@@ -57,6 +71,11 @@ extension BotMessage {
             text: Text(text).shortened(toBytes: Self.maxRefusedBytes))
         self.fileID = fileID
         setButtons(arguments.json("reply_markup"))
+    }
+
+    /// The addresses of `text_link` entities, which the text does not contain.
+    private static func links(_ entities: JSONValue?) -> [Text] {
+        (entities?.elements ?? []).compactMap { $0["url"]?.text }
     }
 
     private static func isWebAddress(_ file: Text) -> Bool {

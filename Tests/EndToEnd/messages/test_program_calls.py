@@ -331,13 +331,23 @@ def test_the_history_shows_each_refused_call_once(cluster, standin):
         ("sendVideoNote", {"video_note": "DQAC"}),
         ("sendMediaGroup", {"media": [{"type": "photo", "media": "AgAC", "caption": "Prints"}]}),
         ("copyMessage", {"from_chat_id": -5, "message_id": 1}),
+        ("copyMessage", {"from_chat_id": -5, "message_id": 2}),
+        ("forwardMessages", {"from_chat_id": -5, "message_ids": [3]}),
+        ("sendMessage", {"text": "Download", "entities": [
+            {"type": "text_link", "offset": 0, "length": 8, "url": "https://example.com/d"}]}),
     ]:
         assert_error(api.attempt(method, chat_id=user, **arguments), 400, "agent")
-    items = program.bot_items(user, 5)
+    for name in ("book1", "book2"):
+        body = multipart([(name, b"%PDF")], chat_id=user, document=f"attach://{name}")
+        assert_error(program.raw("POST", f"{program.path}/sendDocument", MULTIPART, body), 400)
+    items = program.bot_items(user, 10)
     assert {(item["kind"], item["bot"]["action"]) for item in items} == {("refused", "refused")}
     assert [(item["messageKind"], item["text"]) for item in items] == [
         ("text", "Your key: K-17"), ("document", "Your book\nhttps://example.com/book.pdf"),
-        ("video_note", ""), ("media_group", "Prints"), ("copy", "")]
+        ("video_note", ""), ("media_group", "Prints\nAgAC"),
+        ("copy", "from_chat_id: -5\nmessage_id: 1"), ("copy", "from_chat_id: -5\nmessage_id: 2"),
+        ("copy", "from_chat_id: -5\nmessage_ids: [3]"), ("text", "Download\nhttps://example.com/d"),
+        ("document", "book1.bin"), ("document", "book2.bin")]
     assert items[0]["bot"]["buttons"] == SHOWN and "file" in items[2]
     assert program.texts(user) == []
     assert "K-17" in json.dumps(program.desk.admin.get(f"{program.project}/customers/{user}"))
