@@ -41,11 +41,10 @@ final class ProgramWatch: Job {
         guard let settings = node.state.project(id)?.settings.botProgram else { return }
         // A program cannot poll a cluster that has no leader, so its time starts again.
         let ledMilliseconds = (node.loop.now - leadsSince) / 1_000_000
-        guard
-            ledMilliseconds >= settings.unreachableMilliseconds
-                || node.state.program(of: id).webhook != nil
-        else { return }
-        for chat in node.state.strandedChats(of: id, at: now, limit: Limits.handovers) {
+        let chats = node.state.strandedChats(
+            of: id, at: now, limit: Limits.handovers,
+            couldPoll: ledMilliseconds >= settings.unreachableMilliseconds)
+        for chat in chats {
             submit(.bot(.handOver(chat, HandoverRequest(.unreachable))))
         }
     }

@@ -27,7 +27,9 @@ extension RoutingState {
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         // The button outlives the program that sent it.
         let isPress = level >= .fifth && request.cause == .button
-        guard hasBot(chat.project) || isPress else { return .refused(.wrongState) }
+        // So does a message that the program never took.
+        let isStranded = level >= .fifth && request.cause == .unreachable
+        guard hasBot(chat.project) || isPress || isStranded else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }

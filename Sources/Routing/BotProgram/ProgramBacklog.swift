@@ -14,7 +14,7 @@ public struct ProgramBacklog: Equatable, Sendable {
         public static let milliseconds: Int64 = 86_400_000
     }
 
-    /// Lapsed presses are here and in `byLane`, but in none of the sets that deliveries use.
+    /// Lapsed updates are here and in `byLane`, but in none of the sets that deliveries use.
     private var updates: [Int64: QueuedUpdate] = [:]
     private var order = OrderedSet<Int64>()
     /// The updates that are not payments.
@@ -40,11 +40,11 @@ public struct ProgramBacklog: Equatable, Sendable {
     public var failingCount: Int { failingIDs.count }
     /// Those updates, oldest first.
     var failing: [QueuedUpdate] { failingIDs.ascending().compactMap { updates[$0] } }
-    /// The expired presses whose customers still wait, oldest first.
+    /// The expired presses and dropped messages whose customers still wait, oldest first.
     public var lapsed: [QueuedUpdate] { lapsedIDs.ascending().compactMap { updates[$0] } }
     /// The first of them.
     var firstLapsed: QueuedUpdate? { lapsedIDs.first.flatMap { updates[$0] } }
-    /// Whether another lapsed press can be kept.
+    /// Whether another lapsed update can be kept.
     var hasRoomForLapsed: Bool { lapsedIDs.count < Limits.updates }
 
     /// The update with this ID, if it is still queued.
@@ -70,7 +70,7 @@ public struct ProgramBacklog: Equatable, Sendable {
         page().filter { $0.update.user == user }
     }
 
-    /// A lane's updates and lapsed presses, oldest first.
+    /// A lane's updates, including lapsed ones, oldest first.
     func updates(in lane: Int64) -> [QueuedUpdate] {
         byLane[lane]?.ascending().compactMap { updates[$0] } ?? []
     }

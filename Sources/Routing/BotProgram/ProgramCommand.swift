@@ -37,7 +37,9 @@ extension ProgramCommand: CommandFamily {
         switch self {
         case .update(let inbound, _, _):
             CommandTraits(max(.fourth, inbound.level), isIdempotent: true)
-        case .polled, .finishDeliveries, .expire: CommandTraits(.fourth, isIdempotent: true)
+        case .polled(_, let report):
+            CommandTraits(report.skipped == 0 ? .fourth : .fifth, isIdempotent: true)
+        case .finishDeliveries, .expire: CommandTraits(.fourth, isIdempotent: true)
         case .failDeliveries: CommandTraits(.fifth, isIdempotent: true)
         case .setWebhook(let project, _, _, _):
             CommandTraits(.fourth, audit: (.changedWebhook, .project(project)))

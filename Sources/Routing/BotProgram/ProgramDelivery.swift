@@ -13,6 +13,8 @@ public struct PollReport: Hashable, Sendable {
     /// The ticket that it replaces. The report of an earlier call can be committed late, and must
     /// not end a newer call with a conflict.
     public var replacing: UInt64 = 0
+    /// Level 5: a negative offset has confirmed the updates up to this ID without fetching them.
+    public var skipped: Int64 = 0
 
     /// A bare sign of life.
     public init() {}
@@ -22,7 +24,7 @@ extension PollReport: Coded {
     private static let fields = ExtraFields<PollReport>([
         .init(1, \.confirmed, default: 0), .init(2, \.taken, default: 0),
         .init(3, \.allowedUpdates), .init(4, \.ticket, default: 0),
-        .init(5, \.replacing, default: 0),
+        .init(5, \.replacing, default: 0), .init(6, \.skipped, default: 0),
     ])
 
     func encode(into writer: inout ByteWriter) { Self.fields.encode(self, into: &writer) }
@@ -40,10 +42,14 @@ extension RoutingState {
         guard programs[project]?.webhook == nil else { return .refused(.wrongState) }
         noteContact(slot, asking: report.allowedUpdates)
         while let id = programs[project]?.backlog.first?.id, id <= report.confirmed {
-            removeUpdate(id, of: project)
+            if id <= report.skipped {
+                dropUpdate(id, of: project)
+            } else {
+                removeUpdate(id, of: project)
+            }
         }
         // The program is back, and the customer can press again.
-        for press in program(of: project).backlog.lapsed { removeUpdate(press.id, of: project) }
+        forgetLapsedPresses(of: project)
         let claims = report.ticket != 0 && programs[project]?.poller == report.replacing
         changeProgram(of: project) { program in
             program.isPolling = true
@@ -61,7 +67,10 @@ extension RoutingState {
     ) -> Outcome {
         guard let slot = programSlot(project) else { return .refused(.notFound) }
         noteContact(slot, asking: allowed)
-        if dropsPending { removeUpdates(of: project) { _ in true } }
+        if dropsPending {
+            forgetLapsedPresses(of: project)
+            for queued in program(of: project).backlog.page() { dropUpdate(queued.id, of: project) }
+        }
         if webhook != programs[project]?.webhook { replaceWebhook(of: project, with: webhook) }
         return .done(id: 0)
     }
@@ -104,13 +113,19 @@ extension RoutingState {
         return .done(id: 0)
     }
 
+    private mutating func forgetLapsedPresses(of project: ProjectID) {
+        for press in program(of: project).backlog.lapsed where !press.isRequest {
+            removeUpdate(press.id, of: project)
+        }
+    }
+
     /// A customer no longer waits for an expired press once the program accepts a later request.
     private mutating func forgetLapsedPresses(before id: Int64, of project: ProjectID) {
         guard programs[project]?.backlog.firstLapsed != nil,
             let accepted = programs[project]?.backlog[id], accepted.awaitsAnswer
         else { return }
         for press in program(of: project).backlog.updates(in: accepted.update.lane)
-        where press.isLapsed && press.id < id {
+        where press.isLapsed && !press.isRequest && press.id < id {
             removeUpdate(press.id, of: project)
         }
     }

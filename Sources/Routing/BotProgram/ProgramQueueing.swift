@@ -14,26 +14,29 @@ extension RoutingState {
         guard receipt.outcome.isDone, hasProgram(project), let update,
             receipt.isForBot || !update.isConversation
         else { return receipt.outcome }
-        // The program's first call may ask for any kind.
-        let isKnown = programs[project]?.lastSeenAt != nil
-        if isKnown, !program(of: project).allowedUpdates.contains(update.kind) {
-            return receipt.outcome
-        }
-        guard !update.fields.isEmpty else {
-            countDropped(1, of: project)
-            return receipt.outcome
-        }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
         let hasPaid = level >= .fifth && update.role == .payment && inbound.chat != nil
         let awaitsAnswer =
             receipt.isForBot && (update.role == .message || update.role == .press || hasPaid)
+        let queued = QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update)
+        // The program's first call may ask for any kind.
+        let isWanted =
+            programs[project]?.lastSeenAt == nil
+            || program(of: project).allowedUpdates.contains(update.kind)
+        guard isWanted, !update.fields.isEmpty else {
+            if isWanted { countDropped(1, of: project) }
+            // Most programs ask for no edits, and their customers need no person for that.
+            if isWanted || !update.isEdit, let mark = mark(forDropped: queued, of: project) {
+                changeProgram(of: project) { $0.lastID = id }
+                store(mark, of: project)
+            }
+            return receipt.outcome
+        }
         changeProgram(of: project) { $0.lastID = id }
-        store(
-            QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update),
-            of: project)
+        store(queued, of: project)
         while let surplus = programs[project]?.backlog.surplus {
-            removeUpdate(surplus, of: project)
+            dropUpdate(surplus, of: project)
             countDropped(1, of: project)
         }
         draft.applied.events.append(.programChanged(project, lane: update.queue))
@@ -78,16 +81,16 @@ extension RoutingState {
     /// Applies `ProgramCommand.expire`.
     mutating func expireUpdates(of project: ProjectID) -> Outcome {
         let queries = level >= .fifth ? expireQueries(of: project) : 0
-        while let press = programs[project]?.backlog.firstLapsed,
-            isTooOld(press, in: project, at: now.time)
+        while let mark = programs[project]?.backlog.firstLapsed,
+            isTooOld(mark, in: project, at: now.time)
         {
-            removeUpdate(press.id, of: project)
+            removeUpdate(mark.id, of: project)
         }
         var count: Int64 = 0
         while let oldest = programs[project]?.backlog.first,
             isTooOld(oldest, in: project, at: now.time)
         {
-            removeUpdate(oldest.id, of: project)
+            dropUpdate(oldest.id, of: project)
             count += 1
         }
         if count > 0 { countDropped(count, of: project) }
@@ -109,6 +112,28 @@ extension RoutingState {
             }
         }
         return count
+    }
+
+    /// Removes an update that the program has not confirmed. A customer's message leaves a mark.
+    mutating func dropUpdate(_ id: Int64, of project: ProjectID) {
+        if let queued = programs[project]?.backlog[id],
+            let mark = mark(forDropped: queued, of: project)
+        {
+            store(mark, of: project)
+        } else {
+            removeUpdate(id, of: project)
+        }
+    }
+
+    /// The lapsed update that makes `strandedChats` bring a person for a dropped message or edit.
+    /// The handover is a command of its own, because the journal does not have the backlog.
+    private func mark(forDropped queued: QueuedUpdate, of project: ProjectID) -> QueuedUpdate? {
+        guard level >= .fifth, queued.isRequest || queued.update.isEdit,
+            programs[project]?.backlog.hasRoomForLapsed ?? true
+        else { return nil }
+        var update = queued.update
+        update.fields = []
+        return QueuedUpdate(id: queued.id, at: now.time, awaitsAnswer: true, update: update)
     }
 
     mutating func store(_ queued: QueuedUpdate, of project: ProjectID) {

@@ -40,6 +40,9 @@ public struct ProgramUpdate: Hashable, Sendable {
 
     /// Whether the program gets the update only while the bot has the conversation.
     public var isConversation: Bool { role == .message || role == .change }
+
+    /// Whether it is a customer's edit of a message in a private chat.
+    var isEdit: Bool { isConversation && kind == "edited_message" }
 }
 
 /// An update in a program's backlog.
@@ -57,9 +60,12 @@ public struct QueuedUpdate: Hashable, Sendable {
     /// Whether it failed again `unreachableSeconds` or more after that (level 5).
     public internal(set) var isOverdue = false
 
-    /// Whether it is an expired press, which has no content and is no longer offered. It stays as
-    /// the record of a waiting customer (level 5).
+    /// Whether it is an expired press or a dropped message, which has no content and is no longer
+    /// offered. It stays as the record of a waiting customer (level 5).
     public var isLapsed: Bool { update.fields.isEmpty }
+
+    /// Whether it is a message that a person must see if the program does not get it.
+    var isRequest: Bool { awaitsAnswer && update.kind != "callback_query" }
 
     /// The update as a JSON object.
     public var json: [UInt8] {

@@ -3,14 +3,19 @@ import Wire
 // Which customers need a person because the bot program does not take their updates.
 extension RoutingState {
     /// The chats that wait for the program in vain and are due for a person, oldest first.
-    public func strandedChats(of id: ProjectID, at time: LogTime, limit: Int) -> [Chat] {
+    /// `couldPoll` is false if the cluster may be the reason for a poller's silence.
+    public func strandedChats(
+        of id: ProjectID, at time: LogTime, limit: Int, couldPoll: Bool = true
+    ) -> [Chat] {
         guard let project = project(id), project.lifecycle == .active,
-            let status = programStatus(of: id, at: time), status.isEnabled
+            let status = programStatus(of: id, at: time)
         else { return [] }
-        let due =
-            status.mode == .webhook
-            ? undelivered(in: project, isUnreachable: status.isUnreachable, at: time)
-            : status.isUnreachable ? unfetched(in: project, at: time) : []
+        var due = level >= .fifth ? abandoned(in: project, at: time) : []
+        if status.isEnabled, status.mode == .webhook {
+            due += undelivered(in: project, isUnreachable: status.isUnreachable, at: time)
+        } else if status.isUnreachable, couldPoll {
+            due += unfetched(in: project, at: time)
+        }
         var examined: Set<Int64> = []
         var chats: [Chat] = []
         for queued in due.sorted(by: { $0.id < $1.id }) where chats.count < limit {
@@ -20,6 +25,19 @@ extension RoutingState {
             }
         }
         return chats
+    }
+
+    /// The messages that cannot wait for `unreachableSeconds`: they were dropped, the program is
+    /// off, or the customer's next message would begin a session without them.
+    private func abandoned(in project: Project, at time: LogTime) -> [QueuedUpdate] {
+        let (backlog, settings) = (program(of: project.id).backlog, project.settings)
+        let patience = Int64(settings.botProgram.idleSeconds) * 1000 + settings.reopenMilliseconds
+        func isDue(_ queued: QueuedUpdate) -> Bool {
+            !settings.botProgram.enabled || queued.at.adding(milliseconds: patience) <= time
+        }
+        let waiting = backlog.first.map(isDue) == true ? backlog.page().filter(isDue) : []
+        return backlog.lapsed.filter(\.isRequest)
+            + waiting.filter { $0.isRequest || $0.update.isEdit }
     }
 
     /// What a silent poller leaves unanswered. It gets more time for the updates that it fetched.
@@ -62,8 +80,7 @@ extension RoutingState {
             }
         }
         due += blocked.filter {
-            let isFailingEdit =
-                $0.isOverdue && $0.update.isConversation && $0.update.kind == "edited_message"
+            let isFailingEdit = $0.isOverdue && $0.update.isEdit
             return ($0.awaitsAnswer || isFailingEdit) && $0.at <= program.lastErrorAt ?? time
         }
         return due

@@ -50,6 +50,7 @@ final class ProgramPolls {
     private struct Progress {
         var confirmed: Int64 = 0
         var taken: Int64 = 0
+        var skipped: Int64 = 0
         var isReporting = false
     }
 
@@ -107,7 +108,11 @@ final class ProgramPolls {
         let project = call.project
         let program = node.state.program(of: project)
         var known = progress[project, default: Progress()]
-        known.confirmed = max(known.confirmed, Self.confirmedID(of: call, program))
+        let confirmed = Self.confirmedID(of: call, program)
+        if confirmed > known.confirmed, call.arguments.int("offset") ?? 0 < 0 {
+            known.skipped = confirmed
+        }
+        known.confirmed = max(known.confirmed, confirmed)
         progress[project] = known
         let confirms = program.backlog.first.map { $0.id <= known.confirmed } ?? false
         let seconds = min(call.arguments.int("timeout") ?? 0, Limits.timeoutSeconds)
@@ -239,6 +244,7 @@ final class ProgramPolls {
         var report = PollReport()
         let known = progress[project, default: Progress()]
         (report.confirmed, report.taken) = (known.confirmed, known.taken)
+        if node.level >= .fifth { report.skipped = known.skipped }
         return report
     }
 

@@ -131,8 +131,8 @@ def test_every_kind_arrives_once_and_intact(nodes, standin):
 
 
 def test_offset_and_limit(nodes, standin):
-    shop, user = Shop(nodes, standin), new_user()
-    ids = [shop.write(user, text) for text in "abcde"]
+    shop, users = Shop(nodes, standin), {text: new_user() for text in "abcdef"}
+    ids = [shop.write(users[text], text) for text in "abcde"]
 
     def get(**arguments):
         return "".join(texts(shop.program.call("getUpdates", **arguments)))
@@ -147,9 +147,24 @@ def test_offset_and_limit(nodes, standin):
     assert get() == "de"
     assert shop.program.call("deleteWebhook", drop_pending_updates=True) is True
     assert get() == ""
-    shop.write(user, "f")
+    shop.write(users["f"], "f")
     assert shop.program.call("logOut") is True
     assert get() == ""
+    wait_until("the dropped messages reach a person",
+               lambda: all(shop.state_of(users[text]) == "unassigned" for text in "bcdef"))
+    assert shop.state_of(users["a"]) == "bot"
+
+
+def test_a_message_that_the_program_will_not_get_reaches_a_person(nodes, standin):
+    shop, idle, unwanted = Shop(nodes, standin, idleSeconds=1), new_user(), new_user()
+    shop.write(idle, "My parcel is lost")
+    wait_until("the conversation ends", lambda: shop.state_of(idle) == "completed")
+    shop.program.poll(allowed_updates=["callback_query"])
+    shop.write(unwanted, "Refund please")
+    wait_until("the unwanted message is queued", lambda: shop.state_of(unwanted) == "unassigned")
+    assert shop.state_of(idle) == "completed"
+    shop.admin.put(shop.url, {"botProgram": {"enabled": False}})
+    wait_until("the unconfirmed message is queued", lambda: shop.state_of(idle) == "unassigned")
 
 
 def test_a_long_poll_wakes_and_only_one_waits(nodes, standin, pool):

@@ -24,6 +24,7 @@ extension RandomWorld {
         let webhook = ProgramWebhook(sealed: [1], origin: "o", maxConnections: 40)
         var report = PollReport()
         (report.confirmed, report.taken) = (oldest, oldest + 2)
+        if world.state.level >= .fifth, oldest % 3 == 0 { report.skipped = oldest }
         let commands: [ProgramCommand] = [
             .polled(project, report), .expire(project),
             .setWebhook(
