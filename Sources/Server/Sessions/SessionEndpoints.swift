@@ -258,8 +258,8 @@ extension APIServer {
         guard ["completed", "all", "alerted", "undelivered"].contains(list) else {
             throw .invalidParameter(
                 "list", .choice,
-                "must be mine, snoozed, waiting, completed, all, alerted or undelivered, not \(list)."
-            )
+                "must be mine, snoozed, waiting, completed, all, alerted or undelivered, "
+                    + "not \(list).")
         }
         let start = try call.idCursor.map { SessionID($0) }
         let page = newest(list, projects, limit, before: start, of: agent)
