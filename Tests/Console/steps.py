@@ -36,6 +36,12 @@ def open_session(page, name):
     expect(page.get_by_role("heading", name=name, level=1)).to_be_visible()
 
 
+def read_session(page, name):
+    """Opens a session and waits for its history, without which it cannot be completed."""
+    open_session(page, name)
+    expect(page.locator(".message.theirs").last).to_be_visible()
+
+
 def shows(office, text, **fields):
     """Sends a customer's message of any kind, and returns Ana's page with it open."""
     office.add_agent("Ana")

@@ -5,7 +5,7 @@ import re
 import pytest
 from accessibility import violations
 from playwright.sync_api import expect
-from steps import open_session
+from steps import open_session, read_session
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def test_typing_never_changes_a_session(desk):
     expect(desk.get_by_role("heading", name="Second One", level=1)).to_be_visible()
     address = desk.url
     # Complete is ignored for a second in a session that the agent has not chosen.
-    open_session(desk, "Second One")
+    read_session(desk, "Second One")
     desk.keyboard.press("Alt+e")
     expect(desk.locator(".head")).to_contain_text("Completed")
     changes.clear()

@@ -5,7 +5,7 @@ import re
 import pytest
 from outages import Wire, act, go_away, reply_box, until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, read_session, send
 
 MARTA = 77
 MANAGER = ("view", "reply", "manage")
@@ -209,7 +209,7 @@ def test_a_conflict_names_the_owner(office):
     page = office.desk_of("Ana")
     wire = Wire(page)
     office.customer_writes("Marta Kowalska", "Hello", user=MARTA)
-    open_session(page, "Marta Kowalska")
+    read_session(page, "Marta Kowalska")
     held = []
     page.route("**/complete", lambda route: held.append(route))
     page.get_by_role("button", name="Complete", exact=True).click()

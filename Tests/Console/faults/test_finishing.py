@@ -171,6 +171,7 @@ def test_complete_is_ignored_for_a_second_after_a_session_opens_by_itself(office
     until(page, "the request is held", lambda: requests)
     let_go()
     expect(page.locator(".head h1")).to_have_text("Second One")
+    expect(page.locator(".message.theirs")).to_have_count(1)
     page.evaluate("window.now += 900")
     page.keyboard.press("Alt+e")
     button(page, "Complete").click()

@@ -4,7 +4,7 @@ from accessibility import violations
 from chatting import reply_box
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, read_session, send
 
 MANAGER = ("view", "reply", "manage")
 MARTA, TOM = "Marta Kowalska", "Tom Okafor"
@@ -41,7 +41,7 @@ def desk_with(office, *customers):
     page = office.desk_of("Ana")
     users = [office.customer_writes(name, "Hello") for name in customers]
     expect(page.locator(".session")).to_have_count(len(customers))
-    open_session(page, customers[0])
+    read_session(page, customers[0])
     return page, users
 
 
@@ -173,7 +173,7 @@ def test_a_manager_steps_in_completes_and_takes_over(office):
     ana, (marta, tom) = desk_with(office, MARTA, TOM)
     office.add_agent("Mia", permissions=MANAGER)
     mia = office.desk_of("Mia", at="#/all")
-    open_session(mia, MARTA)
+    read_session(mia, MARTA)
     expect(mia.locator(".composer .closed")).to_contain_text("assigned to Ana.")
     mia.get_by_role("button", name="Step in").click()
     expect(reply_box(mia)).to_be_focused()

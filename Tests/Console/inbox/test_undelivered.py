@@ -3,7 +3,7 @@
 import pytest
 from driver.waiting import wait_until
 from playwright.sync_api import expect
-from steps import open_session, send
+from steps import open_session, read_session, send
 
 MARTA = "Marta Kowalska"
 REPLY = "Your refund is on its way"
@@ -22,7 +22,7 @@ def test_the_agent_is_told_after_complete_and_resends_the_reply(office):
     office.add_agent("Ana")
     page = office.desk_of("Ana")
     user = office.customer_writes(MARTA, "Where is my refund?")
-    open_session(page, MARTA)
+    read_session(page, MARTA)
     telegram_fails(office)
     send(page, REPLY)
     page.get_by_role("button", name="Complete", exact=True).click()
@@ -39,6 +39,25 @@ def test_the_agent_is_told_after_complete_and_resends_the_reply(office):
     expect(page.locator(".session")).to_have_count(0)
     assert str(office.chat(user)).count(REPLY) == 1
     assert office.session_of(user)["state"] == "completed"
+
+
+def test_a_reply_whose_resend_fails_can_be_sent_once_more(office):
+    office.add_agent("Ana")
+    page = office.desk_of("Ana")
+    user = office.customer_writes(MARTA, "Where is my refund?")
+    read_session(page, MARTA)
+    telegram_fails(office)
+    send(page, REPLY)
+    page.keyboard.press("Alt+e")
+    expect(tab(page).locator(".count")).to_have_text("1")
+    telegram_fails(office)
+    marked = office.session_of(user)["undelivered"]["index"]
+    page.get_by_role("button", name="Send again").dblclick()
+    wait_until("it fails again", lambda: (
+        office.session_of(user).get("undelivered", {}).get("index", marked) != marked))
+    page.get_by_role("button", name="Send again").click()
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+    assert str(office.chat(user)).count(REPLY) == 1
 
 
 @pytest.mark.parametrize("action", ["complete", "return-to-bot"])

@@ -10,12 +10,13 @@ import { longestWait } from './list.js';
 import { loadTalk, refreshBlockers } from '../state/load.js';
 import { queued } from '../lib/modules.js';
 import { about, alertNotLoaded, alertOf, inform, tell } from '../lib/notice.js';
+import { drawnAt, objectionTo, showNewest } from './onscreen.js';
 import { startRecording } from './outcomes/record.js';
 import {
     absorbSession, forgetSession, hasBot, hasWrittenSince, isErased, isInUse, isMine, isWritable,
     listed, LISTS, may, maySee, project, session as latest, state,
 } from '../state/store.js';
-import { afterSending, isUploading } from '../state/unsent.js';
+import { afterSending, isUploading, noteComposing, noteTyping } from '../state/unsent.js';
 import { noteSeen } from './unseen.js';
 
 const ICONS = {
@@ -25,7 +26,13 @@ const ICONS = {
 /** Routing accepts no session whose customer is unreachable for one of these reasons. */
 const OUT_OF_REACH = ['blockedBot', 'deactivated'];
 
-/** For this many milliseconds after a session opens by itself, a repeated key cannot end it. */
+/** After these actions, nobody reads the customer's messages any more. */
+const ENDING = ['complete', 'return-to-bot'];
+
+/**
+ * A repeated key cannot end a session that opens by itself for this many milliseconds, which start
+ * again when its history is drawn.
+ */
 const REPEAT_GUARD = 1_000;
 
 /** The session that opened by itself: { id, at }. It is null once the agent has chosen one. */
@@ -41,7 +48,7 @@ addEventListener('hashchange', () => {
 });
 
 const hasJustOpened = ({ id }) => id === autoOpened?.id
-    && performance.now() - autoOpened.at < REPEAT_GUARD;
+    && performance.now() - Math.max(autoOpened.at, drawnAt(id) ?? 0) < REPEAT_GUARD;
 
 const isOnline = (agent) => state.agents.get(agent?.id)?.presence === 'receiving';
 
@@ -89,6 +96,7 @@ export async function act(session, verb) {
     if (!action || action.isOff || !isWritable() || busy.has(session.id)) return;
     // The other actions that open the next session ask in a dialog first.
     if (DEFERRED.includes(verb) && hasJustOpened(session)) return;
+    if (ENDING.includes(verb) && warnIfUnseen(session, verb)) return;
     busy.add(session.id);
     try {
         if (verb === 'transfer') await transfer(session, action.name);
@@ -104,6 +112,15 @@ export async function act(session, verb) {
     }
 }
 
+/** Warns an agent who cannot have read the customer's newest message. Returns whether it did. */
+function warnIfUnseen({ id, customer: { name } }, verb) {
+    const objection = objectionTo(id);
+    if (!objection) return false;
+    inform(t(`action.failed.${verb}`), { detail: t(`action.objection.${objection}`, { name }) });
+    if (objection === 'unseen') showNewest(id);
+    return true;
+}
+
 /** Waits for the agent's replies and files in a session, and says so if that may take long. */
 function afterOwnMessages({ id, customer: { name } }) {
     if (isUploading(id)) inform(t('action.awaitingUpload', { name }));
@@ -111,7 +128,7 @@ function afterOwnMessages({ id, customer: { name } }) {
 }
 
 /** The same in a dialog. Returns false if the agent closed the dialog during an upload. */
-async function isStillWanted(session, dialog) {
+export async function isStillWanted(session, dialog) {
     const isSlow = isUploading(session.id);
     await afterOwnMessages(session);
     return dialog.open || !isSlow;
@@ -151,6 +168,7 @@ function refused(problem, verb, session) {
             { detail: agent ? t('action.ownedBy', { agent }) : t('action.changed') });
     }
     loadTalk(id);
+    if (code === 'customer_wrote') showNewest(id);
 }
 
 /** Shows a session, ready for a reply. */
@@ -158,6 +176,14 @@ function show(area, id, { byItself = false } = {}) {
     autoOpened = byItself ? { id, at: performance.now() } : null;
     location.hash = `#/${area}/${id}`;
     dispatchEvent(new CustomEvent('compose'));
+}
+
+/** Returns a function that shows one of the agent's sessions, unless they now type in another. */
+function showLater(id) {
+    const hasTyped = noteTyping();
+    return () => {
+        if (id === state.route.id || !hasTyped()) show('mine', id);
+    };
 }
 
 /** Goes back to the list from a session that the agent has handed on and can no longer see. */
@@ -202,15 +228,16 @@ async function transfer(session, title) {
 
 /**
  * Notes the session's place in the list. Returns a function that opens the next one to work on, and
- * returns whether it did.
+ * returns whether it did. It does not if the agent has typed in the meantime.
  */
 function moveOnFrom(session) {
     const { route } = state;
     const ids = LISTS.includes(route.area) ? listed(route.area).map(({ id }) => id) : [];
     const at = ids.indexOf(session.id);
+    const hasTyped = noteTyping();
     return () => {
         const isOpen = state.route.id === session.id && state.route.area === route.area;
-        if (at < 0 || !isOpen) return false;
+        if (at < 0 || !isOpen || hasTyped()) return false;
         const open = new Set(listed(route.area)
             .filter((each) => each.state !== 'completed' && !deferred(each.id))
             .map(({ id }) => id));
@@ -252,11 +279,12 @@ async function snooze(session) {
 
 async function wake(session) {
     const { route } = state;
+    const showIt = showLater(session.id);
     await carryOut(session, 'wake').catch((problem) => {
         // It has woken by itself.
         if (problem.code !== 'wrong_state') throw problem;
     });
-    if (isMine(session) && state.route === route) show('mine', session.id);
+    if (isMine(session) && state.route === route) showIt();
 }
 
 /** Completes the agent's own session at once, because reopening restores it. */
@@ -264,8 +292,13 @@ async function complete(session) {
     const moveOn = moveOnFrom(session);
     const { name } = session.customer;
     const { seen, hasNews } = noteSeen(session);
+    const hasComposed = noteComposing(session.id);
     await afterOwnMessages(session);
     if (hasNews()) throw newMessage();
+    if (hasComposed()) {
+        inform(t('action.failed.complete'), { detail: t('action.stillWriting', { name }) });
+        return;
+    }
     const completed = await carryOut(session, 'complete', { seen }) ?? session;
     // Below feature level 5, the cluster ignores `seen`.
     if (completed.state === 'completed' && hasWrittenSince(session, completed)) {
@@ -276,9 +309,10 @@ async function complete(session) {
     }
     moveOn();
     offerUndo(t('action.completed', { name }), async () => {
+        const showIt = showLater(session.id);
         try {
             if (!isMine(latest(session.id) ?? completed)) await carryOut(completed, 'reopen');
-            show('mine', session.id);
+            showIt();
         } catch (problem) {
             const isLate = ['version_conflict', 'wrong_state', 'not_found'].includes(problem.code);
             if (isLate) tooLate(name, t('action.tooLate.reopened'));

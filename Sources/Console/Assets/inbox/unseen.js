@@ -3,8 +3,15 @@
 
 import { hasWrittenSince, itemsOf, session as latest, state } from '../state/store.js';
 
-/** Whether a history item is a message or an edit. A live location reports its moves as edits. */
+/** The callback data of a button that asks for a person. */
+const ASKS_FOR_PERSON = 'roundhouse:agent';
+
+/**
+ * Whether a history item is the customer's message, edit or request for a person. A live location
+ * reports its moves as edits.
+ */
 export const isFromCustomer = (item) => (item.kind === 'edited' && !item.location)
+    || (item.kind === 'callback' && item.text === ASKS_FOR_PERSON)
     || (item.kind === 'message' && item.from === 'customer');
 
 /**

@@ -14,6 +14,7 @@ const POLL = 3_000;
 /**
  * The buttons for a `customer` { id, name, isBarred } of a `project`. Without `isManager`, only
  * Block is offered. `version` is that of the session shown; `changed` is called after a change.
+ * A block awaits `beforeBlock(dialog)`, if given, and is cancelled if that resolves to false.
  */
 export function privacyButtons(target) {
     const { customer, isManager, hasData = true, isOff = false } = target;
@@ -29,13 +30,19 @@ export function privacyButtons(target) {
 
 const pathOf = ({ project, customer }) => `/projects/${project}/customers/${customer.id}`;
 
+/** Reports a problem that arrives after its dialog was closed. */
+const lateAlert = ({ customer }, what) => (problem) => (
+    alertOf(problem, problem.isUncertain ? null : what, customer.name));
+
 function block(target) {
     const { name } = target.customer;
-    formDialog(t('privacy.blockTitle', { name }), h('p', t('privacy.blockText')), {
+    const dialog = formDialog(t('privacy.blockTitle', { name }), h('p', t('privacy.blockText')), {
         verb: t('privacy.block'),
         isDanger: true,
         reload: target.changed,
+        late: lateAlert(target, t('privacy.notBlocked')),
         submit: async () => {
+            if (await target.beforeBlock?.(dialog) === false) return;
             await post(`${pathOf(target)}/block`, { blocked: true, version: target.version });
             tell(t('privacy.blocked', { name }));
             target.changed();
@@ -85,6 +92,7 @@ function erase(target) {
         [h('p', t('privacy.eraseText')), h('p.hint', t('privacy.eraseKept'))], {
             verb: t('privacy.erase'),
             isDanger: true,
+            late: lateAlert(target, t('privacy.notErased')),
             submit: async () => {
                 await call('DELETE', pathOf(target), undefined, { key });
                 tell(t('privacy.erasureStarted'));

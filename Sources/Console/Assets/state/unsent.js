@@ -4,7 +4,7 @@ import { Problem } from '../lib/api.js';
 import { t } from '../lib/i18n.js';
 import { hasUnsavedEdits } from '../lib/unsaved.js';
 import { drafts } from './drafts.js';
-import { session, state, watch } from './store.js';
+import { session, state, talk, watch } from './store.js';
 
 /** An agent counts as typing for this many milliseconds after a key. */
 const TYPING_PAUSE = 3_000;
@@ -21,6 +21,33 @@ for (const type of ['keydown', 'input']) {
 }
 addEventListener('compositionstart', ({ target }) => { composing = target; }, true);
 addEventListener('compositionend', () => { composing = null; }, true);
+
+/** Counts the edits in all fields of the page. */
+let inputs = 0;
+
+for (const type of ['beforeinput', 'input', 'compositionstart']) {
+    addEventListener(type, () => { inputs += 1; }, true);
+}
+
+/**
+ * Returns a function that tells whether the agent has typed in any field since this call. Opening
+ * another session would then move the rest of the sentence into that customer's reply.
+ */
+export function noteTyping() {
+    const before = inputs;
+    return () => inputs !== before;
+}
+
+/**
+ * Returns a function that tells whether the agent has gone on with a session's reply since this
+ * call. An upload empties the draft, so a draft beside it was written later and counts too.
+ */
+export function noteComposing(id) {
+    const one = talk(id);
+    const [before, hadUpload] = [one.edits, isUploading(id)];
+    return () => one.edits !== before
+        || (hadUpload && (one.draft.trim() !== '' || one.files.length > 0));
+}
 
 const isPosting = (reply) => reply.state === 'posting';
 

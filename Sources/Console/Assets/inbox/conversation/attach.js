@@ -49,6 +49,7 @@ export function openAttachments({ onChanged }) {
 
     function add(chosen) {
         if (!id) return;
+        talk(id).edits += 1;
         for (const file of chosen) {
             // A canned reply that is inserted again, as after Undo, has its files here already.
             if (file.url && files().some((each) => each.file.url === file.url)) continue;
@@ -66,6 +67,7 @@ export function openAttachments({ onChanged }) {
             return false;
         }
         const one = talk(id);
+        one.edits += 1;
         recording = new AbortController();
         let voice = null;
         try {

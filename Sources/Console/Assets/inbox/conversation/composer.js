@@ -10,7 +10,7 @@ import { t } from '../../lib/i18n.js';
 import { openEditor } from './editor.js';
 import { EMPTY, ENTITY_LIMIT, joined, trimmed } from './entities.js';
 import { linkError } from './formatdialogs.js';
-import { alertNotLoaded, alertOf } from '../../lib/notice.js';
+import { alertNotLoaded, alertOf, inform } from '../../lib/notice.js';
 import { editLastReply } from './lastreply.js';
 import { replyBar } from './quotes.js';
 import { answer, isSureOf, takeOff } from './sending.js';
@@ -108,7 +108,10 @@ export function openComposer({ onSent }) {
      * the files were sent.
      */
     async function sendFiles(words, draft) {
-        if (sending.has(id)) return true;
+        if (sending.has(id)) {
+            if (words.text) inform(t('composer.notSent'), { detail: t('composer.afterUpload') });
+            return true;
+        }
         const alert = alertsAbout(id);
         const isCaption = fitsCaption(words);
         const to = id;
@@ -210,6 +213,7 @@ export function openComposer({ onSent }) {
     }
 
     function typed() {
+        talk(id).edits += 1;
         keep(id, editor.value());
         drawHint();
         drawTranslation();

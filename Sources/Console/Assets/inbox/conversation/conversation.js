@@ -13,6 +13,7 @@ import { explain, trouble } from '../../lib/notice.js';
 import { guarded, updateGuarded } from '../../lib/placeholder.js';
 import { mayRecord } from '../outcomes/permissions.js';
 import { startRecording } from '../outcomes/record.js';
+import { noteOpening, noteScreen } from '../onscreen.js';
 import { markOpened } from './opened.js';
 import { Position } from './position.js';
 import { openScroller } from './scroller.js';
@@ -30,7 +31,7 @@ const NEAR_END = 80;
 /** Closer to the top than this many pixels, older messages are loaded. */
 const NEAR_TOP = 200;
 
-/** The conversation on the page: { invite, showItem }. */
+/** The conversation on the page: { invite, showItem, jump, look }. */
 let current = null;
 
 // Enter on a link is a click too. The open session's own row changes no address.
@@ -39,6 +40,8 @@ addEventListener('click', ({ target }) => {
 });
 addEventListener('compose', () => queueMicrotask(() => current?.invite()));
 addEventListener('showitem', ({ detail }) => current?.showItem(detail));
+addEventListener('shownewest', () => current?.jump());
+document.addEventListener('visibilitychange', () => current?.look({ isSideEffect: true }));
 
 /** Builds the conversation; gives { node, draw, routed, focusComposer }. */
 export function openConversation({ togglePanel }) {
@@ -55,7 +58,7 @@ export function openConversation({ togglePanel }) {
     const toEndLabel = h('span');
     const toEnd = h('button.toend', { type: 'button', hidden: true, onclick: jump },
         icon('lower'), toEndLabel);
-    const composer = openComposer({ onSent: jump });
+    const composer = openComposer({ onSent: sent });
     const blank = h('div.blank', icon('inbox'), h('p.title', t('talk.blank.title')),
         h('p', t('talk.blank.text')),
         h('p.tip', parts('talk.blank.tip', { slash: h('kbd', '/'), help: h('kbd', '?') })));
@@ -70,7 +73,7 @@ export function openConversation({ togglePanel }) {
     let hasOlderFailed = false;
     const scroller = openScroller(scroll, log, scrolled);
     let position = new Position(null, scroller, log);
-    current = { invite, showItem };
+    current = { invite, showItem, jump, look };
     fitAboveKeyboard();
     if (hasBot()) loadBotMessages();
     if (state.me.projects.some((each) => each.translation)) loadTranslation();
@@ -78,6 +81,7 @@ export function openConversation({ togglePanel }) {
     function scrolled() {
         if (!shownID || !state.me) return;
         if (missed && scroller.isAtEnd()) changed();
+        look();
         drawToEnd();
         const isNearTop = scroll.scrollTop < NEAR_TOP && !scroller.isAtEnd();
         if (isNearTop && !position.isOpening && !hasOlderFailed) {
@@ -85,6 +89,10 @@ export function openConversation({ togglePanel }) {
         }
         if (!isNearTop) hasOlderFailed = false;
         translation?.requestVisible(scroll, log);
+    }
+
+    function look(options) {
+        if (shownID && state.me) noteScreen(position, options);
     }
 
     function showItem(item) {
@@ -122,6 +130,12 @@ export function openConversation({ togglePanel }) {
         scrolled();
     }
 
+    function sent() {
+        position.toEnd();
+        look({ isSideEffect: true });
+        scrolled();
+    }
+
     /** Further back: in this session, then in the customer's sessions before it. */
     function further(id) {
         return talk(id).next ? loadOlder(id) : loadEarlier(id);
@@ -141,6 +155,7 @@ export function openConversation({ togglePanel }) {
             updateGuarded(composer.node, () => composer.draw(each, one));
         });
         position.apply(one);
+        look();
         if (translates(id)) loadTranslation();
         translation?.requestVisible(scroll, log);
         missed = position.missed(one);
@@ -233,6 +248,7 @@ export function openConversation({ togglePanel }) {
             if (isOther) {
                 shownID = state.route.id;
                 position = new Position(shownID, scroller, log);
+                noteOpening(shownID);
                 reconcile(log, [], null);
                 releaseFiles();
                 composer.opened(shownID);

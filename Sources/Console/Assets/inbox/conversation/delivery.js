@@ -3,7 +3,7 @@
 import { call } from '../../lib/api.js';
 import { h, icon } from '../../lib/dom.js';
 import { has, t } from '../../lib/i18n.js';
-import { resend } from '../../state/load.js';
+import { loadTalk, resend } from '../../state/load.js';
 import { hasEnded, isWritable, needsDecision, session } from '../../state/store.js';
 import { alertsAbout } from '../../state/alerts.js';
 
@@ -45,19 +45,22 @@ export function choicesFor(item, id) {
     return { canResend: canDismiss || !each || !hasEnded(each), canDismiss };
 }
 
-function decisionButton(name, decide, failure) {
+function decisionButton(id, name, decide, failure) {
     return h('button.quiet', {
         type: 'button', disabled: !isWritable(),
         onclick: async (click) => {
+            if (click.detail > 1) return;
             const button = click.currentTarget;
             const alertOf = alertsAbout();
             button.disabled = true;
             try {
                 await decide();
+                await loadTalk(id);
             } catch (problem) {
                 alertOf(problem, failure);
-                button.disabled = !isWritable();
             }
+            // A message that fails again looks as before, so its row may not be redrawn.
+            button.disabled = !isWritable();
         },
     }, name);
 }
@@ -69,6 +72,7 @@ export function trouble(item, id) {
     const again = item.kind === 'message' ? t('delivery.resend') : t('common.retry');
     const dismiss = () => call('POST', `/outbox/${item.outbox}/dismiss`, {});
     return h('p.aftermath', deliveryAdvice(item), ' ',
-        canResend && decisionButton(again, () => resend(item), t('delivery.notResent')), ' ',
-        canDismiss && decisionButton(t('delivery.dismiss'), dismiss, t('delivery.notDismissed')));
+        canResend && decisionButton(id, again, () => resend(item), t('delivery.notResent')), ' ',
+        canDismiss
+            && decisionButton(id, t('delivery.dismiss'), dismiss, t('delivery.notDismissed')));
 }

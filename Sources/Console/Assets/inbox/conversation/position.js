@@ -125,6 +125,13 @@ export class Position {
         return count;
     }
 
+    /** Whether the end of an item of this session is in view or above it. */
+    hasReached(ordinal) {
+        if (this.#scroller.isAtEnd()) return true;
+        const row = this.#rowOf({ id: this.#id, ordinal });
+        return Boolean(row) && this.#scroller.hasReached(row.querySelector('.bubble') ?? row);
+    }
+
     #pass(one) {
         this.#passed = -1;
         for (const key of one.items.keys()) this.#passed = Math.max(this.#passed, Number(key));

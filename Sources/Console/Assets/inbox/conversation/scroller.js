@@ -83,6 +83,9 @@ export function openScroller(scroll, log, onMoved) {
     return {
         isAtEnd: () => isAtEnd,
         distanceToEnd: () => lastPosition() - scroll.scrollTop,
+        /** Whether the end of an element is in view or above it. */
+        hasReached: (node) => node.getBoundingClientRect().bottom
+            <= scroll.getBoundingClientRect().bottom + AT_END,
         toEnd: () => moveTo(lastPosition()),
         /** Runs a function that changes the page, without moving what the agent reads. */
         keep(change) {

@@ -10,6 +10,7 @@ import { erasureProgress, followErasures, privacyButtons } from '../../lib/priva
 import { reachOf, said } from '../../lib/words.js';
 import { loadTalk } from '../../state/load.js';
 import { isErased, isMine, isWritable, manages, project } from '../../state/store.js';
+import { isStillWanted } from '../actions.js';
 
 const DATE = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const UTM = ['source', 'medium', 'campaign', 'term', 'content'];
@@ -112,6 +113,7 @@ function privacy(each) {
     return h('section.card', h('h2', t('privacy.title')), privacyButtons({
         project: each.project, customer: each.customer, version: each.version, isManager,
         isOff: !isWritable(), changed: () => loadTalk(each.id),
+        beforeBlock: (dialog) => isStillWanted(each, dialog),
     }));
 }
 

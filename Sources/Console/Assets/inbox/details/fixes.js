@@ -2,7 +2,8 @@
 
 import { Problem, get, post, put } from '../../lib/api.js';
 import { t } from '../../lib/i18n.js';
-import { alertOf, inform, tell } from '../../lib/notice.js';
+import { about, alertOf, inform, tell } from '../../lib/notice.js';
+import { customerName } from '../../state/alerts.js';
 import { absorbSession, manages, state } from '../../state/store.js';
 
 // Each function below reads a resource and returns an edit: { path, etag, before, after }.
@@ -78,27 +79,31 @@ export function mayApply({ code, agent }, session) {
     }[RELEASES[code].role];
 }
 
-/** Saves an edit. Returns the notice action that undoes it, unless it is changed again first. */
-async function save({ path, etag, before, after }) {
+/**
+ * Saves an edit for the customer `name`. Returns the notice action that undoes it, unless it is
+ * changed again first.
+ */
+async function save({ path, etag, before, after }, name) {
     const { data } = await put(path, after, etag);
     const saved = Array.isArray(after) ? data.membersETag : data.etag;
     const run = () => put(path, before, saved).then(
         () => tell(t('why.undone')),
         (problem) => (problem.status === 412
-            ? inform(t('why.notUndone'), { detail: t('why.changedAgain') })
-            : alertOf(problem, t('why.notUndone'))));
+            ? inform(about(name, t('why.notUndone')), { detail: t('why.changedAgain') })
+            : alertOf(problem, t('why.notUndone'), name)));
     return { name: t('common.undo'), run };
 }
 
 /** Applies a release, which `text` describes. */
 export async function applyRelease(release, session, text) {
+    const name = customerName(session.id);
     const edit = await RELEASES[release.code].edit(release, session);
     // Checked after the ETag was read, so that an outdated release never overwrites a newer value.
     const { data } = await get(`/sessions/${session.id}`);
     const isOffered = data.releases?.some(({ code, agent, limit }) => code === release.code
         && agent?.id === release.agent?.id && limit === release.limit);
     if (!isOffered) throw new Problem(409, { code: 'version_conflict' });
-    tell(t('why.applied'), { detail: text, action: await save(edit) });
+    tell(t('why.applied'), { detail: text, action: await save(edit, name) });
 }
 
 async function transfer({ id, version }, to, confirm) {
@@ -115,7 +120,8 @@ export async function assign(session, agent, isOverride) {
 /** Gives the signed-in manager the Reply permission, then the session. */
 export async function joinAndTake(session) {
     const { id } = state.me.agent;
-    const action = await save(await editMember(session.project, id, withReply));
+    const name = customerName(session.id);
+    const action = await save(await editMember(session.project, id, withReply), name);
     tell(t('why.joined'), { action });
     const { data } = await get(`/sessions/${session.id}`);
     if (data.state === 'unassigned') await transfer(data, id, true);

@@ -4,8 +4,9 @@ import { get } from '../../lib/api.js';
 import { select } from '../../lib/dialog.js';
 import { h } from '../../lib/dom.js';
 import { has, locale, t } from '../../lib/i18n.js';
-import { alertOf, inform, trouble } from '../../lib/notice.js';
+import { about, inform, trouble } from '../../lib/notice.js';
 import { moment, reasonTexts } from '../../lib/words.js';
+import { alertsAbout, customerName } from '../../state/alerts.js';
 import { isWritable, manages, project, state, talk } from '../../state/store.js';
 import { candidates, nameOf } from '../decision.js';
 import { applyRelease, assign, joinAndTake, mayApply, roleFor } from './fixes.js';
@@ -57,12 +58,13 @@ export function waitingCard(host, redraw) {
     async function run(fix) {
         if (view.isBusy) return;
         view.isBusy = true;
+        const [name, alert] = [customerName(), alertsAbout()];
         try {
             await fix();
         } catch (failure) {
             const isOutdated = ['version_conflict', 'needs_confirmation'].includes(failure.code);
-            if (isOutdated) inform(t('why.notApplied'), { detail: t('why.outdated') });
-            else alertOf(failure, failure.isUncertain ? undefined : t('why.notApplied'));
+            if (isOutdated) inform(about(name, t('why.notApplied')), { detail: t('why.outdated') });
+            else alert(failure, failure.isUncertain ? undefined : t('why.notApplied'));
         }
         await load();
         view.isBusy = false;

@@ -1,0 +1,201 @@
+"""Complete buries no message that the agent has not seen, and misdirects nothing that they type."""
+
+import pytest
+from outages import reply_box, until
+from playwright.sync_api import expect
+from steps import hold, open_session, read_session, send
+from test_finishing import FIRST, SECOND, button, is_active, open_desk, received, upload_slowly
+
+HISTORY = "**/history?*"
+
+
+def stop_clock(page):
+    """Stops the page's clock, so that a slow machine cannot use up a second."""
+    page.evaluate("() => { window.now = performance.now(); performance.now = () => window.now; }")
+
+
+def notices(page, text):
+    return page.locator(".notice", has_text=text)
+
+
+def expect_open(page, name):
+    expect(page.locator(".head h1")).to_have_text(name)
+
+
+def writes(office, page, text):
+    office.customer_writes("First One", text, user=FIRST)
+    expect(page.locator(".message.theirs", has_text=text.split()[-1])).to_be_attached()
+
+
+@pytest.mark.parametrize("is_typed_first", [False, True])
+def test_writing_more_during_an_upload_cancels_complete(office, is_typed_first):
+    page = open_desk(office)
+    let_go = upload_slowly(page)
+    if is_typed_first:
+        send(page, "PS the password")
+        expect(notices(page, "still being uploaded")).to_be_visible()
+    page.keyboard.press("Alt+e")
+    if not is_typed_first:
+        page.keyboard.type("PS the password")
+    let_go()
+    expect(notices(page, "not completed")).to_contain_text("written more to First One")
+    page.keyboard.type(" is 1234\n")
+    until(page, "the text arrives", lambda: len(received(office)) == 2)
+    assert received(office)[-1]["text"] == "PS the password is 1234"
+    page.keyboard.press("Alt+e")
+    expect_open(page, "Second One")
+
+
+def test_no_other_session_opens_while_the_agent_types(office):
+    page = open_desk(office)
+    let_go = hold(page, "**/complete")
+    with page.expect_request("**/complete"):
+        page.keyboard.press("Alt+e")
+    page.keyboard.type("PS")
+    let_go()
+    expect(notices(page, "Completed: First One")).to_be_visible()
+    expect_open(page, "First One")
+
+    let_go = hold(page, "**/reopen")
+    with page.expect_request("**/reopen"):
+        button(notices(page, "Completed: First One"), "Undo").click()
+    open_session(page, "Second One")
+    page.keyboard.type("For the ")
+    with page.expect_response("**/reopen"):
+        let_go()
+    expect(page.locator(".session")).to_have_count(2)
+    page.keyboard.type("second")
+    expect_open(page, "Second One")
+    expect(reply_box(page)).to_have_js_property("value", "For the second")
+
+
+@pytest.mark.parametrize("verb", ["Complete", "Return to bot"])
+def test_a_message_that_has_just_appeared_stops_the_first_press(office, verb):
+    page = open_desk(office)
+    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    stop_clock(page)
+    writes(office, page, "Wait!")
+    page.evaluate("window.now += 900")
+    button(page, verb).click()
+    expect(notices(page, "may not have seen")).to_contain_text("First One")
+    assert is_active(office)
+    button(page, verb).click()
+    expect_open(page, "Second One")
+
+
+def test_a_request_for_a_person_counts_as_a_message(office):
+    page = open_desk(office)
+    office.admin.put(f"/api/v1/projects/{office.project}", {"botProgram": {"enabled": True}})
+    stop_clock(page)
+    office.webhook({"callback_query": {
+        "id": "1", "chat_instance": "1", "data": "roundhouse:agent",
+        "from": {"id": FIRST, "is_bot": False, "first_name": "First", "last_name": "One"},
+        "message": {"message_id": 1, "date": 1_770_000_000, "text": "Help",
+                    "chat": {"id": FIRST, "type": "private"}}}})
+    expect(page.get_by_role("log")).to_contain_text("roundhouse:agent")
+    page.keyboard.press("Alt+e")
+    expect(notices(page, "may not have seen")).to_be_visible()
+    page.keyboard.press("Alt+e")
+    expect_open(page, "Second One")
+
+
+def test_a_message_on_screen_for_a_second_needs_one_press(office):
+    page = open_desk(office)
+    stop_clock(page)
+    writes(office, page, "Thanks")
+    page.evaluate("window.now += 1001")
+    page.keyboard.press("Alt+e")
+    expect_open(page, "Second One")
+
+
+@pytest.mark.parametrize("before", ["nothing", "reply", "scroll"])
+def test_a_message_below_the_view_counts_once_the_agent_has_gone_to_it(office, before):
+    page = open_desk(office, width=390, height=800)
+    stop_clock(page)
+    writes(office, page, "line\n" * 100 + "long")
+    page.locator(".talk .scroll").evaluate("(node) => { node.scrollTop = 0; }")
+    expect(page.locator(".toend")).to_be_visible()
+    writes(office, page, "Wait!")
+    page.evaluate("window.now += 5000")
+    if before == "reply":
+        send(page, "Goodbye")
+    if before == "scroll":
+        button(page, "1 new message").click()
+    else:
+        button(page, "Complete").click()
+        expect(notices(page, "may not have seen")).to_be_visible()
+        expect(page.locator(".message.theirs", has_text="Wait!")).to_be_in_viewport()
+        assert is_active(office)
+    page.keyboard.press("Alt+e")
+    expect_open(page, "Second One")
+
+
+def test_complete_needs_the_history_and_the_second_starts_when_it_is_drawn(office):
+    page = open_desk(office)
+    stop_clock(page)
+    let_go = hold(page, HISTORY)
+    page.keyboard.press("Alt+e")
+    expect_open(page, "Second One")
+    page.evaluate("window.now += 5000")
+    for count in (1, 2):
+        page.keyboard.press("Alt+e")
+        expect(notices(page, "Second One has not loaded")).to_have_count(count)
+    let_go()
+    expect(page.locator(".message.theirs")).to_have_count(1)
+    page.keyboard.press("Alt+e")
+    send(page, "Still here")
+    expect(page.locator(".message.ours .delivery")).to_have_text("Sent")
+    assert office.session_of(SECOND)["state"] == "assigned"
+    page.evaluate("window.now += 1001")
+    page.keyboard.press("Alt+e")
+    expect(page.locator(".head")).to_contain_text("Completed")
+
+
+def test_a_history_that_fails_to_load_stops_only_the_first_press(office):
+    page = open_desk(office)
+    page.route(HISTORY, lambda route: route.fulfill(status=500, json={"code": "internal"}))
+    open_session(page, "Second One")
+    expect(page.locator(".talk .note .said")).to_be_visible()
+    page.keyboard.press("Alt+e")
+    expect(notices(page, "has not loaded")).to_be_visible()
+    page.keyboard.press("Alt+e")
+    expect_open(page, "First One")
+
+
+def test_a_block_waits_for_an_upload(office):
+    page = open_desk(office)
+    let_go = upload_slowly(page)
+    button(page, "Block").click()
+    button(page.get_by_role("dialog"), "Block").click()
+    expect(notices(page, "Waiting until the files")).to_be_attached()
+    assert is_active(office)
+    let_go()
+    until(page, "it is blocked", lambda: office.session_of(FIRST)["state"] == "completed")
+    assert any("file" in item for item in office.admin.history(office.session_of(FIRST)["id"]))
+    expect(page.locator(".notice.bad")).to_have_count(0)
+
+
+def test_late_errors_of_a_block_and_of_a_fix_name_the_customer(office):
+    page = open_desk(office, ("reply", "manage"))
+
+    def fails_late(address, press, words):
+        let_go = hold(page, address)
+        with page.expect_request(address):
+            press()
+        page.keyboard.press("Escape")
+        page.evaluate("location.hash = '#/mine'")
+        read_session(page, "Second One")
+        let_go(lambda route: route.fulfill(status=403, json={"code": "forbidden"}))
+        return expect(notices(page, words))
+
+    button(page, "Block").click()
+    block = button(page.get_by_role("dialog"), "Block")
+    fails_late("**/block", block.click, "Not blocked").to_contain_text("First One")
+
+    path = f"/api/v1/projects/{office.project}"
+    office.admin.put(path, {"claimOnly": True})
+    session = office.session_of(office.customer_writes("Third One", "Hello"))
+    page.goto(f"{office.url}/#/waiting/{session['id']}")
+    fix = page.locator(".panel .why").get_by_role("button", name="Apply:").first
+    expect(fix).to_be_visible()
+    fails_late(f"**{path}", fix.click, "Not applied").to_contain_text("Third One")
