@@ -41,7 +41,7 @@ VOLATILE = {
     "finishedAt", "finishedIndex", "erasedThrough", "done",
 }
 # These change when a reply fails, which can be at any time after the request that sent it.
-FOLLOW_DELIVERY = ("unread", "unansweredSince")
+FOLLOW_DELIVERY = ("unread", "unansweredSince", "undelivered")
 
 
 @contextlib.contextmanager
