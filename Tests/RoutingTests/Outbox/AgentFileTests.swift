@@ -269,7 +269,7 @@ import Wire
         #expect(command.forJournal == .reply(SessionID(4), by: AgentID(2), text: "x"))
         #expect(Command.forgetFiles(holder: 2, but: 9).forJournal == .advance)
         let sent = Command.finishSending(OutboxID(1), epoch: 2, .sentFile(messageID: 3, told))
-        #expect(sent.forJournal == .finishSending(OutboxID(1), epoch: 2, .sent(messageID: 0)))
+        #expect(sent.forJournal == .finishSending(OutboxID(1), epoch: 2, .sent(messageID: 3)))
     }
 
     @Test func `Of an erased customer's file its kind alone may stay`() throws {
