@@ -25,6 +25,8 @@ OUTDATED = 76
 # Beyond the update ids and users of the fixture.
 NEW = 10_000
 NOT_NOW = 75
+# 2026-01-01, in seconds since 1970.
+BEFORE_ALL_RECORDINGS = 1_767_225_600
 FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
 LATER = sorted(FIXTURES.glob("level-[2-9]"))
 SINCE_LEVEL_4 = sorted(FIXTURES.glob("level-[4-9]"))
@@ -173,8 +175,14 @@ def test_data_of_a_later_level_is_opened_served_and_goes_on(old_node, rows):
 
 
 @pytest.mark.parametrize("old_cluster", REPLAYED, ids=name_of, indirect=True)
-def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster):
+def test_a_released_log_gives_the_rows_that_its_release_wrote(old_cluster, tmp_path, monkeypatch):
     """Node 1 continues the release's digest of every row change. Node 2 computes its own."""
+    # Log time then continues from the last entry. With today's date, the privacy sweep would find
+    # expired entries and compact the log.
+    shim = Shim(build("shim.c", tmp_path), tmp_path / "control")
+    shim.set_clock(BEFORE_ALL_RECORDINGS - int(time.time()))
+    for name, value in shim.environment.items():
+        monkeypatch.setenv(name, value)
     old_cluster.start()
     node, ports = old_cluster[1], free_ports(3)
     assert level(node, "raise").returncode == 0
