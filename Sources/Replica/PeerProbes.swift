@@ -107,6 +107,20 @@ extension Replica {
         }
     }
 
+    /// A first start needs every founder's report, and no other frame is sent before it. So it does
+    /// not rely on having seen a link open, and also probes the founders whose link seems closed.
+    mutating func probeFounders() {
+        guard raft.missingFounders != nil else { return founderProbeDeadline = nil }
+        if let deadline = founderProbeDeadline {
+            guard deadline <= now else { return }
+            for peer in raft.configuration.voters
+            where peer != id && !probes.contains(peer) && !peersWithoutDirectories.contains(peer) {
+                outgoing.append((peer, .probe(token: PeerProbes.token(at: now))))
+            }
+        }
+        founderProbeDeadline = now.advanced(by: limits.probeInterval)
+    }
+
     mutating func sendProbes() {
         guard let deadline = probes.nextDeadline, deadline <= now else { return }
         for peer in probes.takeDue(at: now, interval: probeInterval) {

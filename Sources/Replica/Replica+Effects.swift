@@ -18,6 +18,7 @@ extension Replica {
         proposeOwnCommands()
         dispatch()
         sendProbes()
+        probeFounders()
         var consensus = raft.takeEffects()
         if let change = consensus.change { effects.change = change }
         for read in consensus.reads { readAnswered(read.id, read.index) }
@@ -62,6 +63,7 @@ extension Replica {
         next = Self.earlier(next, resendDeadline)
         next = Self.earlier(next, advanceDeadline)
         next = Self.earlier(next, probes.nextDeadline)
+        next = Self.earlier(next, founderProbeDeadline)
         return Self.earlier(next, errands.nextDeadline)
     }
 

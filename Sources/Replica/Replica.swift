@@ -28,6 +28,8 @@ public struct Replica: Sendable {
     var clock: LogClock
     var agreement = ClockAgreement()
     var probes = PeerProbes()
+    /// When `probeFounders` sends next; nil after a first start.
+    var founderProbeDeadline: Instant?
     /// Passed to peers with each probe reply, for monitoring. At most `PeerStatus.maxBytes`.
     public var sharedStatus: [UInt8] = []
     /// Which entries tell the log's time.

@@ -89,6 +89,11 @@ import Testing
         try run((.swarm, 21_129, 30, false))
     }
 
+    /// Two paused founders missed that their link had opened, and never exchanged a frame.
+    @Test func `A seed that never elected a first leader stays`() throws {
+        try run((.swarm, 20_121_394, 30, false))
+    }
+
     private func run(_ kept: Kept) throws {
         _ = try Run.run(
             .drawn(
