@@ -52,6 +52,7 @@ extension API {
         @Null var startAt: String?
         var state: String
         @Null var problem: String?
+        var warning: String?
         @Null var createdBy: Named?
         var createdAt: String
         @Null var startedAt: String?
@@ -74,6 +75,8 @@ extension API {
             startAt = content.startAt?.text
             self.state = broadcast.state.word
             problem = broadcast.problem?.word
+            let isHeld = broadcast.problem == .backupRestored && !broadcast.state.hasEnded
+            warning = isHeld ? Broadcast.restoreWarning : nil
             createdBy = broadcast.createdBy.map(state.named)
             createdAt = broadcast.createdAt.text
             startedAt = broadcast.startedAt?.text

@@ -101,6 +101,7 @@ extension ConversionFacts {
                 subject.trigger == .outcome(type.key)
             else { throw .corrected }
             (at, amount, transactionID) = (outcome.at, outcome.amount, outcome.transactionID)
+            eventID = outcome.transactionEventID(in: session.project) ?? eventID
         }
         // A click is dated by the clock of the node that answered it.
         (self.name, at, clickedAt) = (name, max(at, click.at), click.at)

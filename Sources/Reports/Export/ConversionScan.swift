@@ -152,7 +152,8 @@ package struct ConversionScan: Sendable {
         let subject = Conversion.Subject(
             trigger: trigger, session: session.id, touch: touch, outcome: outcome?.id)
         let line = GoogleConversions.line(
-            cells, name: name, at: time, amount: outcome?.amount, orderID: subject.eventID)
+            cells, name: name, at: time, amount: outcome?.amount,
+            orderID: outcome?.transactionEventID(in: session.project) ?? subject.eventID)
         lines.append(Line(subject: subject, click: click, bytes: line))
         bytes += line.count
     }

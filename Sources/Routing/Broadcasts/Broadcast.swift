@@ -75,7 +75,7 @@ public struct Broadcast: Hashable, Sendable {
         case projectArchived = 5
         /// Telegram refused several messages in a row, for example because of a button's URL.
         case messageRejected = 6
-        /// The cluster was restored from a backup, after which it may have been sent.
+        /// `restore` or `recover` has lost changes, among which it may have been sent.
         case backupRestored = 7
 
         /// The API's name of the case.
@@ -91,6 +91,12 @@ public struct Broadcast: Hashable, Sendable {
             }
         }
     }
+
+    /// What `Problem.backupRestored` means for the person who decides about the broadcast.
+    public static let restoreWarning =
+        "The cluster was restored from a backup or recovered, and may have forgotten who has "
+        + "received this broadcast, who has unsubscribed or was erased, and that it was changed or "
+        + "cancelled. Sending it can reach customers twice, or after they have unsubscribed."
 
     /// The broadcast's ID.
     public let id: BroadcastID

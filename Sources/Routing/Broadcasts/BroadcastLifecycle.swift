@@ -17,6 +17,11 @@ extension RoutingState {
             .sorted { $0.id < $1.id }
     }
 
+    /// The broadcasts of all projects that can still be sent, including drafts, oldest first.
+    public var unfinishedBroadcasts: [Broadcast] {
+        records.broadcasts.values.filter { !$0.state.hasEnded }.sorted { $0.id < $1.id }
+    }
+
     /// Whether an operator (nil), an administrator or a member with the permission asks.
     public func mayBroadcast(_ agent: AgentID?, in project: ProjectID) -> Bool {
         guard let agent, !isAdministrator(agent) else { return true }
@@ -126,6 +131,19 @@ extension RoutingState {
     mutating func haltBroadcasts(of project: ProjectID) {
         for broadcast in activeBroadcasts where broadcast.project == project {
             _ = pauseBroadcast(broadcast.id, by: nil, problem: .projectArchived)
+        }
+    }
+
+    /// Stops and marks every broadcast that a lost history may have sent. Its version changes, so
+    /// that a conditional request from before the warning fails.
+    mutating func holdUnfinishedBroadcasts() {
+        for id in unfinishedBroadcasts.map(\.id) {
+            _ = change(id, by: nil, from: Broadcast.State.allCases) { _, broadcast in
+                broadcast.state = broadcast.startedAt == nil ? .draft : .paused
+                broadcast.problem = .backupRestored
+                return nil
+            }
+            noteChange(by: .broadcast(.pause(id, by: nil)))
         }
     }
 

@@ -78,6 +78,9 @@ public struct CustomerOutcome: Hashable, Sendable {
     public internal(set) var isVoided = false
     /// A repeated request is compared with this, so that it still succeeds after a correction.
     var original: Original?
+    /// Level 5: its conversions take their event ID from `transactionID`. Earlier outcomes keep the
+    /// event ID that platforms already know.
+    var isNamedByTransaction = false
 
     /// What it adds to net revenue in `amount`'s currency: negative for a refund, and 0 for a lead
     /// or a voided outcome.
@@ -96,6 +99,7 @@ public struct CustomerOutcome: Hashable, Sendable {
     var withoutTransaction: CustomerOutcome {
         var outcome = self
         (outcome.transactionID, outcome.original) = ("", nil)
+        outcome.isNamedByTransaction = false
         return outcome
     }
 }
@@ -116,7 +120,7 @@ extension CustomerOutcome: Coded {
     private static let extras = ExtraFields<CustomerOutcome>([
         .init(1, \.amount), .init(2, \.transactionID, default: ""), .init(3, \.recordedBy),
         .init(4, \.credit, default: OutcomeCredit()), .init(5, \.isVoided, default: false),
-        .init(6, \.original),
+        .init(6, \.original), .init(7, \.isNamedByTransaction, default: false),
     ])
 
     func encode(into writer: inout ByteWriter) {

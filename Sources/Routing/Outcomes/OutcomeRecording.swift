@@ -89,6 +89,7 @@ extension RoutingState {
             id: OutcomeID(now.index), at: now.time, source: source, type: type.number,
             kind: type.kind, amount: entry.amount, transactionID: entry.transactionID,
             recordedBy: recorder)
+        outcome.isNamedByTransaction = level >= .fifth && !entry.transactionID.isEmpty
         let sale = isRefund ? related.first?.outcome : nil
         outcome.credit = sale?.credit ?? credit(in: session, to: agent, types)
         session.outcomes.append(outcome)

@@ -88,26 +88,19 @@ public enum StateBackup {
         try database.prepare("INSERT INTO identity VALUES(2, ?)").run(1, keyFingerprint)
     }
 
-    /// Makes a directory without rows a node's whose rows are the copy's: its log begins behind
-    /// them. The copy stays what it is. Gives the log, to be written and closed.
-    public static func restore(
-        _ path: String, into directory: DataDirectory, identity: StoreIdentity,
-        progress: BackupProgress, decodeConfiguration: ([UInt8]) -> Configuration?
-    ) throws(StorageError) -> (log: LogStore, mark: AppliedMark) {
-        let mark = try examine(path)
-        removeFile(directory.incomingPath)
-        try copy(path, to: directory.incomingPath, progress)
-        try StateInstall.verify(directory.incomingPath, progress: progress)
-        let (log, _) = try LogStore.open(
-            path: directory.logPath, identity: identity, decodeConfiguration: decodeConfiguration)
-        do throws(StorageError) {
-            _ = try StateInstall.install(
-                directory.incomingPath, mark: mark, into: directory, log: log, identity: identity)
-            return (log, mark)
-        } catch {
-            log.close()
-            throw error
-        }
+    /// Copies a backup or a state file to the directory's `incomingPath`, verifies the copy and
+    /// opens it as this node's. `StateInstall` can install it once it is closed.
+    public static func stage(
+        _ path: String, in directory: DataDirectory, identity: StoreIdentity,
+        progress: BackupProgress
+    ) throws(StorageError) -> StateStore {
+        let incoming = directory.incomingPath
+        removeFile(incoming)
+        try copy(path, to: incoming, progress)
+        try StateInstall.verify(incoming, progress: progress)
+        try StateInstall.adopt(
+            incoming, mark: try examine(path), identity: identity, options: .state)
+        return try StateStore.open(path: incoming, identity: identity)
     }
 
     /// The state file in force, by log.db's mark.

@@ -81,7 +81,7 @@ public enum StateInstall {
 
     /// Makes a received file this node's own: compares whose state it is and up to where it goes,
     /// and writes this node's number into it. The file is one file afterwards, without a WAL.
-    private static func adopt(
+    static func adopt(
         _ path: String, mark: AppliedMark, identity: StoreIdentity, options: StoreOptions
     ) throws(StorageError) {
         let database = try Database(path: path, role: .plain(options))

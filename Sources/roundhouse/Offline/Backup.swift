@@ -166,7 +166,7 @@ public enum Backup {
                         + "will ever run again, then repeat the command with --force-new-cluster.")
                 return 75
             }
-            try install(file, configuration, members.configuration, secrets, at: meta.time)
+            try install(file, configuration, members.configuration, secrets)
             return 0
         }
     }
@@ -190,30 +190,27 @@ public enum Backup {
 
     private static func install(
         _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
-        _ secrets: Keyring, at time: LogTime
+        _ secrets: Keyring
     ) throws {
         umask(0o077)
-        let broadcasts = try activeBroadcasts(in: file)
         let id = configuration.node
         let directory = try DataDirectory.open(configuration.dataDirectory)
         try KeyEvidence.record(secrets, in: directory)
-        let (log, mark) = try showingProgress { progress in
-            try StateBackup.restore(
-                file, into: directory, identity: Stores.identity(configuration),
-                progress: progress, decodeConfiguration: Replica.decodeConfiguration)
+        let identity = Stores.identity(configuration)
+        let history = try showingProgress {
+            try NewHistoryFile(from: file, in: directory, identity: identity, progress: $0)
         }
+        let (log, _) = try LogStore.open(
+            path: directory.logPath, identity: identity,
+            decodeConfiguration: Replica.decodeConfiguration)
         defer { log.close() }
+        try history.install(log: log)
         let sole = SoleMember(configuration, after: members)
         let alone = sole.configuration
-        let (term, index) = (mark.term.next, mark.index.next)
-        var entries = [
+        let (term, index) = (history.mark.term.next, history.mark.index.next)
+        let entries = [
             Entry(index: index, term: term, kind: .configuration, payload: alone.encoded)
         ]
-        // They may have been sent since the backup, and would reach their whole audience again.
-        for broadcast in broadcasts {
-            let halt = Command.broadcast(.halt(broadcast, .backupRestored))
-            entries.append(entry(of: halt, at: entries.last!.index.next, term: term, time: time))
-        }
         try log.write([
             Persist(id: 1, hardState: HardState(term: term, votedFor: nil), entries: entries)
         ])
@@ -223,17 +220,7 @@ public enum Backup {
             Node \(id) is the only member, as of entry \(index) of term \(term).
             \(sole.nextSteps)
             """)
-    }
-
-    /// The broadcasts that are scheduled or sending in a backup.
-    private static func activeBroadcasts(in file: String) throws -> [BroadcastID] {
-        var state = ReplicatedState()
-        try DirectoryInspection.visitRows(of: [.broadcast], in: file) {
-            table, major, minor, value in
-            // The node reports a damaged row when it starts.
-            try? state.load(table: table, major: major, minor: minor, value: value)
-        }
-        return state.routing.activeBroadcasts.map(\.id)
+        NewHistoryNotes.report(held: history.heldBroadcasts)
     }
 
     private static func refuseData(_ path: String) throws {
@@ -265,7 +252,8 @@ public enum Backup {
               - Clicks that were redirected but not yet in the log are lost.
               - Messages that were queued at backup time are sent, even if they have been sent
                 since, so customers may receive them twice. Messages that were being sent become
-                `uncertain`. Broadcasts that were scheduled or sending are stopped.
+                `uncertain`.
+            \(NewHistoryNotes.consequences)
               - No node of the old cluster may ever start again with its old files. That would
                 create two clusters with the same identity (split brain).
             """)

@@ -67,22 +67,31 @@ public enum ForcedRecovery {
         let alone = sole.configuration
         let term = found.stored.hardState.term.next
         let index = found.stored.last.index.next
+        let membership = Entry(
+            index: index, term: term, kind: .configuration, payload: alone.encoded)
+        let unapplied = found.stored.tail.filter { $0.index > found.state.applied.index }
+        umask(0o077)
+        let history = try NewHistoryFile(
+            from: found.state.path, followedBy: unapplied + [membership], in: directory,
+            identity: Stores.identity(configuration), progress: BackupProgress())
+        // The membership comes first, so that no crash leaves the new history in the old cluster.
         try found.log.write([
             Persist(
                 id: 1, hardState: HardState(term: term, votedFor: nil),
-                entries: [
-                    Entry(index: index, term: term, kind: .configuration, payload: alone.encoded)
-                ],
+                entries: [membership],
                 directories: Directories(
                     only: .init(
                         node: id, directory: SecureRandom.uint64(),
                         position: LogPosition(index: index, term: term))))
         ])
+        found.state.close()
+        try history.install(log: found.log)
         print(
             """
-            Done: node \(id) is the only member, as of entry \(index) of term \(term).
+            Done: node \(id) is the only member, as of entry \(history.mark.index) of term \(term).
             \(sole.nextSteps)
             """)
+        NewHistoryNotes.report(held: history.heldBroadcasts)
         return 0
     }
 
@@ -113,6 +122,7 @@ public enum ForcedRecovery {
                 Telegram resends only the updates that were not acknowledged.
               - Entries at the end of this log that were never acknowledged become committed.
               - Messages that a lost leader was sending become `uncertain`.
+            \(NewHistoryNotes.consequences)
               - The other nodes (\(others.isEmpty ? "none" : others)) must never start again with
                 their old files. That would create two clusters with the same identity
                 (split brain).

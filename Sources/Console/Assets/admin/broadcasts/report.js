@@ -78,7 +78,7 @@ export function broadcastReport({ project, reopen }, first) {
     const buttons = {
         unschedule: button('button', t('broadcast.unschedule'), posting('pause')),
         pause: button('button', t('broadcast.pause'), posting('pause')),
-        resume: button('button.primary', t('broadcast.resume'), posting('resume')),
+        resume: button('button.primary', t('broadcast.resume'), resume),
         cancel: button('button', t('broadcast.cancel.open'), cancel),
         remove: button('button', t('common.delete'), remove),
     };
@@ -139,6 +139,12 @@ export function broadcastReport({ project, reopen }, first) {
         }
         await live.now();
         setBusy(false);
+    }
+
+    async function resume() {
+        if (broadcast.warning && !await ask(t('broadcast.resumeHeld', broadcast),
+            t('broadcast.problem.backupRestored'), t('broadcast.resume'))) return;
+        await act(project, broadcast, 'resume');
     }
 
     async function cancel() {

@@ -29,8 +29,9 @@ export function statePill(broadcast) {
 }
 
 /** Why the cluster stopped a broadcast, if it did. One that had not begun is a draft again. */
-export function problemNote({ problem }) {
+export function problemNote({ problem, warning }) {
     const key = `broadcast.problem.${problem}`;
+    if (problem === 'backupRestored') return warning && h('p.alarm', t(key));
     return problem && h('p.alarm', t('broadcast.stopped', { reason: has(key) ? t(key) : problem }));
 }
 

@@ -1,0 +1,87 @@
+import Wire
+
+/// The numbers that `restore` and `recover` skip, because the lost history may have used them.
+///
+/// They grow with the wall clock, so that two restores of one backup use different numbers too.
+public enum NewHistory {
+    /// No new history begins below this log index, and no other history gets this far in practice.
+    public static let lowestIndex: Int64 = 1 << 34
+
+    /// 2026-01-01T00:00Z.
+    private static let origin: Int64 = 1_767_225_600_000
+    /// A start token has 40 bits for the ID of a pool. The clock reaches this in 2060.
+    private static let indexLimit: Int64 = 1 << 40
+    /// The indexes that are skipped if the clock is of no use.
+    private static let indexesWithoutClock: Int64 = 1 << 32
+
+    /// Telegram starts a bot's update IDs below this.
+    private static let telegramStartLimit: Int64 = 1_000_000_000
+    private static let updateMargin = 1_000_000.0
+    private static let updatesPerMillisecond = 0.1
+
+    /// The log index at which a new history begins: one for each millisecond since `origin`.
+    public static func index(after last: Int64, at wall: LogTime) -> Int64 {
+        let (floor, byClock) = (max(last, lowestIndex), wall.milliseconds - origin)
+        return byClock > floor && byClock < indexLimit ? byClock : floor + indexesWithoutClock
+    }
+
+    /// The update ID after which a program's IDs continue, `lost` milliseconds after `last`.
+    ///
+    /// Some bot libraries keep an update ID in 32 bits. So the gap grows ever more slowly, and
+    /// never takes more than half of the IDs that are left.
+    static func updateID(after last: Int64, lost: Int64) -> Int64 {
+        let base = max(last, telegramStartLimit)
+        let left = Double(Int64(Int32.max) - base)
+        let available = left > 2 * updateMargin ? left / 2 : Double(Int32.max)
+        let wanted = updateMargin + updatesPerMillisecond * Double(max(0, lost))
+        return base + Int64(available * wanted / (available + wanted))
+    }
+}
+
+extension RoutingState {
+    /// Prepares the state of a backup or a survivor to continue at `NewHistory.index`, and returns
+    /// the changed rows. `time` is its log time.
+    ///
+    /// This is not a command: it runs offline on the only member, and every other node gets the
+    /// result in a snapshot. It writes only what the state's feature level can already express.
+    public mutating func beginNewHistory(at index: Int64, time: LogTime, wall: LogTime)
+        -> [RowChange]
+    {
+        now = Moment(index: index, time: time)
+        skipUpdateIDs(lost: wall.milliseconds - time.milliseconds)
+        skipVersions()
+        holdUnfinishedBroadcasts()
+        writeRows()
+        defer { draft.applied = Applied() }
+        return draft.applied.rows
+    }
+
+    /// A program's old offset then confirms no new update. The backlog keeps its IDs, so the offset
+    /// still confirms what the program got. Any project may have had a program in the lost history.
+    private mutating func skipUpdateIDs(lost: Int64) {
+        guard level >= .fourth else { return }
+        for room in rooms where room.project.lifecycle != .deleted {
+            let seen = room.seen.intervals.last { $0.last <= Int32.max }?.last ?? 0
+            changeProgram(of: room.project.id) {
+                $0.lastID = NewHistory.updateID(after: max($0.lastID, seen), lost: lost)
+            }
+        }
+    }
+
+    /// A version from the lost history must not pass a later compare-and-set. The other versions
+    /// that clients send are log indexes.
+    private mutating func skipVersions() {
+        for id in sessions.sortedKeys where sessions.standing(of: id)?.state != .completed {
+            var session = sessions[id]!
+            session.version = UInt64(now.index)
+            sessions.put(session)
+            // Not `store`, whose search for duplicates would take quadratic time.
+            draft.sessions.append(id)
+        }
+        guard level >= .second else { return }
+        for slot in linkList.indices {
+            linkList[slot].version = UInt64(now.index)
+            draft.links.append(slot)
+        }
+    }
+}
