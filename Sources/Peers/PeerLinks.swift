@@ -382,14 +382,17 @@ package final class PeerLinks {
             case .success(let connection):
                 let link = PeerLink(connection, identity: identity, side: side)
                 others[ObjectIdentifier(link)] = link
-                link.onRemoved = { [unowned self] in onRemoved?(link.claimed ?? NodeID(0)) }
+                link.onRemoved = { [unowned self, weak link] in
+                    onRemoved?(link?.claimed ?? NodeID(0))
+                }
                 link.onOutdated = { [unowned self] in onOutdated?($0) }
                 link.onClosed = { [unowned self] link, _, why in
                     others[ObjectIdentifier(link)] = nil
                     completion(.failure(.init(description: why)))
                 }
                 link.onOpen = { link, _ in
-                    link.onClosed = nil
+                    // Both hold `completion`, which can keep a snapshot's file on disk.
+                    (link.onOpen, link.onClosed) = (nil, nil)
                     completion(.success(link))
                 }
             }
