@@ -35,12 +35,17 @@ extension RoutingState {
         }
         changeProgram(of: project) { $0.lastID = id }
         store(queued, of: project)
+        dropSurplus(of: project)
+        draft.applied.events.append(.programChanged(project, lane: update.queue))
+        return receipt.outcome
+    }
+
+    /// Drops updates until the backlog is within its bounds.
+    mutating func dropSurplus(of project: ProjectID) {
         while let surplus = programs[project]?.backlog.surplus {
             dropUpdate(surplus, of: project)
             countDropped(1, of: project)
         }
-        draft.applied.events.append(.programChanged(project, lane: update.queue))
-        return receipt.outcome
     }
 
     /// Takes a customer's messages out of the backlog when a person gets the conversation. Their

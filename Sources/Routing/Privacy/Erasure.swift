@@ -144,6 +144,7 @@ extension RoutingState {
         let last = latest[chat].flatMap { sessions[$0] }
         guard user.rawValue > 0,
             last != nil || hasProgramUpdates(of: chat) || isUnsubscribed(user, of: project)
+                || isNamedInBacklog(chat)
         else {
             return .refused(.notFound)
         }
@@ -153,6 +154,7 @@ extension RoutingState {
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
         removeUpdates(of: project) { $0.user == user }
+        if level >= .fifth { redactBacklog(naming: chat, last) }
         forgetUnsubscribed(chat)
         guard var session = last else {
             erasures.list.append(erasure)

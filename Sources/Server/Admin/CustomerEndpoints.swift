@@ -76,7 +76,8 @@ extension APIServer {
         let project = try managedProject(call).id
         let user = try call.customer
         // Refused by the cluster, the customer's number would be in the log again, and for long.
-        guard hasData(of: user, in: project) else {
+        let chat = Chat(project: project, user: user)
+        guard hasData(of: user, in: project) || state.isNamedInBacklog(chat) else {
             if state.isBarred(user, of: project) {
                 throw .invalid(
                     "Only this customer's block is stored.", .state,

@@ -1,0 +1,203 @@
+import Wire
+
+/// Removes one person from other people's updates in a bot program's backlog (level 5).
+///
+/// The update keeps its place and the fields that the Bot API requires, so that the program can
+/// still decode it and serve its sender. Texts keep their length, and with it their entities.
+struct UpdateRedaction {
+    /// The deepest update that a node accepts from Telegram.
+    private static let depthLimit = 256
+    /// A shorter number in a text is taken for an ID only in a link such as `tg://user?id=`.
+    private static let minDigits = 5
+    private static let name: JSONValue = "Deleted Account"
+    /// The members that remain of a message that the person wrote.
+    private static let envelope: Set<Text> = [
+        "message_id", "message_thread_id", "is_topic_message", "business_connection_id", "date",
+        "edit_date", "chat", "from", "origin", "forward_origin", "forward_from", "forward_date",
+    ]
+    /// The members that remain of a user, a private chat or a contact, besides a placeholder.
+    private static let anonymous: Set<Text> = ["is_bot", "type", "request_id"]
+
+    private let user: Int64
+    private let digits: [UInt8]
+    /// In lower case; may be empty.
+    private let username: [UInt8]
+    /// The name under which a forward hides its sender's account; may be empty.
+    private let fullName: Text
+
+    /// `session` is the person's latest, if they have one.
+    init(of user: TelegramID, _ session: Session?) {
+        self.user = user.rawValue
+        digits = Array("\(user.rawValue)".utf8)
+        username = (session?.username.utf8 ?? []).map(Self.lowercased)
+        fullName = session?.name ?? ""
+    }
+
+    /// An update's `fields` without the person; nil if they do not name the person.
+    func redacted(_ fields: [UInt8]) -> [UInt8]? {
+        guard mayName(fields),
+            // The ingress queues only valid JSON.
+            let update = try? JSONValue.parse(
+                [UInt8(ascii: "{")] + fields + [UInt8(ascii: "}")], depthLimit: Self.depthLimit)
+        else { return nil }
+        let result = redacted(update, key: "")
+        return result == update ? nil : Array(result.serialized().dropFirst().dropLast())
+    }
+
+    /// Spares most updates the parsing.
+    private func mayName(_ fields: [UInt8]) -> Bool {
+        [digits, username, Array("sender_user_name".utf8)].contains {
+            !Self.places(of: $0, in: fields).isEmpty
+        }
+    }
+
+    private func redacted(_ value: JSONValue, key: Text) -> JSONValue {
+        switch value {
+        case .null, .bool, .number: return value
+        case .int(let number):
+            let isID = ["user_id", "user_ids", "chat_id"].contains { Self.has(key, suffix: $0) }
+            return isID && number == user ? .int(0) : value
+        case .text(let text):
+            if key == "sender_user_name" || key == "forward_sender_name" {
+                return text == fullName ? Self.name : value
+            }
+            // The program passes these back to Telegram.
+            let isOpaque = key == "id" || key == "chat_instance" || Self.has(key, suffix: "_id")
+            return isOpaque ? value : .text(masked(text))
+        case .array(let elements): return .array(elements.map { redacted($0, key: key) })
+        case .object(let members):
+            if isPerson(value) { return .object(members.compactMap(Self.placeholder)) }
+            return .object(
+                withoutWords(value, members).map {
+                    .init($0.name, redacted($0.value, key: $0.name))
+                })
+        }
+    }
+
+    /// Whether an object is the person as a user, a private chat, a contact or a shared user.
+    private func isPerson(_ value: JSONValue?) -> Bool {
+        guard let value else { return false }
+        // A task of a checklist also has a numeric ID.
+        return value["user_id"]?.int == user
+            || (value["id"]?.int == user && value["text"]?.text == nil)
+    }
+
+    private static func placeholder(for member: JSONValue.Member) -> JSONValue.Member? {
+        if member.name == "id" || member.name == "user_id" { return .init(member.name, .int(0)) }
+        if member.name == "first_name" { return .init(member.name, name) }
+        if member.name == "phone_number" { return .init(member.name, .text("")) }
+        return anonymous.contains(member.name) ? member : nil
+    }
+
+    /// Whether an object is a message that the person wrote, or a forward of one.
+    private func isWritten(_ value: JSONValue?) -> Bool {
+        guard let value, value["message_id"]?.int != nil || value["origin"]?.members != nil else {
+            return false
+        }
+        let origin = value["forward_origin"] ?? value["origin"]
+        return [value["from"], value["forward_from"], origin?["sender_user"]].contains(
+            where: isPerson)
+    }
+
+    /// The members of an object, without what the person wrote or what it quotes from them.
+    private func withoutWords(_ value: JSONValue, _ members: [JSONValue.Member])
+        -> [JSONValue.Member]
+    {
+        if isWritten(value) {
+            let rest = members.filter { Self.envelope.contains($0.name) }
+            return value["origin"]?.members == nil ? rest + [.init("text", "[erased]")] : rest
+        }
+        var members = members
+        if isWritten(value["reply_to_message"]) || isWritten(value["external_reply"]) {
+            members.removeAll { $0.name == "quote" }
+        }
+        for place in members.indices {
+            let name = members[place].name
+            guard let text = members[place].value.text,
+                let entities = value[name == "text" ? "entities" : "\(name)_entities"]?.elements
+                    ?? value["\(name)_entities"]?.elements
+            else { continue }
+            members[place].value = .text(withoutMentions(text, entities))
+        }
+        return members
+    }
+
+    /// Masks the parts of a text that link to the person, which usually spell their name.
+    private func withoutMentions(_ text: Text, _ entities: [JSONValue]) -> Text {
+        let link = JSONValue.text(Text("tg://user?id=\(user)"))
+        let mentions = entities.filter { isPerson($0["user"]) || $0["url"] == link }
+        guard !mentions.isEmpty else { return text }
+        var units = Array(text.string.utf16)
+        for mention in mentions {
+            let start = min(max(Int(mention["offset"]?.int ?? 0), 0), units.count)
+            let length = min(max(Int(mention["length"]?.int ?? 0), 0), units.count - start)
+            for place in start..<start + length { units[place] = UInt16(UInt8(ascii: "*")) }
+        }
+        return Text(String(decoding: units, as: UTF16.self))
+    }
+
+    /// Masks the person's ID and username in a text, a URL or a button's data.
+    private func masked(_ text: Text) -> Text {
+        var bytes = text.utf8
+        func byte(_ place: Int) -> UInt8 { bytes.indices.contains(place) ? bytes[place] : 0 }
+        for start in Self.places(of: digits, in: bytes) {
+            let end = start + digits.count
+            guard !Self.isDigit(byte(start - 1)), !Self.isDigit(byte(end)),
+                digits.count >= Self.minDigits || byte(start - 1) == UInt8(ascii: "=")
+            else { continue }
+            for place in start..<end { bytes[place] = UInt8(ascii: "0") }
+        }
+        for start in Self.places(of: username, in: bytes) {
+            let end = start + username.count
+            let isMention = byte(start - 1) == UInt8(ascii: "@") && !Self.isWord(byte(start - 2))
+            let isLink = Self.has(Text(Array(bytes[max(0, start - 4)..<start])), suffix: ".me/")
+            guard isMention || isLink, !Self.isWord(byte(end)) else { continue }
+            for place in start..<end { bytes[place] = UInt8(ascii: "*") }
+        }
+        return Text(bytes)
+    }
+
+    /// Where a word in lower case begins, in either case.
+    private static func places(of word: [UInt8], in bytes: [UInt8]) -> [Int] {
+        guard let first = word.first, word.count <= bytes.count else { return [] }
+        return (0...bytes.count - word.count).filter { start in
+            lowercased(bytes[start]) == first
+                && word.indices.allSatisfy { lowercased(bytes[start + $0]) == word[$0] }
+        }
+    }
+
+    private static func has(_ text: Text, suffix: String) -> Bool {
+        text.utf8.suffix(suffix.utf8.count).elementsEqual(suffix.utf8)
+    }
+
+    private static func lowercased(_ byte: UInt8) -> UInt8 {
+        byte &- UInt8(ascii: "A") < 26 ? byte | 0x20 : byte
+    }
+
+    private static func isDigit(_ byte: UInt8) -> Bool { byte &- UInt8(ascii: "0") < 10 }
+
+    private static func isWord(_ byte: UInt8) -> Bool {
+        isDigit(byte) || lowercased(byte) &- UInt8(ascii: "a") < 26 || byte == UInt8(ascii: "_")
+    }
+}
+
+extension RoutingState {
+    /// Whether somebody else's update in a backlog names a person who has no session.
+    public func isNamedInBacklog(_ chat: Chat) -> Bool {
+        guard level >= .fifth, let backlog = programs[chat.project]?.backlog else { return false }
+        let redaction = UpdateRedaction(of: chat.user, nil)
+        return backlog.page().contains { redaction.redacted($0.update.fields) != nil }
+    }
+
+    /// Removes a person from the updates of others. `session` is the person's latest.
+    mutating func redactBacklog(naming chat: Chat, _ session: Session?) {
+        let redaction = UpdateRedaction(of: chat.user, session)
+        for var queued in programs[chat.project]?.backlog.page() ?? [] {
+            guard let fields = redaction.redacted(queued.update.fields) else { continue }
+            queued.update.fields = fields
+            store(queued, of: chat.project)
+        }
+        // A placeholder can be longer than the name that it replaces.
+        dropSurplus(of: chat.project)
+    }
+}
