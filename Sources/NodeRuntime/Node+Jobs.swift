@@ -16,6 +16,7 @@ extension Node {
             hours,
             Evictor(node: self),
             Forgetting(node: self),
+            ProfilePurge(node: self),
             ErasureWatch(node: self),
             PrivacySweep(node: self),
             ClockWatch(node: self),

@@ -32,6 +32,16 @@ extension Workload {
             CustomerProfile.Value(field: $0.number, text: cluster.chance.pick(["", "3", "12"]))
         }
         let customer = cluster.chance.happens(permille: 200) ? Self.forgettable : user
-        try submit(.profile(.change(Chat(project: project, user: customer), by: nil, change)))
+        let chat = Chat(project: project, user: customer)
+        if view.state.level >= .fifth, !change.replacesTags,
+            let id = view.state.latestSession(project: project, user: customer)
+        {
+            let profile = view.state.profile(of: chat)
+            let shown = schema.tags(of: profile).count + schema.values(of: profile).count
+            if shown < profile.tags.count + profile.values.count {
+                return try submit(.profile(.purge([id])))
+            }
+        }
+        try submit(.profile(.change(chat, by: nil, change)))
     }
 }

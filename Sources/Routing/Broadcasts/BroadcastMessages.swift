@@ -103,6 +103,7 @@ extension RoutingState {
     {
         let chat = Chat(project: broadcast.project, user: user)
         guard var session = recipientSession(of: chat), !outgoing.isFull(chat) else { return nil }
+        if level >= .fifth, !isTrial, session.isKnownOnlyFromBot { return nil }
         var message = newMessage(
             text(of: broadcast, for: session), number: usedParts, by: .automatic, in: session)
         message.origin = BroadcastOrigin(id: broadcast.id, isTrial: isTrial)

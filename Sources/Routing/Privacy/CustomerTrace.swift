@@ -7,6 +7,8 @@ public enum CustomerTrace: Hashable, Sendable {
     case customer(Chat)
     /// A session.
     case session(SessionID)
+    /// Tags and field values, for as long as the project's schema has all of them.
+    case profile(ProjectID, CustomerProfile)
     /// A click, until its project's click retention ends.
     case click(LinkID, at: LogTime)
     /// A click that was deleted or redacted. The entry that brought it precedes this one.
@@ -53,6 +55,8 @@ extension RoutingState {
         switch trace {
         case .customer(let chat): hasSession(of: chat, openedBy: index)
         case .session(let id): isErased(id) == false
+        case .profile(let project, let profile):
+            customerSchema(of: project).purged(profile) == profile
         case .click(let link, let at): !hasExpired(clickOn: link, at: at, now: time)
         // An expired click needs no second compaction, unless its period was extended since.
         case .forgottenClick(let link, let at): hasExpired(clickOn: link, at: at, now: time)

@@ -86,6 +86,13 @@ extension Session {
     /// Whether it is a holder without any history, which is no conversation to show.
     public var isEmptyHolder: Bool { isHolder && historyCount == 0 }
 
+    /// Whether it holds only what a bot program sent: the person has neither written nor pressed a
+    /// button, and has no profile or outcome. They may have been erased just before.
+    public var isKnownOnlyFromBot: Bool {
+        isHolder && previous == nil && name.isEmpty && !hasProfile && !hasOutcomes
+            && broadcastMark.pressedAt == nil
+    }
+
     /// `profile.revision` without decoding the rest; nil if there is no profile.
     public var profileRevision: Int64? {
         guard hasProfile else { return nil }

@@ -20,6 +20,8 @@ public enum ProfileLimits {
     public static let profileBytes = 8192
     /// Digits of a number. JavaScript and spreadsheets keep this many exactly.
     public static let digits = 15
+    /// Sessions whose profiles one log entry purges.
+    public static let purgedSessions = 200
 }
 
 /// A tag that a project's customers can have.

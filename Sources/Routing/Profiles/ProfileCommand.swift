@@ -8,6 +8,8 @@ public enum ProfileCommand: Hashable, Sendable {
     case change(Chat, by: AgentID?, ProfileChange)
     /// Moves a profile out of a completed session, so that retention can delete that session.
     case detach(SessionID)
+    /// Level 5: deletes the values of removed fields, choices and tags from these sessions.
+    case purge([SessionID])
 }
 
 extension Command {
@@ -27,6 +29,7 @@ extension ProfileCommand {
         case .setSchema: []
         case .change(let chat, _, _): state.sessions.evicted.latest(of: chat).map { [$0] } ?? []
         case .detach(let id): [id].filter(state.isEvicted)
+        case .purge(let ids): ids.prefix(ProfileLimits.purgedSessions).filter(state.isEvicted)
         }
     }
 }
@@ -40,6 +43,7 @@ extension ProfileCommand: CommandFamily {
                 on: .setting(Setting(.customerSchema, of: id)))
         case .change(_, let by, _): CommandTraits(.fourth, by: by)
         case .detach: CommandTraits(.fourth, isIdempotent: true)
+        case .purge: CommandTraits(.fifth, isIdempotent: true)
         }
     }
 
@@ -52,14 +56,17 @@ extension ProfileCommand: CommandFamily {
             change.hadValues = change.hadValues || change.values.contains { !$0.text.isEmpty }
             change.values = []
             return change == ProfileChange() ? .advance : .profile(.change(chat, by: by, change))
-        case .detach: return Command(self)
+        case .detach, .purge: return Command(self)
         }
     }
 
     var customerTraces: [CustomerTrace] {
         switch self {
-        case .change(let chat, _, _): [.customer(chat)]
-        case .setSchema, .detach: []
+        case .change(let chat, _, let change):
+            let values = change.values.filter { !$0.text.isEmpty }
+            let profile = CustomerProfile(tags: change.addTags, values: values)
+            return [.customer(chat), .profile(chat.project, profile)]
+        case .setSchema, .detach, .purge: return []
         }
     }
 
@@ -68,6 +75,7 @@ extension ProfileCommand: CommandFamily {
         case .setSchema(let id, let by, let schema): state.setCustomerSchema(id, by: by, schema)
         case .change(let chat, let by, let change): state.changeProfile(chat, by: by, change)
         case .detach(let id): state.detachProfile(from: id)
+        case .purge(let ids): state.purgeProfiles(in: ids)
         }
     }
 
@@ -75,6 +83,7 @@ extension ProfileCommand: CommandFamily {
         case setSchema = 212
         case change = 213
         case detach = 214
+        case purge = 222
     }
 
     func encode(into writer: inout ByteWriter) {
@@ -83,6 +92,7 @@ extension ProfileCommand: CommandFamily {
         case .change(let chat, let by, let change):
             put(.change, chat.project, chat.user, by, change, into: &writer)
         case .detach(let id): put(.detach, id, into: &writer)
+        case .purge(let ids): put(.purge, ids, into: &writer)
         }
     }
 
@@ -93,6 +103,7 @@ extension ProfileCommand: CommandFamily {
             let chat = Chat(project: try r.take(), user: try r.take())
             self = .change(chat, by: try r.take(), try r.take())
         case .detach: self = .detach(try r.take())
+        case .purge: self = .purge(try r.take())
         }
     }
 }

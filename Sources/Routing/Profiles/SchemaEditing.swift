@@ -70,6 +70,7 @@ extension RoutingState {
         if schema != old {
             records.schemas[id] = schema
             draft.applied.write(.customerSchema, id.rawValue, as: schema.encodedAlone())
+            if level >= .fifth { purgeQueuedEvents(of: id, after: old) }
         }
         draft.applied.events.append(.projectChanged(id))
         return .done(id: id.rawValue)

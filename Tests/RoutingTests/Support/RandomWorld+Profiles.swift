@@ -27,6 +27,12 @@ extension RandomWorld {
         if !dice.once(in: 4) { change.addTags = [dice.pick(schema.tags).number] }
         change.values = [.init(field: schema.fields[0].number, text: dice.pick(["", "a"]))]
         let chat = Chat(project: project, user: TelegramID(Int64(dice.roll(1...25))))
+        if world.state.level >= .fifth, world.index % 2 == 0,
+            let id = world.state.latestSession(project: project, user: chat.user),
+            case let profile = world.state.profile(of: chat), schema.purged(profile) != profile
+        {
+            return .profile(.purge([id]))
+        }
         return .profile(.change(chat, by: nil, change))
     }
 }

@@ -63,11 +63,24 @@ public struct CustomerQuery: Sendable {
         }
     }
 
-    /// The first customers from a Telegram ID on, with only what a broadcast needs.
+    /// The first customers after a Telegram ID who have values of removed fields, choices or tags.
+    public func recordsWithRemovedValues(
+        in store: ReportStore, after user: Int64, limit: Int
+    ) throws(StorageError) -> [CustomerRecord] {
+        let source = source(
+            index: "customers_by_user", ["user > \(user)", CustomerSQL.hasRemovedValue(in: schema)])
+        return try store.read(CustomerTables.self) { tables throws(StorageError) in
+            try tables.records(from: "\(source) ORDER BY user LIMIT \(limit)")
+        }
+    }
+
+    /// The first customers from a Telegram ID on, with only what a broadcast needs. It leaves out
+    /// those who are known only from the bot's messages.
     public func members(
         in store: ReportStore, from first: TelegramID, limit: Int
     ) throws(StorageError) -> [AudienceMember] {
-        let source = source(index: "customers_by_user", conditions + ["user >= \(first.rawValue)"])
+        let source = source(
+            index: "customers_by_user", conditions + ["known", "user >= \(first.rawValue)"])
         return try store.read(CustomerTables.self) { tables throws(StorageError) in
             try tables.members(from: "\(source) ORDER BY user LIMIT \(limit)")
         }

@@ -90,6 +90,17 @@ enum CustomerSQL {
         }
     }
 
+    /// Whether the profile holds the value of a field, choice or tag that the schema lacks.
+    static func hasRemovedValue(in schema: CustomerSchema) -> String {
+        let others = schema.fields.filter { $0.kind != .choice }.map { "\($0.number)" }
+        let known =
+            ["+number IN \(list(others + schema.tags.map { "-\($0.number)" }))"]
+            + schema.fields.filter { $0.kind == .choice }.map {
+                "+number = \($0.number) AND \(isOne(of: $0.choices))"
+            }
+        return has("NOT " + any(known))
+    }
+
     static func any(_ conditions: [String]) -> String {
         conditions.isEmpty ? "0" : "(\(conditions.joined(separator: " OR ")))"
     }

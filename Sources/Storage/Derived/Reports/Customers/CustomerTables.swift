@@ -18,6 +18,8 @@ public struct CustomerRecord: Hashable, Sendable {
     /// Without `@`; may be empty.
     public let username: Text
     fileprivate let isReachable: Bool
+    /// The opposite of `Session.isKnownOnlyFromBot`.
+    fileprivate let isKnown: Bool
     /// Read it through the project's schema.
     public fileprivate(set) var profile = CustomerProfile()
 }
@@ -36,11 +38,11 @@ public struct AudienceMember: Hashable, Sendable {
 /// A customer's row follows their newest session. Retention deletes that session last and erasure
 /// reaches it first, so the row goes when that session is deleted or erased.
 struct CustomerTables: ReportAggregate {
-    static let version = 2
+    static let version = 3
     static let schema = [
         "CREATE TABLE customers(session INTEGER PRIMARY KEY, user INTEGER, active INTEGER,"
             + " link INTEGER, project INTEGER, profiled INTEGER, reachable INTEGER,"
-            + " language TEXT, name TEXT, username TEXT, words TEXT)",
+            + " known INTEGER, language TEXT, name TEXT, username TEXT, words TEXT)",
         "CREATE UNIQUE INDEX customers_by_user ON customers(project, user)",
         "CREATE INDEX customers_by_activity ON customers(project, active)",
         "CREATE INDEX customers_with_profile ON customers(project) WHERE profiled",
@@ -51,7 +53,8 @@ struct CustomerTables: ReportAggregate {
             + " user INTEGER, PRIMARY KEY(session, type)) WITHOUT ROWID",
         "CREATE INDEX customer_outcomes_by_user ON customer_outcomes(project, user)",
     ]
-    private static let columns = "session, user, active, link, language, name, username, reachable"
+    private static let columns =
+        "session, user, active, link, language, name, username, reachable, known"
 
     private let database: Database
     private let sql: StatementCache
@@ -74,7 +77,7 @@ struct CustomerTables: ReportAggregate {
         let known = try sql.one(
             "SELECT \(Self.columns), profiled FROM customers WHERE project = ? AND user = ?",
             [session.project.rawValue, session.user.rawValue]
-        ) { (record: CustomerRecord($0), hasProfile: $0.integer(8) != 0) }
+        ) { (record: CustomerRecord($0), hasProfile: $0.integer(9) != 0) }
         guard var old = known?.record else { return try insert(session) }
         guard old.session <= id else { return }
         if known?.hasProfile == true { old.profile = try profile(of: old.session) }
@@ -115,10 +118,11 @@ struct CustomerTables: ReportAggregate {
         try remove(session.id)
         if !session.hasOutcomes { try removeOutcomes(session.id) }
         try sql.run(
-            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            "INSERT INTO customers VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             [
                 id, record.user.rawValue, record.activeAt, record.link?.rawValue ?? 0,
                 session.project.rawValue, session.hasProfile ? 1 : 0, record.isReachable ? 1 : 0,
+                record.isKnown ? 1 : 0,
             ], [record.language, record.name, record.username, words.scannable(names)])
         let insert = "INSERT INTO customer_values VALUES(?, ?, ?, ?)"
         for tag in record.profile.tags { try sql.run(insert, [id, -Int64(tag)], ["", ""]) }
@@ -193,7 +197,8 @@ extension CustomerRecord {
         self.init(
             session: session.id, user: session.user, activeAt: last?.milliseconds ?? 0,
             link: session.customersFirstTouch?.link, language: session.spokenLanguage,
-            name: session.name, username: session.username, isReachable: session.unreachable == nil)
+            name: session.name, username: session.username, isReachable: session.unreachable == nil,
+            isKnown: !session.isKnownOnlyFromBot)
         guard session.hasProfile else { return }
         let stored = session.profile
         profile = CustomerProfile(tags: stored.tags, values: stored.values)
@@ -205,12 +210,12 @@ extension CustomerRecord {
             session: SessionID(row.integer(0)), user: TelegramID(row.integer(1)),
             activeAt: row.integer(2), link: row.integer(3) == 0 ? nil : LinkID(row.integer(3)),
             language: Text(row.bytes(4)), name: Text(row.bytes(5)), username: Text(row.bytes(6)),
-            isReachable: row.integer(7) != 0)
+            isReachable: row.integer(7) != 0, isKnown: row.integer(8) != 0)
     }
 
     fileprivate func differsOnlyInActivity(from old: CustomerRecord) -> Bool {
         (session, link, language, name, username, profile)
             == (old.session, old.link, old.language, old.name, old.username, old.profile)
-            && isReachable == old.isReachable
+            && (isReachable, isKnown) == (old.isReachable, old.isKnown)
     }
 }

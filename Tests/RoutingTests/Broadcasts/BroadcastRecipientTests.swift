@@ -1,0 +1,27 @@
+import Testing
+import Wire
+
+@testable import Routing
+
+/// Who can get a broadcast.
+@Suite struct BroadcastRecipientTests {
+    @Test func `A message from the bot alone makes nobody a recipient`() throws {
+        var mailing = Mailing()
+        let schema = CustomerSchema(tags: [CustomerTag(name: "vip")])
+        mailing.world.done(.profile(.setSchema(mailing.project, by: nil, schema)))
+        let message = BotMessage(.sent, messageID: 1, kind: "text", text: "Deleted")
+        for user: Int64 in 4...7 {
+            let command = Command.botCall(.record(mailing.chat(user), message))
+            mailing.world.done(command)
+        }
+        mailing.world.write(mailing.project, user: 6)
+        var change = ProfileChange()
+        change.addTags = [1]
+        let tagging = Command.profile(.change(mailing.chat(7), by: nil, change))
+        mailing.world.done(tagging)
+        mailing.begin()
+        #expect(mailing.queue(4, 5, 6, 7) == .done(id: 3))
+        #expect(mailing.world.state.outgoing.messages(of: mailing.chat(5)).isEmpty)
+        try mailing.checkRestart()
+    }
+}
