@@ -122,6 +122,7 @@ enum Samples {
             zonesAndBots,
             [.undelivered(.dismiss(OutboxID(160), by: AgentID(2)))],
             seenConditions,
+            [.profile(.purge([SessionID(40)]))],
         ]
         return parts.flatMap { $0 }
     }
