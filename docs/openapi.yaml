@@ -8390,10 +8390,17 @@ components:
         startAt: {type: [string, 'null'], format: date-time}
         state: {type: string, enum: [draft, scheduled, sending, paused, cancelled, done]}
         problem:
-          description: Why the cluster paused the broadcast, or made it a draft again before it began.
+          description: >-
+            Why the cluster paused the broadcast, or made it a draft again before it began. `roundhouse restore` and
+            `roundhouse recover` set `backupRestored` on every unfinished broadcast, including drafts.
           type: [string, 'null']
           enum: [segmentMissing, segmentOutdated, botUnavailable, fileRejected, messageRejected, projectArchived,
             backupRestored, null]
+        warning:
+          type: string
+          description: >-
+            What the cluster may have forgotten about the broadcast. Present while an unfinished broadcast has the
+            problem `backupRestored`. Starting, resuming or editing the broadcast removes both.
         createdBy: {oneOf: [{$ref: '#/components/schemas/Named'}, {type: 'null'}]}
         createdAt: {$ref: '#/components/schemas/Time'}
         startedAt: {type: [string, 'null'], format: date-time, description: When it began to send.}
