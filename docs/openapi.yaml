@@ -2297,7 +2297,8 @@ paths:
         customer from its search index and routing journal. Searches and simulations keep working meanwhile. See
         docs/operating/privacy.md.
 
-        Returns 404 if the customer has never written or is already erased. Returns 422 `invalid` while 100 erasures are
+        Returns 404 if nothing is stored about the customer, for example after an erasure. From feature level 5, a
+        mention in another person's update in the bot program's backlog counts as stored. Returns 422 `invalid` while 100 erasures are
         in progress.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
@@ -2444,6 +2445,7 @@ paths:
       description: >-
         A list that is absent stays as it is. Customers lose a removed tag, and the values of a field that is removed or
         gets another key or type; adding it again does not bring them back. A value whose choice is removed is hidden.
+        From feature level 5, all of these values are then deleted, normally within seconds.
         Open sessions keep their pools and preferences. Requires the `manage` permission and feature level 4.
       parameters:
         - {$ref: '#/components/parameters/Fresh'}
@@ -10720,7 +10722,9 @@ components:
         removedValues:
           type: array
           items: {type: string}
-          description: The values of removed fields and choices, which stay stored until the profile next changes.
+          description: >-
+            The values of removed fields and choices that are not deleted yet. Below feature level 5, they stay stored
+            until the profile next changes.
         programUpdates:
           type: array
           items: {type: string}
