@@ -13,7 +13,8 @@ package struct BotArguments: Sendable {
     /// The largest value that is parsed into a tree, which happens on the event loop.
     private static let maxJSONBytes = 128 << 10
 
-    private var values: [Text: Text] = [:]
+    /// A multipart field shares the body's memory, because the upload quota counts the body once.
+    private var values: [Text: ArraySlice<UInt8>] = [:]
     /// The names of the multipart fields that hold files.
     package private(set) var fileNames: Set<Text> = []
     /// The names that the program gave those files, in the order of the body.
@@ -38,7 +39,7 @@ package struct BotArguments: Sendable {
     }
 
     /// The value of an argument; nil if it is missing.
-    package subscript(name: Text) -> Text? { values[name] }
+    package subscript(name: Text) -> Text? { values[name].map { Text(Array($0)) } }
 
     /// The value as an integer; nil if it is missing or is no number. As at Telegram, a fraction
     /// is ignored, because some languages write 30 as `30.0`.
@@ -53,23 +54,23 @@ package struct BotArguments: Sendable {
 
     /// The value as JSON; nil if it is missing, is none, or is too large.
     package func json(_ name: Text) -> JSONValue? {
-        guard let value = values[name], value.utf8.count <= Self.maxJSONBytes else { return nil }
+        guard let value = values[name], value.count <= Self.maxJSONBytes else { return nil }
         // The caller decides what an invalid value means.
-        return try? JSONValue.parse(value.utf8)
+        return try? JSONValue.parse(Array(value))
     }
 
     private func word(_ name: Text) -> String? {
-        guard let value = values[name], value.utf8.count <= 64 else { return nil }
-        let words = value.utf8.split { $0 <= 0x20 }
+        guard let value = values[name], value.count <= 64 else { return nil }
+        let words = value.split { $0 <= 0x20 }
         return words.count == 1 ? String(decoding: words[0], as: UTF8.self).lowercased() : nil
     }
 
-    private mutating func add(_ name: Text, _ value: Text) {
+    private mutating func add(_ name: Text, _ value: ArraySlice<UInt8>) {
         if values[name] == nil, values.count < Self.maxValues { values[name] = value }
     }
 
     private mutating func read(form: [UInt8]) {
-        for (name, value) in URLEncoding.items(form) { add(name, value) }
+        for (name, value) in URLEncoding.items(form) { add(name, value.utf8[...]) }
     }
 
     private mutating func read(_ parts: [Multipart.Part]) {
@@ -78,7 +79,7 @@ package struct BotArguments: Sendable {
                 uploadNames.append(name)
                 fileNames.insert(part.name)
             } else if part.bytes.count <= Self.maxTextBytes {
-                add(part.name, Text(Array(part.bytes)))
+                add(part.name, part.bytes)
             } else {
                 isMalformed = true
             }
@@ -94,7 +95,7 @@ package struct BotArguments: Sendable {
             let name = json.key
             if try json.takeNull() { continue }
             let isText = try json.peek() == .text
-            add(name, isText ? try json.text() : Text(Array(body[try json.skipValue()])))
+            add(name, isText ? try json.text().utf8[...] : body[try json.skipValue()])
         }
         try json.expectEnd()
     }

@@ -5,7 +5,7 @@ import re
 import signal
 import threading
 from collections.abc import Callable, Container
-from typing import Any, Self
+from typing import Any, Self, TypeVar
 
 from driver.processes import Cluster, Node, get_json
 from driver.waiting import wait_until
@@ -14,6 +14,8 @@ MEMORY_CAP_MIB = 1024
 POLL_SECONDS = 0.05
 # Longer than the stalls that are to be measured.
 TIMEOUT_SECONDS = 60
+
+Result = TypeVar("Result")
 
 
 def peak_mib(node: Node) -> int:
@@ -24,6 +26,15 @@ def peak_mib(node: Node) -> int:
         return 0
     found = re.search(r"VmHWM:\s+(\d+)", status)
     return int(found[1]) >> 10 if found else 0
+
+
+def growth_mib(node: Node, action: Callable[[], Result]) -> tuple[Result, int]:
+    """An action's result, and the most that it added to a node's resident memory."""
+    # This resets the high-water mark to the present size.
+    pathlib.Path(f"/proc/{node.pid()}/clear_refs").write_text("5")
+    before = peak_mib(node)
+    result = action()
+    return result, peak_mib(node) - before
 
 
 def loop_cpu_ms(node: Node) -> float:

@@ -8,11 +8,14 @@ from driver.api import request
 from driver.bot_api import PROGRAM_PATH
 from driver.seeding import TOKEN
 
+from .meter import growth_mib
 from .operation import Operation, case
-from .world import World, encode
+from .world import World, encode, in_parallel
 
 MIB = 1 << 20
 MULTIPART = "multipart/form-data; boundary=Edge"
+# One bot's quota for uploads, which docs/reference/limits.md states, and room for buffers.
+UPLOADS_MIB = 192 + 32
 
 
 @case("program call")
@@ -37,6 +40,17 @@ def program_call(world: World, op: Operation) -> None:
         body = iter(parts) if is_chunked else b"".join(parts)
         return call(f"sendDocument?chat_id={user}", body, MULTIPART)
 
+    def upload_texts() -> tuple[int, bytes]:
+        body = b"".join(
+            b'--Edge\r\nContent-Disposition: form-data; name="a%d"\r\n\r\n%b\r\n'
+            % (number, b"a" * MIB) for number in range(63)) + b"--Edge--\r\n"
+        answers, grown = growth_mib(world.node, lambda: in_parallel(
+            lambda _: call("getMe", body, MULTIPART), range(3)))
+        if grown > UPLOADS_MIB:
+            raise RuntimeError(f"the uploads took {grown} MiB, more than {UPLOADS_MIB}")
+        return max(answers)
+
+    op.measure("three uploads of 63 MiB of text fields", upload_texts)
     op.measure("a file of 50 MiB", functools.partial(upload, 50))
     op.measure("the same in chunks", functools.partial(upload, 50, is_chunked=True))
     op.measure("32,000 arguments in the query", lambda: call(f"getMe?{'a&' * 32_000}", b""))
