@@ -54,6 +54,17 @@ extension API {
             more = Int(line.more)
         }
 
+        /// The line with only the hosts of an outgoing webhook's URLs.
+        package var withoutURLSecrets: AuditView {
+            var view = self
+            if subject.kind == "hook" { view.subject.name = subject.name.withoutURLSecrets }
+            for place in changes.indices where changes[place].field == "url" {
+                view.changes[place].before = changes[place].before?.withoutURLSecrets
+                view.changes[place].after = changes[place].after?.withoutURLSecrets
+            }
+            return view
+        }
+
         /// The header of the CSV export.
         package static let columns = [
             "index", "at", "actorId", "actor", "tokenId", "token", "act", "subjectId", "subject",

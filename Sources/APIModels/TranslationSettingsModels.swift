@@ -17,7 +17,7 @@ extension API {
     package struct TranslationSettingsView: Encodable {
         var enabled: Bool
         var service: String
-        var url: String
+        package var url: String
         var model: String
         var hasApiKey: Bool
         var dailyCharacters: Int64

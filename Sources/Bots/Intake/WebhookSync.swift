@@ -55,7 +55,8 @@ final class WebhookSync {
             succeeded()
         case (.webhook, .unknown), (.webhook, .otherProgram):
             // A proxy may forward any URL to this cluster, so the old secret must stay valid.
-            failed(BotCallFailure(.noURL, Text("\(url) is not known as a URL of this cluster")))
+            let shown = url.string.withoutURLSecrets
+            failed(BotCallFailure(.noURL, Text("\(shown) is not known as a URL of this cluster")))
         case (.webhook, .nobody):
             if let url = lastURL(of: project) { return register(at: url) }
             guard project.intake.keepsPolling else { return succeeded() }

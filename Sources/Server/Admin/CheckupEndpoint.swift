@@ -38,8 +38,13 @@ extension APIServer {
             [configuration.publicListener.baseURL] + node.peerURLs
             + state.nodeURLs.map { $0.url.string }
         let time = logTime
+        var webhook = answers.webhook
+        if case .told(var told) = webhook {
+            told.url = Text(shownWebhook(told.url, of: project, to: call.caller))
+            webhook = .told(told)
+        }
         var evidence = CheckupEvidence(
-            bot: answers.bot, webhook: answers.webhook, addresses: addresses.map { Text($0) })
+            bot: answers.bot, webhook: webhook, addresses: addresses.map { Text($0) })
         evidence.reader = call.caller.agent
         guard let checkup = state.checkup(of: project, evidence, at: time) else {
             return call.respond(Problem.notFound)

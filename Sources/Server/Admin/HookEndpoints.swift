@@ -15,7 +15,7 @@ extension APIServer {
     func addHookRoutes(_ routes: inout Router) {
         api(.get, "/api/v1/projects/*/hooks", &routes) { server, call throws(Problem) in
             let hooks = server.state.hooks(of: try server.managedProject(call).id)
-            try call.respondPage(hooks, id: { $0.id.rawValue }) { server.hookView($0) }
+            try call.respondPage(hooks, id: { $0.id.rawValue }) { server.hookView($0, call) }
         }
         api(.post, "/api/v1/projects/*/hooks", &routes) { server, call throws(Problem) in
             try server.createHook(call)
@@ -56,16 +56,18 @@ extension APIServer {
         try managed(state.hook(try call.id(0, as: HookID.self)), in: \.project, call)
     }
 
-    private func hookView(_ hook: Hook) -> API.HookView {
-        API.HookView(
+    private func hookView(_ hook: Hook, _ call: APICall) -> API.HookView {
+        var view = API.HookView(
             hook, waiting: state.waitingCount(for: hook.id),
             etag: state.etag(of: Setting(.hook, of: hook.id)))
+        if !call.caller.seesURLSecrets { view.url = view.url.withoutURLSecrets }
+        return view
     }
 
     private func respond(
         _ hook: Hook, showing secret: String? = nil, status: Int = 200, _ call: APICall
     ) {
-        var view = hookView(hook)
+        var view = hookView(hook, call)
         view.secret = secret
         call.respond(view, setting: Setting(.hook, of: hook.id), status: status)
     }

@@ -34,7 +34,8 @@ extension APIServer {
                     services.intake.requestSync(project.id)
                     switch result {
                     case .failure(let failure): call.respond(failure.problem())
-                    case .success: call.respond(Done(removed: info.url.string))
+                    case .success:
+                        call.respond(Done(removed: withoutToken(info.url.string, of: project.id)))
                     }
                 }
             }

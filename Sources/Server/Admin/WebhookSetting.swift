@@ -130,6 +130,19 @@ extension APIServer {
         }
     }
 
+    /// The bot's webhook at Telegram as a caller may see it. One that is not the cluster's can have
+    /// a secret in its URL.
+    func shownWebhook(_ url: Text, of project: ProjectID, to caller: Caller) -> String {
+        let owner = services.frontDoor.owner(of: url, project: project)
+        guard owner != .cluster else { return url.string }
+        let shown = withoutToken(url.string, of: project)
+        if caller.seesURLSecrets { return shown }
+        guard owner == .unknown else { return shown.withoutURLSecrets }
+        // The checkup recognises a proxy in front of the cluster by this path.
+        let path = FrontDoorView.path(of: project)
+        return String(shown.dropLast(path.count)).withoutURLSecrets + path
+    }
+
     /// What Telegram says of the webhook now, and who pointed it there.
     func showWebhook(_ call: APICall) throws(Problem) {
         let project = try managedProject(call)
@@ -146,6 +159,7 @@ extension APIServer {
                 view.foreign = owner == .unknown || owner == .otherProgram
                 view.take(
                     info, owners: services.frontDoor.view.owners(of: info.url, project: project.id))
+                view.url = shownWebhook(info.url, of: project.id, to: call.caller)
             }
             call.respond(view)
         }
@@ -206,7 +220,6 @@ extension API {
         }
 
         mutating func take(_ info: WebhookInfo, owners: [NodeID]) {
-            url = info.url.string
             nodes = owners.map(\.rawValue)
             if !info.url.isEmpty { missingUpdates = info.missingUpdates.map(\.string) }
             pending = info.pendingUpdates

@@ -17,13 +17,15 @@ extension APIServer {
     private func showProgram(_ call: APICall) throws(Problem) {
         let id = try managedProject(call).id
         guard let status = state.programStatus(of: id, at: logTime) else { throw .notFound }
-        let address = state.program(of: id).webhook.flatMap { ProgramAddress($0, secrets) }
+        let webhook = state.program(of: id).webhook
+        let whole = webhook.flatMap { ProgramAddress($0, secrets) }
+            .map { withoutToken($0.urlWithoutCredentials, of: id) }
         call.respond(
             API.ProgramView(
                 index: "\(appliedIndex)", enabled: status.isEnabled, connected: status.isConnected,
                 unreachable: status.isUnreachable, mode: status.mode.rawValue,
                 lastSeenAt: status.lastSeenAt?.text,
-                webhookUrl: address.map { withoutToken($0.urlWithoutCredentials, of: id) },
+                webhookUrl: call.caller.seesURLSecrets ? whole : webhook?.origin.string,
                 lastError: status.lastError?.string, lastErrorAt: status.lastErrorAt?.text,
                 backlog: .init(
                     updates: status.updates, failing: status.failing, bytes: status.bytes,
@@ -32,7 +34,7 @@ extension APIServer {
     }
 
     /// Programs often put the bot token in their URL, whole or only its second part.
-    private func withoutToken(_ url: String, of id: ProjectID) -> String {
+    func withoutToken(_ url: String, of id: ProjectID) -> String {
         let token = state.project(id).flatMap {
             secrets.open($0.settings.sealedToken, for: .botToken)
         }

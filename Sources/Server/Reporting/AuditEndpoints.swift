@@ -67,6 +67,7 @@ extension APIServer {
             try reader.auditLines(wanted)
         } completion: { [self] lines, rest in
             let views = lines.map { API.AuditView($0.index, $0.line, in: state, zone: zone) }
+                .map { call.caller.seesURLSecrets ? $0 : $0.withoutURLSecrets }
             call.offLoop { () -> ([UInt8], AuditFormat) in
                 var format = format
                 let part = format.encode(views, isLast: rest.isEmpty)

@@ -31,9 +31,9 @@ extension APIServer {
     }
 
     private func respondTranslationSettings(of project: ProjectID, _ call: APICall) {
-        call.respond(
-            API.TranslationSettingsView(of: project, in: state, at: logTime),
-            setting: Setting(.translation, of: project))
+        var view = API.TranslationSettingsView(of: project, in: state, at: logTime)
+        if !call.caller.seesURLSecrets { view.url = view.url.withoutURLSecrets }
+        call.respond(view, setting: Setting(.translation, of: project))
     }
 
     private func configureTranslation(_ call: APICall) throws(Problem) {
