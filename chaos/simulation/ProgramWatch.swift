@@ -118,6 +118,12 @@ struct ProgramWatch {
             state.routing.project(inbound.project)?.settings.botProgram.enabled == true,
             allowed.contains(update.kind)
         else { return }
+        // Of a blocked customer, the program learns only what they have paid.
+        if state.routing.level >= .fifth, let user = update.user, update.role != .payment,
+            state.routing.isBarred(user, of: inbound.project)
+        {
+            return
+        }
         let new = Owed(update: update, at: time)
         if new.isCustomersText {
             guard !people.contains(update.lane),

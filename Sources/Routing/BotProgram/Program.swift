@@ -49,6 +49,8 @@ public struct Program: Equatable, Sendable {
     /// Updates that were lost to a bound of the backlog.
     var dropped: Int64 = 0
     var lastDroppedAt: LogTime?
+    /// The counters of `messagesPerMinute` (level 5).
+    var rates = UpdateRates()
 
     /// Whether the program has fetched updates that it has not confirmed.
     public var isWorking: Bool { backlog.first.map { $0.id <= takenThrough } ?? false }
@@ -59,6 +61,7 @@ public struct Program: Equatable, Sendable {
         .init(6, \.takenThrough, default: 0), .init(7, \.enabledAt), .init(8, \.lastSeenAt),
         .init(9, \.failingSince), .init(10, \.lastErrorAt), .init(11, \.lastError, default: ""),
         .init(12, \.dropped, default: 0), .init(13, \.lastDroppedAt),
+        .init(14, \.rates, default: UpdateRates()),
     ])
 }
 
@@ -168,6 +171,7 @@ extension RoutingState {
             precondition(program.backlog.surplus == nil)
             precondition(program.backlog.lapsed.allSatisfy(\.awaitsAnswer))
             precondition(level >= .fifth || program.backlog.failingCount == 0)
+            precondition(level >= .fifth || program.rates == UpdateRates())
             for queued in program.backlog.page() {
                 precondition(queued.id <= program.lastID)
                 guard hasProgram(id), queued.update.isConversation else { continue }

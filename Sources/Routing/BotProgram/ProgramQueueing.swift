@@ -12,7 +12,7 @@ extension RoutingState {
         let project = inbound.project
         let receipt = receiveForBot(inbound, asks: asks)
         guard receipt.outcome.isDone, hasProgram(project), let update,
-            receipt.isForBot || !update.isConversation
+            receipt.isForBot || !update.isConversation, admit(update, of: inbound)
         else { return receipt.outcome }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)

@@ -115,7 +115,7 @@ import Wire
         try shop.check()
     }
 
-    @Test func `Blocks and rate limits discard messages, but no payment or press`() {
+    @Test func `Blocks and rate limits discard messages, but no payment`() {
         var shop = Shop()
         shop.world.change(shop.project) { $0.messagesPerMinute = 1 }
         shop.world.done(.bar(TelegramID(2), of: shop.project, by: shop.admin, true))
@@ -125,7 +125,7 @@ import Wire
                 shop.send("\(role) \(user)", role, user: user)
             }
         }
-        #expect(shop.queued == ["first", "payment 1", "press 1", "payment 2", "press 2"])
+        #expect(shop.queued == ["first", "payment 1", "press 1", "payment 2"])
     }
 
     @Test func `A full backlog drops its oldest update that is no payment`() throws {
