@@ -434,6 +434,8 @@ package enum API {
         var ofNumber: String?
         /// True when the text was changed before it went.
         var changed: Bool?
+        /// True for a customer's message that the bot program has deleted, and for its edits.
+        var deleted: Bool?
         /// True where a person gave or took the session although load or presence spoke against it.
         var override: Bool?
         var remark: String?
@@ -493,6 +495,7 @@ package enum API {
             json.field("of", ifAny: of)
             json.field("ofNumber", ifAny: ofNumber)
             json.field("changed", ifAny: changed)
+            json.field("deleted", ifAny: deleted)
             json.field("override", ifAny: override)
             json.field("remark", ifAny: remark)
             json.field("mentions", objects: mentions)

@@ -29,11 +29,13 @@ extension API {
     package struct TranslationsBody: Decodable {
         var languages: [String]
         var ordinals: [String]
+        /// The hidden messages among them that the agent has revealed.
+        var revealed: [String]?
     }
 
     /// The result for one message of that request.
     package struct MessageTranslation: Encodable {
-        private enum State: String, Encodable { case translated, readable, pending, failed }
+        private enum State: String, Encodable { case translated, readable, pending, hidden, failed }
 
         private var ordinal: String
         private var state: State
@@ -64,6 +66,11 @@ extension API {
         /// A message that another request is translating.
         package static func pending(_ ordinal: Int64, _ language: Text) -> Self {
             Self(ordinal, .pending, language)
+        }
+
+        /// A hidden message that the agent has not revealed.
+        package static func hidden(_ ordinal: Int64, _ language: Text) -> Self {
+            Self(ordinal, .hidden, language)
         }
 
         /// A message that was not translated.
@@ -125,8 +132,11 @@ extension API.Original {
 extension API.TranslationsBody {
     private static let maxLanguages = 8
 
-    /// The languages, and the ordinals without repetitions, for a history of `count` items.
-    package func checked(count: Int64) throws(Problem) -> (languages: [Text], ordinals: [Int64]) {
+    /// The languages, the ordinals without repetitions, and those that are revealed, for a history
+    /// of `count` items.
+    package func checked(count: Int64) throws(Problem)
+        -> (languages: [Text], ordinals: [Int64], revealed: [Int64])
+    {
         guard (1...Self.maxLanguages).contains(languages.count) else {
             throw .invalidField("languages", .count, "must list 1 to \(Self.maxLanguages) tags.")
         }
@@ -143,8 +153,19 @@ extension API.TranslationsBody {
             }
             return number
         }
+        let revealed = revealed ?? []
+        guard revealed.count <= TranslationLimits.messages else {
+            throw .invalidField(
+                "revealed", .count, "must list at most \(TranslationLimits.messages) items.")
+        }
+        let shown = try API.checkEach(of: revealed, "revealed") { text throws(Problem) in
+            guard let number = Int64(text), numbers.contains(number) else {
+                throw .invalidField("revealed", .reference, "must name items of ordinals.")
+            }
+            return number
+        }
         var seen: Set<Int64> = []
-        return (tags, numbers.filter { seen.insert($0).inserted })
+        return (tags, numbers.filter { seen.insert($0).inserted }, shown)
     }
 }
 

@@ -4,6 +4,14 @@ import Wire
 
 /// What customers and agents wrote, as the API shows it.
 extension RoutingState {
+    /// An item of a session, with the effect of the bot program's deletions.
+    package func view(_ item: HistoryItem, ordinal: Int64, in session: Session?) -> API.Item {
+        var view = view(item, ordinal: ordinal)
+        if session?.isDeleted(item) == true { view.deleted = true }
+        if session?.textBesideDeletedQuote(in: item) != nil { view.quote = nil }
+        return view
+    }
+
     func show(_ message: HistoryItem.Inbound, in view: inout API.Item) {
         view.kind = "message"
         view.from = "customer"

@@ -53,6 +53,9 @@ extension BotCallCommand: CommandFamily {
             if message.action == .refused { return state.recordRefusal(message, in: chat) }
             let preview = message.action == .sent ? (text: message.text, kind: message.kind) : nil
             let session = state.recordForBot(.bot(message), preview: preview, in: chat)
+            if session != nil, message.action == .deleted, state.level >= .fifth {
+                state.hideDeleted(message.messageID, in: chat)
+            }
             return session.map { .done(id: $0.rawValue) } ?? .refused(.notFound)
         case .report(let usage):
             state.draft.applied.events.append(.botUsed(usage))

@@ -102,6 +102,7 @@ extension Session {
         (topic, lastKey, editedAt, withheldThrough) = (0, nil, nil, 0)
         (packedProfile, routingTag, refusedCalls) = ([], nil, [])
         broadcastBox = .none
+        deletedMessages = DeletedMessages()
     }
 }
 

@@ -281,8 +281,9 @@ extension RoutingState {
         if session.language != message.language, level >= .second { session.fixLanguage() }
         session.language = message.language
         session.unreachable = nil
-        resumeReply(&session, in: roomSlots[session.project]!)
-        if session.isAnswered { wake(session, in: roomSlots[session.project]!) }
+        let slot = roomSlots[session.project]!
+        resumeReply(&session, in: slot)
+        if session.isAnswered { wake(session, in: slot) }
         if session.isAnswered || opening == .reopened { beginWait(&session) }
         session.isAnswered = false
         session.answer = nil
@@ -290,6 +291,11 @@ extension RoutingState {
         noteWriting(in: &session)
         session.last = Session.Preview(of: message, verdict, at: now.time, level: level)
         if level >= .fourth { session.lastKey = message.messageID }
+        if level >= .fifth,
+            rooms[slot].project.settings.botProgram.enabled || !session.deletedMessages.isEmpty
+        {
+            session.deletedMessages.noteMessage(message.messageID)
+        }
         // Once there is a boundary, it must also advance while the bot is switched off.
         if session.withheldThrough != 0, session.state != .bot {
             session.withhold(through: message.messageID)

@@ -101,6 +101,7 @@ extension Session {
         static let outcomes = Extras(rawValue: 1 << 21)
         static let translated = Extras(rawValue: 1 << 26)
         static let refusedCalls = Extras(rawValue: 1 << 28)
+        static let deletedMessages = Extras(rawValue: 1 << 29)
         static let undelivered = Extras(rawValue: 1 << 27)
         static let staleContactButton = Extras(rawValue: 1 << 30)
     }
@@ -128,6 +129,7 @@ extension Session {
         if hasOutcomes { extras.insert(.outcomes) }
         if translatedThrough != 0 { extras.insert(.translated) }
         if !refusedCalls.isEmpty { extras.insert(.refusedCalls) }
+        if !deletedMessages.isEmpty { extras.insert(.deletedMessages) }
         if case .some = undelivered { extras.insert(.undelivered) }
         if writtenIndex != 0 { extras.insert(.writtenIndex) }
         if reportedClickAt != nil { extras.insert(.reportedClickAt) }
@@ -158,6 +160,7 @@ extension Session {
         if !refusedCalls.isEmpty { writer.put(refusedCalls) }
         if let undelivered { writer.put(undelivered) }
         if writtenIndex != 0 { writer.put(writtenIndex) }
+        if !deletedMessages.isEmpty { writer.put(deletedMessages) }
     }
 
     private mutating func takeExtras(from reader: inout ByteReader) throws(WireError) {
@@ -185,6 +188,7 @@ extension Session {
         if found.contains(.refusedCalls) { refusedCalls = try reader.take() }
         if found.contains(.undelivered) { undelivered = try UndeliveredReplies(from: &reader) }
         if found.contains(.writtenIndex) { writtenIndex = try reader.zigzag() }
+        if found.contains(.deletedMessages) { deletedMessages = try reader.take() }
         isBotOnly = found.contains(.botOnly)
         hasStaleContactButton = found.contains(.staleContactButton)
         guard found == extras, !found.isEmpty else {

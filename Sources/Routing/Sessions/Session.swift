@@ -159,6 +159,8 @@ public struct Session: Hashable, Sendable {
     var withheldThrough: Int64 = 0
     /// The checksums of the program's refused calls since the handover or the last purchase.
     var refusedCalls: [UInt32] = []
+    /// The messages that the program has deleted (level 5).
+    var deletedMessages = DeletedMessages()
     /// Whether it began with the bot and has never been handed to a person.
     public internal(set) var isBotOnly = false
     /// Its way through the project's menu.

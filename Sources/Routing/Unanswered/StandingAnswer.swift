@@ -147,6 +147,10 @@ extension RoutingState {
         session.last = Session.Preview(
             of: message, verdict, at: isShown ? last!.at : now.time, level: level)
         session.lastKey = message.messageID
+        // Telegram can deliver an edit after the program has deleted its message.
+        if session.deletedMessages.contains(message.messageID) {
+            session.withholdPreview(of: message.messageID)
+        }
     }
 
     /// An earlier message answers the session after all, and the auto-complete timer starts.

@@ -112,6 +112,7 @@ extension Session {
         session.last?.isForwarded = false
         (session.topic, session.lastKey, session.withheldThrough) = (0, nil, 0)
         session.translatedThrough = 0
+        session.deletedMessages = DeletedMessages()
         session.menuProgress = menuProgress?.forJournal
         session.reportedClickAt = nil
         if hasBroadcastMark { session.broadcastMark.receipt = nil }

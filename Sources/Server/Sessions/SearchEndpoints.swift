@@ -301,6 +301,7 @@ extension APIServer {
             var found = rows.filter { isFound($0.hit, search) }.compactMap { row in
                 state.session(row.hit.session).map { (session: $0, row: Optional(row)) }
             }
+            found.removeAll { $0.row?.isDeleted(in: $0.session, for: search.text) == true }
             let profiles = search.profiles.compactMap { named($0, search) }.filter(\.hasProfile)
             found.insert(contentsOf: profiles.map { ($0, nil) }, at: 0)
             if let session = search.named.flatMap({ named($0, search) }) {
@@ -312,7 +313,7 @@ extension APIServer {
             call.respond(page, with: found, holding: bytes) { [self] found in
                 API.Found(
                     session: state.view(found.session, for: call.caller.agent, at: logTime),
-                    item: found.row?.view(in: state),
+                    item: found.row?.view(of: found.session, in: state),
                     match: found.row.map { $0.hit.isCustomer ? .customer : .text }
                         ?? (found.session.id == search.named ? .id : .profile))
             }

@@ -40,8 +40,23 @@ struct FoundItem: Sendable {
             && hit.isCustomer == other.hit.isCustomer
     }
 
-    func view(in state: RoutingState) -> API.Item {
-        var view = state.view(item, ordinal: ordinal)
+    /// Whether the hit may be due to words that the bot program has deleted. The index does not
+    /// tell a reply's own words from those that it quotes.
+    func isDeleted(in session: Session, for question: Text) -> Bool {
+        guard !hit.isCustomer else { return false }
+        if session.isDeleted(item) { return true }
+        guard translation == nil, let own = session.textBesideDeletedQuote(in: item) else {
+            return false
+        }
+        let text = own.string.lowercased()
+        return !question.string.lowercased().split(whereSeparator: \.isWhitespace)
+            .allSatisfy { text.contains($0) }
+    }
+
+    func view(of session: Session, in state: RoutingState) -> API.Item {
+        // A hit on the customer comes with one of their messages, which may be deleted.
+        let shown = session.isDeleted(item) ? item.withoutWords : item
+        var view = state.view(shown, ordinal: ordinal, in: session)
         view.translation = translation.map(API.TranslationDetails.init)
         return view
     }

@@ -392,13 +392,14 @@ extension APIServer {
             return (rows: read, numbers: numbers, size: size)
         } completion: { [self] read in
             let next = read.rows.count == limit || read.size.isFull ? read.rows.last?.ordinal : nil
-            let previous = state.session(id).flatMap(state.sessionBefore)
+            let session = state.session(id)
+            let previous = session.flatMap(state.sessionBefore)
             let page = API.HistoryPage(
                 index: "\(seen)", items: [], next: next.flatMap { $0 > 0 ? "\($0)" : nil },
                 previous: previous.map { "\($0)" })
             call.respond(page, with: read.rows.reversed(), holding: read.size.bytes) {
                 [self] row -> API.Item in
-                var view = state.view(row.item, ordinal: row.ordinal)
+                var view = state.view(row.item, ordinal: row.ordinal, in: session)
                 if let note = row.note { view.text = note.text.string }
                 read.numbers.name(&view, of: row.item)
                 return view

@@ -17,8 +17,10 @@ final class HistoryTranslation {
 
     private struct Message: Sendable {
         var ordinal: Int64
-        var at: LogTime
         var text: Text
+        var item: HistoryItem
+        /// Whether a moderation rule hides it.
+        var isWithheld: Bool
     }
 
     private let call: APICall
@@ -27,6 +29,8 @@ final class HistoryTranslation {
     /// The languages that the agent reads.
     private let languages: [Text]
     private let ordinals: [Int64]
+    /// The hidden messages that may be sent to the service.
+    private let revealed: [Int64]
     private let token = SecureRandom.uint64()
     private var results: [Int64: API.MessageTranslation] = [:]
     /// The messages without a result.
@@ -43,7 +47,7 @@ final class HistoryTranslation {
         id = try call.server.readableSession(call).id
         guard let session = call.server.state.session(id) else { throw .notFound }
         project = session.project
-        (languages, ordinals) = try call.body(API.TranslationsBody.self)
+        (languages, ordinals, revealed) = try call.body(API.TranslationsBody.self)
             .checked(count: session.historyCount)
     }
 
@@ -57,11 +61,24 @@ final class HistoryTranslation {
                     let item = try? HistoryItem(value: row), let text = item.customerText,
                     Translator.needsTranslation(text)
                 else { continue }
-                messages.append(Message(ordinal: ordinal, at: item.at, text: text))
+                // A rule's verdict is the item after the message.
+                let next = try reader.row(.history, major: id.rawValue, minor: ordinal + 1)
+                let isWithheld = next.flatMap { try? HistoryItem(value: $0) }?.hidesItemBefore
+                messages.append(
+                    Message(
+                        ordinal: ordinal, text: text, item: item, isWithheld: isWithheld == true))
             }
             return messages
         } completion: { [self] messages in
-            missing = messages
+            let session = keptSession
+            for message in messages {
+                let isHidden = message.isWithheld || session?.isDeleted(message.item) == true
+                if isHidden, !revealed.contains(message.ordinal) {
+                    results[message.ordinal] = .hidden(message.ordinal, target)
+                } else {
+                    missing.append(message)
+                }
+            }
             searchedThrough = messages.map(\.ordinal).min() ?? 0
             findStored()
         }
@@ -166,7 +183,8 @@ final class HistoryTranslation {
     }
 
     private func item(_ translated: TranslatedText, of message: Message) -> TranslationItem {
-        var item = TranslationItem(of: message.ordinal, writtenAt: message.at, language: target)
+        var item = TranslationItem(
+            of: message.ordinal, writtenAt: message.item.at, language: target)
         item.sourceLanguage = Text(translated.sourceLanguage ?? "")
         guard !item.hasSource(among: [target]) else { return item }
         (item.text, item.changed) = (translated.text, translated.changed)
@@ -198,6 +216,12 @@ final class HistoryTranslation {
 }
 
 extension HistoryItem {
+    /// Whether it is the verdict of a rule that hides a customer's text until it is revealed.
+    fileprivate var hidesItemBefore: Bool {
+        guard case .moderated(let agent, let verdict) = what else { return false }
+        return agent == nil && verdict.action == .confirm
+    }
+
     /// The customer's message, caption, edit or rating comment; nil for other items. The summary
     /// of a payment or a shared user is Roundhouse's English text, and can hold names and IDs.
     fileprivate var customerText: Text? {

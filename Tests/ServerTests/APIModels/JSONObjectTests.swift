@@ -74,7 +74,7 @@ import Wire
             replyToNumber: "i", summary: true, writtenAt: "j", topic: "k", quote: "l",
             unsupported: false, opening: "m", source: "n", delivery: "o", failure: "p",
             failureCode: "q", advice: "r", outbox: "s", of: "t", ofNumber: "u", changed: true,
-            override: false, remark: "v", mentions: [Self.named],
+            deleted: true, override: false, remark: "v", mentions: [Self.named],
             snooze: API.SnoozeDetails(until: "w"), handover: API.HandoverDetails(cause: "button"),
             menu: API.MenuDetails(
                 MenuVisit(step: "s", kind: .end, via: .answer, text: "t", field: "f")),

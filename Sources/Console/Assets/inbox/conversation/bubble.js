@@ -7,6 +7,7 @@ import { state } from '../../state/store.js';
 import { file, origins, time, words } from './content.js';
 import { delivery, trouble } from './delivery.js';
 import { broadcastLabel, nameOf } from './events.js';
+import { concealed } from './hiding.js';
 import { messageTools } from './messages.js';
 import { enclosureOf } from './places.js';
 import { quoteOf } from './quotes.js';
@@ -39,7 +40,7 @@ export function bubble(row, content) {
                 time(item),
                 item.changed && h('span', t('message.edited')),
                 progress && delivery(progress))),
-        !from && messageTools(item, id, revision, isHidden, items), !from && trouble(item, id));
+        !from && messageTools(item, id, revision, items), !from && trouble(item, id));
 }
 
 function senderOf(item, isMe) {
@@ -53,6 +54,9 @@ function senderOf(item, isMe) {
 /** The files, location, contact and text of a Telegram message. */
 export function messageContent(row) {
     const { item, isHidden, revision } = row;
+    if (isHidden && item.hiddenBy === 'deletion') {
+        return concealed(item, messageContent({ ...row, isHidden: false }));
+    }
     const files = partsOf(row).map((each) => file(each.item, each.isHidden, row));
     const said = partsOf(row).filter((each) => each.item.text);
     const kind = item.messageKind && !TEXTS.includes(item.messageKind) && !item.file

@@ -4,6 +4,7 @@ import { h } from '../../lib/dom.js';
 import { clock, day, full } from '../../lib/format.js';
 import { t } from '../../lib/i18n.js';
 import { fileOf } from './files.js';
+import { concealed } from './hiding.js';
 import { wordsNow } from './messages.js';
 import { originsOf } from './origins.js';
 
@@ -24,11 +25,10 @@ export function origins(item, isHidden) {
     return h('details', h('summary', t('message.showOrigin')), shown);
 }
 
-/** A text, which is shown on demand where a rule wants it confirmed. */
+/** A text, which is shown on demand if its message is hidden. */
 export function words(item, isHidden, revision) {
     const shown = wordsNow(item, revision);
-    if (!isHidden) return shown;
-    return h('details', h('summary', t('message.hidden')), shown);
+    return isHidden ? concealed(item, shown) : shown;
 }
 
 /** An item's file. `row` names its session, and the open session if that is another. */

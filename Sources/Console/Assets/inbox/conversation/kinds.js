@@ -8,6 +8,7 @@ import { outcomeSentence } from '../outcomes/words.js';
 import { bubble, messageContent } from './bubble.js';
 import { file, origins, words } from './content.js';
 import { broadcastLabel, eventLine, nameOf } from './events.js';
+import { concealed } from './hiding.js';
 import { menuLine, menuSummary } from './menupath.js';
 import { inAgentLanguage } from './messages.js';
 import { enclosureOf } from './places.js';
@@ -122,14 +123,16 @@ function rating(row) {
         ? h('div.change', inAgentLanguage(row.item, h('p.text', { dir: 'auto' }, comment)))
         : h('p.remark', { dir: 'auto' }, comment));
     return eventLine(row, 'star', t(`event.rating.${step}`, { agent: actor(row.item), score }),
-        text && row.isHidden ? h('details', h('summary', t('message.hidden')), text) : text);
+        text && row.isHidden ? concealed(row.item, text) : text);
 }
 
 /** A customer's message after an edit. */
 function newContent(row) {
     const { item, id, isHidden, quote } = row;
+    const content = (hides) => [
+        file(item, hides, row), enclosureOf(item), item.text && words(item, hides, null)];
     return h('div.change', quoteOf(quote, id, t('message.original')), origins(item, isHidden),
-        file(item, isHidden, row), enclosureOf(item), item.text && words(item, isHidden, null));
+        item.hiddenBy === 'deletion' ? concealed(item, content(false)) : content(isHidden));
 }
 
 function note(tag) {

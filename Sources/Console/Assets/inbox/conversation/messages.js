@@ -53,8 +53,8 @@ function before(item, title) {
 }
 
 /** What its author can do with a message now; null: nothing. `album` are its items. */
-export function messageTools(item, session, revision, isHidden = false, album = [item]) {
-    const answers = revision?.isDeleted ? null : replyButton(item, session, isHidden);
+export function messageTools(item, session, revision, album = [item]) {
+    const answers = revision?.isDeleted ? null : replyButton(item, session);
     const own = ownTools(item, session, revision, album);
     return answers || own ? h('p.tools', answers, answers && own && ' ', own) : null;
 }

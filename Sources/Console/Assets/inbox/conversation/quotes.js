@@ -4,6 +4,7 @@
 import { h, icon, reconcile } from '../../lib/dom.js';
 import { parts as textParts, t } from '../../lib/i18n.js';
 import { inlineLines } from '../../lib/lines.js';
+import { hiddenIn, hiddenQuote } from './hiding.js';
 import { enclosureName } from './places.js';
 import { changed, isWritable, session, talk } from '../../state/store.js';
 import { shortened } from '../../lib/text.js';
@@ -21,6 +22,7 @@ export function albumsOf(items, revisions) {
     for (const item of items) {
         if (item.kind !== 'message' || !item.album || item.unsupported) continue;
         if (UNDELIVERED.includes(item.delivery) || revisions.get(item.ordinal)?.isDeleted) continue;
+        if (item.hiddenBy === 'deletion') continue;
         const parts = first.get(item.album);
         if (!parts || item.opening || item.decision) {
             first.set(item.album, [item]);
@@ -34,7 +36,7 @@ export function albumsOf(items, revisions) {
 }
 
 /** Finds what items speak of, among those that are here. */
-export function quoter(items, hidden) {
+export function quoter(items) {
     const byOrdinal = new Map(items.map((item) => [item.ordinal, item]));
     const byNumber = new Map(items.filter((item) => item.number && item.kind === 'message')
         .map((item) => [item.number, item]));
@@ -44,12 +46,12 @@ export function quoter(items, hidden) {
         if (!ordinal && !number) return null;
         const target = byOrdinal.get(ordinal) ?? byNumber.get(number);
         if (!target) return { ordinal: ordinal ?? null, words: t('message.earlier') };
-        return { ordinal: target.ordinal, words: excerpt(target, hidden.has(target.ordinal)) };
+        return { ordinal: target.ordinal, words: excerpt(target) };
     };
 }
 
-function excerpt(item, isHidden) {
-    if (isHidden) return t('message.hiddenQuote');
+function excerpt(item) {
+    if (item.hiddenBy) return hiddenQuote(item.hiddenBy);
     const text = item.translated?.text ?? item.original?.text ?? item.text;
     if (text) return shortened(text.trim().replace(/[^\S\n]+/g, ' '), LENGTH);
     return enclosureName(item) || item.file?.name || kindName(item.messageKind ?? 'message');
@@ -74,12 +76,12 @@ export function isAnswerable(item, id) {
 }
 
 /** The button that makes the next answer one to this message. */
-export function replyButton(item, id, isHidden) {
+export function replyButton(item, id) {
     if (!isAnswerable(item, id)) return null;
     return h('button.quiet', {
         type: 'button', disabled: !isWritable(),
         onclick: () => {
-            talk(id).replyTo = { ordinal: item.ordinal, words: excerpt(item, isHidden) };
+            talk(id).replyTo = { ordinal: item.ordinal, words: excerpt(item) };
             changed();
             dispatchEvent(new CustomEvent('compose'));
         },
@@ -102,6 +104,9 @@ export function replyBar() {
         draw(one) {
             shown = one;
             node.hidden = !one?.replyTo;
+            // The bot can delete the message while the agent is answering it.
+            const cause = one?.replyTo && hiddenIn(one).get(one.replyTo.ordinal);
+            if (cause) one.replyTo.words = hiddenQuote(cause);
             const rows = one?.replyTo ? [{ key: 'quote', stamp: one.replyTo.words }] : [];
             reconcile(words, rows, ({ stamp }) => h('span',
                 textParts('composer.quote', { text: h('bdi', inlineLines(stamp)) })));

@@ -4,6 +4,7 @@ import { h, set } from '../../lib/dom.js';
 import { t } from '../../lib/i18n.js';
 import { clock, day } from '../../lib/format.js';
 import { joined } from './entities.js';
+import { withHiding } from './hiding.js';
 import { renderItem } from './kinds.js';
 import { withMenuPaths } from './menupath.js';
 import { revisionsOf, wordsNow } from './messages.js';
@@ -52,17 +53,14 @@ export function timelineRows(one, names, unread = null) {
     const rows = [];
     let lastDay = null;
     let before = null;
-    const hidden = new Set(itemsOf(one)
-        .filter((item) => item.moderation?.action === 'confirm' && !item.agent)
-        .map((item) => String(Number(item.ordinal) - 1)));
     // If one of these steps fails, the items are shown without what it adds.
-    const history = guarded(() => translatedItems(one), () => itemsOf(one));
+    const history = withHiding(one, guarded(() => translatedItems(one), () => itemsOf(one)));
     const revisions = revisionsOf(history);
     if (history.some(needsBotModule)) loadBotMessages();
     const items = guarded(
         () => withMenuPaths(bot?.withBotMessages(history, revisions) ?? history), () => history);
     const albums = albumsOf(items, revisions);
-    const quoted = quoter(history, hidden);
+    const quoted = quoter(history);
 
     function addRows(item) {
         if (item.replyTarget?.met) return; // Only reports show the targets that were met.
@@ -93,16 +91,16 @@ export function timelineRows(one, names, unread = null) {
         const revision = isMessage ? revisions.get(item.ordinal) : null;
         rows.push({
             key: `item ${item.ordinal}`, item, isNext, id: one.id, revision,
-            isHidden: hidden.has(item.ordinal), quote,
+            isHidden: Boolean(item.hiddenBy), quote,
             parts: parts?.map((each) => ({
-                item: each, isHidden: hidden.has(each.ordinal),
+                item: each, isHidden: Boolean(each.hiddenBy),
                 revision: revisions.get(each.ordinal),
             })),
             stamp: JSON.stringify([
                 item, isNext, names, (item.outbox || isAnswered) && isShown, isAnswered, quote,
-                hidden.has(item.ordinal), revision, parts, Boolean(needsBotModule(item) && bot),
+                revision, parts, Boolean(needsBotModule(item) && bot),
                 Boolean((item.original || revision) && translation), choicesFor(item, one.id),
-                parts?.map((each) => [hidden.has(each.ordinal), revisions.get(each.ordinal)]),
+                parts?.map((each) => revisions.get(each.ordinal)),
             ]),
         });
         before = isMessage && !item.unsupported ? item : null;

@@ -3,6 +3,7 @@
 import { call } from '../../lib/api.js';
 import { isAmong, languageCode, readLanguages } from '../../lib/languages.js';
 import { changed, isWritable, itemsOf, state, talk, translates } from '../../state/store.js';
+import { hiddenIn, revealedIn } from '../conversation/hiding.js';
 
 /** The API's limit of messages per request. */
 const BATCH = 20;
@@ -134,8 +135,13 @@ function requestNow() {
 /** The ordinals of a history's visible messages that need a request, newest first. */
 function missingInView(history) {
     const results = resultsOf(history);
-    const isMissing = (ordinal) => history.items.has(ordinal)
-        && (!results.has(ordinal) || results.get(ordinal).isDue)
+    const hidden = hiddenIn(history);
+    const isConcealed = (ordinal) => hidden.has(ordinal) && !revealedIn(history).has(ordinal);
+    // The node can know that a message is hidden before this page does.
+    const isDue = (ordinal) => results.get(ordinal).isDue
+        || (results.get(ordinal).state === 'hidden' && revealedIn(history).has(ordinal));
+    const isMissing = (ordinal) => history.items.has(ordinal) && !isConcealed(ordinal)
+        && (!results.has(ordinal) || isDue(ordinal))
         && customerText(history.items.get(ordinal).item);
     const frame = view.scroll.getBoundingClientRect();
     const found = new Set();
@@ -161,6 +167,8 @@ async function request(history, ordinals, open) {
     changed();
     try {
         const body = { languages: record.languages, ordinals };
+        const revealed = ordinals.filter((ordinal) => revealedIn(history).has(ordinal));
+        if (revealed.length) body.revealed = revealed;
         results = (await call('POST', path, body, { timeout: TIMEOUT })).data.translations;
     } catch ({ status, code }) {
         // An election passes without the agent's help, and translation may be turned on again.
