@@ -15,6 +15,8 @@ extension Node {
             disk,
             hours,
             Evictor(node: self),
+            ParkedDelivery(node: self),
+            SessionRebuilder(node: self),
             Forgetting(node: self),
             ProfilePurge(node: self),
             ErasureWatch(node: self),

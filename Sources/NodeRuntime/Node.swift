@@ -86,6 +86,8 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
     /// Whether this node's data directory waits to be admitted.
     private(set) var isDirectoryPending = false
     private(set) var isRetired = false
+    /// Cached, because every update asks.
+    private(set) lazy var hasParkedUpdates = state.parkedUpdateCount > 0
 
     /// A node over opened stores; `start` lets it work.
     init(
@@ -386,6 +388,9 @@ final class Node: @unchecked Sendable {  // other threads only carry it to `loop
         stores.indexer.applied(mark.index.rawValue)
         stores.keeper.applied(mark.index.rawValue)
         if effects.rows.contains(where: { $0.table == .keyRotation }) { followKeyRotation() }
+        if effects.rows.contains(where: { $0.table == .parkedUpdate }) {
+            hasParkedUpdates = state.parkedUpdateCount > 0
+        }
         for (_, event) in effects.events { jobs.applied(event) }
         if live.isWatched { live.applied(effects) }
     }

@@ -75,5 +75,8 @@ public enum Answer: Hashable, Sendable {
         case noRoom = 20
         /// No majority of the voters' wall clocks is known to agree.
         case clocksDisagree = 21
+        /// This node's copy of an evicted session that the command needs is damaged. It is never
+        /// sent to a peer.
+        case damaged = 22
     }
 }

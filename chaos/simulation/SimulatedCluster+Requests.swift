@@ -17,6 +17,8 @@ extension SimulatedCluster {
                     neededBy: command)
             else { return completion(.unknown) }
             _ = try? submit(member.disk.restoration(of: needed), at: id) { [self] _ in
+                // A real node verifies the rows first. Here the state machine has to refuse them.
+                for session in needed { member.disk.damaged[session] = nil }
                 _ = try? submit(
                     command, at: id, patience: patience, key: key, restorations: restorations - 1,
                     completion: completion)

@@ -21,6 +21,9 @@ struct SimulatedDisk {
     private(set) var entries: [Entry] = []
     private(set) var rows: [RowKey: [UInt8]] = [:]
     private(set) var mark = Replica.Mark()
+    /// What a read of an evicted session returns instead of its rows, until the node is repaired:
+    /// an older version after a lost write, or nil for a missing row.
+    var damaged: [SessionID: EvictedSession?] = [:]
     private(set) var directories: Directories?
     /// Whether its directory has ever counted as a member.
     private(set) var hasCounted = false
@@ -207,6 +210,7 @@ struct SimulatedDisk {
     /// and vote stay.
     mutating func install(_ copy: Copy) {
         rows = copy.rows
+        damaged = [:]
         mark = copy.mark
         base = LogPosition(index: mark.index, term: mark.term)
         entries = []

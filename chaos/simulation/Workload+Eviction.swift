@@ -21,6 +21,7 @@ extension Workload {
         guard let member = cluster.members[node], let state = member.process?.replica.state.routing,
             let id = state.completed(in: project, limit: 5).first(where: state.isEvicted)
         else { return }
+        if cluster.chance.happens(permille: 600) { return try damageRows(of: id, at: member) }
         let outdated = member.disk.restoration(of: [id])
         try submit(.addRemark(id, by: agents[0], text: "remark")) { [self] _ in
             try? submit(.eviction(.evict([id]))) { [self] _ in try? submit(outdated) }
@@ -34,8 +35,9 @@ extension SimulatedDisk {
         func row(_ table: RowTable, _ id: SessionID) -> [UInt8]? {
             rows[RowKey(table: table.rawValue, major: id.rawValue, minor: 0)]
         }
-        return ids.compactMap { id in
-            row(.evictedSession, id).map {
+        return ids.compactMap { id -> EvictedSession? in
+            if let wrong = damaged[id] { return wrong }
+            return row(.evictedSession, id).map {
                 EvictedSession(id, row: $0, tags: row(.evictedTags, id))
             }
         }
@@ -50,6 +52,7 @@ extension SimulatedDisk {
     /// A state in which a project's evicted sessions can be read.
     func lending(to state: RoutingState, in project: ProjectID) -> RoutingState {
         let rows = evicted(state.completed(in: project, limit: 1_000).filter(state.isEvicted))
+            .filter(state.isCurrent)
         return state.borrowing(Dictionary(uniqueKeysWithValues: rows.map { ($0.id, $0) }))
     }
 }

@@ -586,6 +586,26 @@ tests:
         eval_time: 5m
         exp_samples: []
 
+  - name: RoundhouseUpdatesParked fires
+    interval: 1m
+    input_series:
+      - series: roundhouse_updates_parked{instance="n1"}
+        values: 0 1x10
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="RoundhouseUpdatesParked", alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{value: 1}]
+
+  - name: RoundhouseUpdatesParked does not fire
+    interval: 1m
+    input_series:
+      - series: roundhouse_updates_parked{instance="n1"}
+        values: 0 1 1 0x8
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertname="RoundhouseUpdatesParked", alertstate="firing"}[1d])
+        eval_time: 10m
+        exp_samples: []
+
   - name: RoundhouseEventLoopStalling fires
     interval: 1m
     input_series:

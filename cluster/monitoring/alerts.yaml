@@ -250,11 +250,21 @@ groups:
         expr: |
           increase(roundhouse_state_bad_rows_total[1h]) > 0
           or increase(roundhouse_spool_rows_left_out_total[1h]) > 0
+          or roundhouse_state_repairing == 1
+          or roundhouse_state_unrepairable == 1
         labels: {severity: warning}
         annotations:
           summary: >-
             {{ $labels.instance }} found corrupt rows.
           runbook_url: docs/operating/runbook.md#roundhousedatacorrupt
+
+      - alert: RoundhouseUpdatesParked
+        expr: max by (cluster) (roundhouse_updates_parked) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Customers' messages wait for a damaged session.
+          runbook_url: docs/operating/runbook.md#roundhouseupdatesparked
 
       - alert: RoundhouseEventLoopStalling
         expr: rate(roundhouse_loop_stalls_total[5m]) > 0.2

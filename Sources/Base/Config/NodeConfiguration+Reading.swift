@@ -99,6 +99,7 @@ extension NodeConfiguration {
             trustedProxies.append(range)
         }
         drainSeconds = try top.number("drainSeconds", in: 0...3600) ?? drainSeconds
+        rebuildsDamagedSessions = try top.flag("rebuildDamagedSessions") ?? false
         if let name = try top.word("logLevel") {
             guard let level = LogLevel(name: name.lowercased()) else {
                 throw top.problem(

@@ -39,6 +39,8 @@ public struct NodeConfiguration: Sendable {
     public var trustedProxies: [IPRange] = []
     /// How long the node keeps serving after SIGTERM while it reports that it is not ready.
     public var drainSeconds = 0
+    /// Whether a node without peers replaces a damaged evicted session with a substitute.
+    public var rebuildsDamagedSessions = false
     /// How much is logged.
     public var logLevel = LogLevel.info
     /// The first administrator, made once when there is no agent.

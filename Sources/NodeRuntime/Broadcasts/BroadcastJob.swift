@@ -96,7 +96,7 @@ final class BroadcastJob: Job {
     private func feed(_ broadcast: Broadcast, _ run: Run) {
         let (id, next) = (broadcast.id, broadcast.progress.next)
         let pending = node.state.pendingCount(of: id)
-        run.page.removeAll { $0 < next }
+        run.page.removeAll { $0 < next || node.repair.hasLostSession($0, of: broadcast.project) }
         if run.page.isEmpty, run.isLastPage {
             if pending == 0 { submit(.finish(id), run) }
             return

@@ -6,6 +6,8 @@ import Transport
 package final class SessionLoan {
     private let lender: BorrowedSessions
     fileprivate var ids: Set<SessionID> = []
+    /// The wanted sessions of which this node has no good copy.
+    package private(set) var damaged: Set<SessionID> = []
 
     init(from lender: BorrowedSessions) { self.lender = lender }
 
@@ -21,13 +23,19 @@ package final class SessionLoan {
 
     /// Adds the sessions that `wanted` names, until it names no evicted one that is still unread.
     /// `completion` gets false after a failure. It runs at once if nothing has to be read.
+    /// With `skipsLost`, a damaged session that no peer can repair stays unread and is no failure.
     package func borrow(
-        _ wanted: @escaping () -> [SessionID], completion: @escaping (Bool) -> Void
+        skipsLost: Bool = false, _ wanted: @escaping () -> [SessionID],
+        completion: @escaping (Bool) -> Void
     ) {
         let all = wanted()
         for id in all where ids.insert(id).inserted { lender.holders[id, default: 0] += 1 }
         let node = lender.node
-        let unread = all.filter { node.state.isEvicted($0) && lender.rows[$0] == nil }
+        var unread = all.filter { node.state.isEvicted($0) && lender.rows[$0] == nil }
+        if !damaged.isDisjoint(with: unread) {
+            guard skipsLost, node.repair.isImpossible else { return completion(false) }
+            unread.removeAll(where: damaged.contains)
+        }
         guard !unread.isEmpty else { return completion(true) }
         node.readEvicted(unread, for: .borrowing) { [self] read in
             guard let read else { return completion(false) }
@@ -36,7 +44,8 @@ package final class SessionLoan {
             where lender.rows[rows.id] == nil && node.state.isEvicted(rows.id) {
                 lender.rows[rows.id] = rows
             }
-            borrow(wanted, completion: completion)
+            damaged.formUnion(read.errors.keys)
+            borrow(skipsLost: skipsLost, wanted, completion: completion)
         }
     }
 }

@@ -13,10 +13,11 @@ extension Node {
         case borrowing
     }
 
-    /// Reads the rows of evicted sessions off the loop. The result has all that are still evicted
-    /// when it arrives, unless they were restored and evicted again meanwhile; nil after a failure.
+    /// Reads the rows of evicted sessions off the loop, and verifies them against the state. Each
+    /// wanted session that is still evicted is either in `sessions` or, if this node's copy is
+    /// damaged, in `errors`, unless it was evicted during the read. Nil after any other failure.
     func readEvicted(
-        _ ids: [SessionID], for purpose: EvictedRead, flushed: Bool = false,
+        _ ids: [SessionID], for purpose: EvictedRead, flushed: Int64? = nil,
         completion: @escaping (EvictedRows?) -> Void
     ) {
         let (pool, reader, chains): (WorkerPool, StateReader, Set<SessionID>) =
@@ -24,9 +25,10 @@ extension Node {
             case .restoring(let chains): (workers.restores, stores.restoreReader, chains)
             case .borrowing: (workers.queries, stores.reader, [])
             }
+        let checksummed = Set(ids.filter(state.hasChecksum))
         let started = pool.submit(on: loop) { () -> Result<EvictedRows, StorageError> in
             do throws(StorageError) {
-                return .success(try reader.evicted(ids, chains: chains))
+                return .success(try reader.evicted(ids, chains: chains, checksummed: checksummed))
             } catch {
                 return .failure(error)
             }
@@ -35,22 +37,52 @@ extension Node {
             switch result {
             case .failure(let error):
                 log.error("failed to read state.db", ["reason": .text(error.description)])
-                if error.kind == .corrupt || error.kind == .inputOutput { repair.begin(error) }
+                if error.isDamage { repair.begin(error) }
                 completion(nil)
             case .success(let rows):
-                let missing = Set(ids).subtracting(rows.sessions.map(\.id))
-                guard missing.contains(where: state.isEvicted) else { return completion(rows) }
-                guard !flushed else { return completion(nil) }
-                // The eviction may not have reached state.db yet.
-                let retry = LoopBound(
-                    { [self] in
-                        readEvicted(ids, for: purpose, flushed: true, completion: completion)
-                    }, loop: loop)
-                stores.state.flush(through: appliedIndex) { [loop] _ in
-                    loop.post { retry.take()() }
-                }
+                verify(rows, wanted: ids, for: purpose, flushed: flushed, completion: completion)
             }
         }
         if !started { loop.later { completion(nil) } }
+    }
+
+    /// `flushed` is a log index at which all of the wanted sessions were evicted.
+    private func verify(
+        _ read: EvictedRows, wanted: [SessionID], for purpose: EvictedRead, flushed: Int64?,
+        completion: @escaping (EvictedRows?) -> Void
+    ) {
+        var rows = read
+        rows.sessions.removeAll { !state.isCurrent($0) }
+        rows.errors = [:]
+        let sound = rows.sessions.map(\.id)
+        repair.foundIntact(sound)
+        let suspects = Set(wanted).subtracting(sound).filter(state.isEvicted).sorted()
+        guard !suspects.isEmpty else { return completion(rows) }
+        guard let flushed else {
+            // The eviction may not have reached state.db yet.
+            let (ids, index) = (wanted.filter(state.isEvicted), Int64(appliedIndex.rawValue))
+            let retry = LoopBound(
+                { [self] in readEvicted(ids, for: purpose, flushed: index, completion: completion)
+                },
+                loop: loop)
+            stores.state.flush(through: appliedIndex) { [loop] _ in loop.post { retry.take()() } }
+            return
+        }
+        // The disk is not at fault if it is full, or if the session has changed during the read.
+        guard read.index >= flushed, !state.hasEvictedAgain(after: flushed) else {
+            return completion(nil)
+        }
+        let present = Set(read.sessions.map(\.id))
+        for id in suspects {
+            let fault = present.contains(id) ? "differ from those that were written" : "are missing"
+            let error =
+                read.errors[id]
+                ?? StorageError(
+                    .corrupt, file: stores.statePath, "the rows of session \(id) \(fault)")
+            rows.errors[id] = error
+            repair.foundDamaged(id, error)
+        }
+        // A node whose log is complete has begun to rebuild its state.
+        completion(isRetired ? nil : rows)
     }
 }

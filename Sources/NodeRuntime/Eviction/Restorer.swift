@@ -82,6 +82,13 @@ final class Restorer {
     private func restore(_ isExpiring: [SessionID: Bool], chains: Set<SessionID>) {
         node.readEvicted(isExpiring.keys.sorted(), for: .restoring(chains: chains)) { [self] rows in
             guard var rows else { return refuseAll(.overloaded) }
+            var damaged = Set(rows.errors.keys)
+            if node.repair.isUnderWay {
+                // Peers could not verify these rows, and this disk is known to lose writes.
+                damaged.formUnion(rows.sessions.map(\.id).filter { !node.state.hasChecksum($0) })
+                rows.sessions.removeAll { damaged.contains($0.id) }
+            }
+            if !damaged.isEmpty { refuse(needing: damaged) }
             // Sessions with many outcomes may not fit in one entry. The rest follow in the next.
             var bytes = 0
             rows.sessions = Array(
@@ -106,6 +113,25 @@ final class Restorer {
                 }
             }
         }
+    }
+
+    /// Refuses the commands that need damaged sessions, and their customers' later updates.
+    private func refuse(needing damaged: Set<SessionID>) {
+        var chats: Set<Chat> = []
+        var refused: [Submission] = []
+        var others: [Submission] = []
+        for submission in held {
+            let chat = submission.command.updatedChat
+            let needed = node.state.evictedSessions(neededBy: submission.command)
+            if damaged.isDisjoint(with: needed), !(chat.map(chats.contains) ?? false) {
+                others.append(submission)
+            } else {
+                refused.append(submission)
+                if let chat { chats.insert(chat) }
+            }
+        }
+        held = others
+        for submission in refused { submission.completion(.refused(.damaged)) }
     }
 
     /// None of the held commands has taken effect, whatever became of the restoration.

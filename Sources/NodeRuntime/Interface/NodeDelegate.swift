@@ -17,6 +17,9 @@ package protocol NodeDelegate: Job, UpdateReceiver {
     /// The number of unauthenticated requests that wait for a quorum.
     var waitingStrangers: Int { get }
 
+    /// Commits a parked update as if it had just arrived. Completes with false if it must stay.
+    func deliver(_ parked: ParkedUpdate, completion: @escaping (Bool) -> Void)
+
     /// Carries out the Bot API method in the response of a bot program's webhook, if there is one.
     /// Completes once, when Telegram has answered or there is nothing to do.
     func runMethod(

@@ -30,6 +30,8 @@ package struct NodeHandle {
     package var state: RoutingState { _read { yield node.borrowed.state } }
     /// A loan that keeps evicted sessions readable in `state`.
     package func makeLoan() -> SessionLoan { SessionLoan(from: node.borrowed) }
+    /// Whether any update is parked. It copies no state, so the webhook path can ask.
+    package var hasParkedUpdates: Bool { node.hasParkedUpdates }
     /// The cluster keys.
     package var secrets: Keyring { node.secrets }
     /// The fingerprints of a member's keys, the active one first; empty while unknown.

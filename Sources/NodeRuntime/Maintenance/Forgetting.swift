@@ -72,11 +72,17 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         if office != epoch {
             (office, sweepAt) = (epoch, node.loop.now + min(Limits.sweepAfter, sweepEvery))
         }
+        // What this job reads from the disk replaces the peers' rows.
+        guard !node.repair.isUnderWay else { return look(after: Limits.look) }
         // First, because an erasure does not find the histories of deleted sessions.
         let tombstones = node.state.tombstones
         if !tombstones.isEmpty { return purge(tombstones) }
         if let erasure = node.state.erasureUnderWay {
-            return eraseNext(erasure, node.state.sessions(of: erasure)[...])
+            return read { reader throws(StorageError) in
+                try reader.verifySums(of: [.history, .click])
+            } then: { [self] _ in
+                eraseNext(erasure, node.state.sessions(of: erasure)[...])
+            }
         }
         if let project = node.state.projectWithTotalsToDrop { return dropTotals(of: project) }
         let (projects, now) = (node.state.projects, node.loop.now)
@@ -125,17 +131,23 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         _ body: @escaping @Sendable (StateReader) throws(StorageError) -> Value,
         _ next: @escaping (Value) -> Void
     ) {
-        let reader = node.stores.reader
+        let (reader, toleratesDamage) = (node.stores.reader, node.repair.isImpossible)
         let started = node.workers.queries.submit(on: node.loop) {
             () -> Result<Value, StorageError> in
-            do throws(StorageError) { return .success(try body(reader)) } catch {
+            do throws(StorageError) {
+                return .success(
+                    toleratesDamage ? try reader.toleratingDamage(body) : try body(reader))
+            } catch {
                 return .failure(error)
             }
         } completion: { [weak self] result in
             guard let self, !node.isStopping else { return }
             switch result {
+            case .success where node.repair.isUnderWay: fail("state.db is being repaired")
             case .success(let value): next(value)
-            case .failure(let error): fail(error.description)
+            case .failure(let error):
+                fail(error.description)
+                if error.isDamage, !toleratesDamage { node.repair.begin(error) }
             }
         }
         if !started { fail("the query queue is full") }
@@ -144,6 +156,14 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     private func fail(_ why: String) {
         node.log.warning("erasure or retention job postponed", ["reason": .text(why)])
         look(after: Limits.retry)
+    }
+
+    /// Stops at a history that lacks items, because the peers would keep or miscount those.
+    private func repairHistory(of session: SessionID) {
+        let error = StorageError(
+            .corrupt, file: node.stores.statePath, "the history of session \(session) lacks items")
+        fail(error.description)
+        node.repair.begin(error)
     }
 
     // MARK: Customers
@@ -164,6 +184,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     private func erase(
         _ erasure: Erasure, _ session: SessionID, from: Int64, then next: @escaping () -> Void
     ) {
+        let known = node.state.session(session)
         read { reader throws(StorageError) in
             let rows = try reader.rows(
                 .history, major: session.rawValue, minorIn: from ... .max, limit: Limits.items)
@@ -177,7 +198,12 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                 bytes += row.value.count
             }
             return items
-        } then: { [self] items in
+        } then: { [self] (found: [HistoryItem]) in
+            var items = found
+            if items.isEmpty, let known, from < known.historyCount {
+                guard node.repair.isImpossible else { return repairHistory(of: session) }
+                items = [.substitute(in: known, by: erasure.by)]
+            }
             let count = node.state.session(session)?.historyCount ?? 0
             guard !items.isEmpty || from >= count else {
                 return fail("cannot read item \(from) of session \(session)")
@@ -221,7 +247,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
     private func expire(_ pass: ExpirySchedule.Pass) {
         guard let time = node.replica.retentionTime else { return look(after: Limits.look) }
         let start = EventLoop.clock()
-        SessionLoan(from: node.borrowed).borrow { [node] in
+        SessionLoan(from: node.borrowed).borrow(skipsLost: true) { [node] in
             let state = node.borrowed.state
             let expired = state.expiredSessions(in: pass.project, at: time, after: pass.after)
             return state.expiryCandidates(in: pass.project, after: pass.after)
@@ -253,8 +279,19 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         let sessions = state.expiringSessions(batch)
         guard !sessions.isEmpty else { return advance(last) }
         read { reader throws(StorageError) in
-            try collector.update(for: sessions, reader)
-        } then: { [self] update in
+            var incomplete: [SessionID] = []
+            for session in sessions.map(\.session)
+            where try reader.count(.history, major: session.id.rawValue) < session.historyCount {
+                incomplete.append(session.id)
+            }
+            return (try collector.update(for: sessions, reader), incomplete)
+        } then: { [self] (update: TotalsUpdate, incomplete: [SessionID]) in
+            // An earlier command may have deleted a session during the read.
+            if let id = incomplete.first(where: { node.state.isErased($0) != nil }),
+                !node.repair.isImpossible
+            {
+                return repairHistory(of: id)
+            }
             guard update.bytes <= Limits.totalsBytes else {
                 // Deleting matters more than the totals. Reports mark the period as incomplete.
                 return put(.retention(.expireSessions(batch.sessions, at: time))) { advance(last) }
@@ -274,6 +311,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
         read { reader throws(StorageError) in
             var purges: [HistoryPurge] = []
             var keys: [ClickKey] = []
+            var incomplete: SessionID?
             var (room, bytes) = (Int64(RetentionLimits.items), 0)
             for (session, count) in tombstones {
                 var from = count
@@ -281,6 +319,7 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                     let page = (from - min(from, room, Int64(Limits.items)))...(from - 1)
                     let rows = try reader.rows(
                         .history, major: session.rawValue, minorIn: page, limit: page.count)
+                    if rows.count < page.count { incomplete = session }
                     // An item that cannot be decoded is deleted all the same.
                     let items = rows.compactMap { try? HistoryItem(value: $0.value) }
                     from = page.lowerBound
@@ -292,8 +331,15 @@ final class Forgetting: Job, @unchecked Sendable {  // other threads only carry 
                     }
                 }
             }
-            return (purges, try reader.clicks(keys).map(\.withoutVisitor))
-        } then: { [self] (purges: [HistoryPurge], clicks: [Click]) in
+            return (purges, try reader.clicks(keys).map(\.withoutVisitor), incomplete)
+        } then: { [self] (purges: [HistoryPurge], clicks: [Click], incomplete: SessionID?) in
+            if let incomplete, !node.repair.isImpossible {
+                // An earlier command may have deleted the items during the read.
+                guard node.state.tombstones.elementsEqual(tombstones, by: { $0 == $1 }) else {
+                    return rest(since: start)
+                }
+                return repairHistory(of: incomplete)
+            }
             // A session lists only its first clicks. The history is the only way to the others.
             let orphans = clicks.filter { node.state.session(startedBy: $0.key) == nil }
             expire(orphans) { [self] in

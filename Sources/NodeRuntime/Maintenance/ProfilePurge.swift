@@ -94,7 +94,9 @@ final class ProfilePurge: Job {
         }
         var rest = pass
         rest.after = last.user.rawValue
-        node.submit(.profile(.purge(found.map(\.session)))) { [weak self, rest] answer in
+        let ids = found.map(\.session).filter { !node.repair.isLost($0) }
+        guard !ids.isEmpty else { return wait(Limits.retry) { [rest] in $0.find(rest) } }
+        node.submit(.profile(.purge(ids))) { [weak self, rest] answer in
             guard let self, !node.isStopping else { return }
             guard case .applied(_, .done) = answer else { return retry() }
             wait(Limits.rest) { $0.find(rest) }

@@ -3,6 +3,7 @@ import Jobs
 import Peers
 import Raft
 import Replica
+import Routing
 import Storage
 import Transport
 
@@ -15,6 +16,8 @@ import Transport
 package final class Repair {
     /// Before the next peer is asked.
     static let pause: Duration = .seconds(1)
+    /// The most damaged sessions that are remembered.
+    private static let maxDamagedSessions = 10_000
 
     /// How it stands.
     private enum State {
@@ -35,7 +38,13 @@ package final class Repair {
     /// The snapshot must go so far: the log may be cut up to here.
     private var from = LogIndex.zero
 
+    /// The evicted sessions whose rows were found damaged, and have not been read intact since.
+    private(set) var damagedSessions: Set<SessionID> = []
+
     init(node: Node) { self.node = node }
+
+    /// Whether rows are damaged, and neither a peer nor the log can replace them.
+    package var isImpossible: Bool { state == .hopeless }
 
     /// Whether a peer's rows are on their way; the log is not cut meanwhile.
     package var isUnderWay: Bool {
@@ -53,8 +62,8 @@ package final class Repair {
             "corrupt rows in state.db (\(found)); restoring from a peer's snapshot"
         case .hopeless:
             "corrupt rows in state.db (\(found)) cannot be repaired: there is no other node and "
-                + "the log has been compacted; keep the data directory and restore a complete "
-                + "backup"
+                + "the log has been compacted; keep the data directory, and restore the rows or a "
+                + "complete backup as docs/operating/disks.md describes"
         }
     }
 
@@ -71,12 +80,37 @@ package final class Repair {
                 "corrupt rows in state.db; restoring from a peer's snapshot",
                 ["reason": .text(found)])
             ask()
+            // A leader's jobs and polled updates depend on its disk.
+            handOver {}
         } else if node.logBase == .zero, error.kind == .corrupt {
             node.host.replaceState(node, error)
         } else {
             state = .hopeless
             node.log.error(text ?? "", [:])
         }
+    }
+
+    /// The rows of an evicted session are unreadable, missing or outdated.
+    func foundDamaged(_ id: SessionID, _ error: StorageError) {
+        guard !node.isStopping, !damagedSessions.contains(id) else { return }
+        if damagedSessions.count < Self.maxDamagedSessions { damagedSessions.insert(id) }
+        node.log.error(
+            "evicted session is damaged",
+            ["session": .count(id.rawValue), "reason": .text(error.description)])
+        begin(error)
+    }
+
+    /// These sessions can be read.
+    func foundIntact(_ ids: [SessionID]) {
+        if !damagedSessions.isEmpty { damagedSessions.subtract(ids) }
+    }
+
+    /// Whether a session is known to be damaged beyond repair.
+    func isLost(_ id: SessionID) -> Bool { isImpossible && damagedSessions.contains(id) }
+
+    /// The same for a customer's latest session.
+    func hasLostSession(_ user: TelegramID, of project: ProjectID) -> Bool {
+        isImpossible && node.state.latestSession(project: project, user: user).map(isLost) == true
     }
 
     /// Whether a snapshot would do.
@@ -146,6 +180,7 @@ package final class Repair {
 
     private func handOver(then proceed: @escaping () -> Void) {
         guard node.replica.status.role == .leader else { return proceed() }
+        node.log.warning("giving up leadership to repair state.db", [:])
         node.ask(within: Node.operatorPatience) { replica, request, deadline in
             replica.transferRequested(to: nil, request: request, deadline: deadline)
         } completion: { _ in

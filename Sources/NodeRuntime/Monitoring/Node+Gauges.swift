@@ -113,6 +113,12 @@ extension Node {
             "roundhouse_state_repairing", repair.isUnderWay ? 1 : 0,
             help: "1 while corrupt rows are being replaced from a peer.")
         out.gauge(
+            "roundhouse_state_unrepairable", repair.isImpossible ? 1 : 0,
+            help: "1 if state.db has corrupt rows that no peer and no log can replace.")
+        out.gauge(
+            "roundhouse_updates_parked", state.parkedUpdateCount,
+            help: "Telegram updates that wait for a damaged session, cluster-wide.")
+        out.gauge(
             "roundhouse_state_repairs", host.repairs,
             help: "Repairs of state.db since the process started.")
         out.gauge(

@@ -95,5 +95,9 @@ extension Node {
     }
 
     /// Trouble with the disk or the rows that does not keep the node from serving.
-    var storageNotes: [String] { [disk.text, repair.text].compactMap(\.self) }
+    var storageNotes: [String] {
+        let count = state.parkedUpdateCount
+        let parked = count > 0 ? "parked updates that wait for a damaged session: \(count)" : nil
+        return [disk.text, repair.text, parked].compactMap(\.self)
+    }
 }

@@ -108,6 +108,8 @@ struct FinishedCopy: Sendable {
     /// read is deleted: nobody is sent it, and the next one has another name.
     init(at path: String, holding mark: AppliedMark) throws(StorageError) {
         do throws(StorageError) {
+            // The hash would vouch for damaged rows, and the receiver's good ones would be lost.
+            try StateInstall.verify(path)
             let file = try SnapshotFile.open(path)
             header = SnapshotHeader(mark: mark, size: try file.size(), hash: try file.hash())
             self.file = file

@@ -219,6 +219,7 @@ final class Snapshots: @unchecked Sendable {  // other threads only carry it to 
             case .failure(let error):
                 node.log.error("failed to copy state.db", ["reason": .text(error.description)])
                 made(nil)
+                if error.kind == .corrupt { node.repair.begin(error) }
             }
         }
         if !begun { made(nil) }

@@ -75,6 +75,11 @@ struct PackedPairs: Equatable, Sendable {
         return values
     }
 
+    /// The keys that have a value, ascending. Reads every page.
+    func keys(of value: Int64) -> [Int64] {
+        pages.flatMap { $0.pairs.filter { $0.value == value }.map(\.key) }
+    }
+
     /// At most `limit` keys in ascending order, from the start or from after a key.
     func ascending(after: Int64?, limit: Int) -> [Int64] {
         var keys: [Int64] = []

@@ -44,6 +44,7 @@ public struct FamilyCommand: Hashable, Sendable {
         MenuCommand.self,
         ModerationCommand.self,
         OutcomeCommand.self,
+        ParkingCommand.self,
         PhoneCommand.self,
         PreferenceCommand.self,
         ProfileCommand.self,

@@ -11,6 +11,20 @@ extension RoutingState {
             && sessions.evicted.stub(of: id) != nil
     }
 
+    /// Whether the state has a checksum of an evicted session. Feature level 4 recorded none.
+    public func hasChecksum(_ id: SessionID) -> Bool { sessions.evicted.checksum(of: id) != nil }
+
+    /// Whether these are the current rows of an evicted session, as far as the state can tell.
+    public func isCurrent(_ rows: EvictedSession) -> Bool {
+        if let checksum = sessions.evicted.checksum(of: rows.id) {
+            return checksum == rows.checksum
+        }
+        return rows.session.map(matchesIndex) == true && rows.decodedTags != nil
+    }
+
+    /// Whether a session that was restored after a log index has been evicted again.
+    public func hasEvictedAgain(after index: Int64) -> Bool { restorations.outdatedBefore > index }
+
     /// The evicted sessions that must be restored before a command can be applied. Restoring them
     /// can reveal more. A command that looks up a completed session must be listed here, or name it
     /// in its `CommandTraits.target`.

@@ -103,7 +103,11 @@ extension RoutingState {
                 continue
             }
             let isLatest = latest[session.chat] == id
-            sessions.evicted.insert(session, isLatest: isLatest, &pages)
+            let rows = EvictedSession(
+                id, row: sessions.row(of: id)!, tags: records.tags[id]?.encodedAlone())
+            sessions.evicted.insert(
+                session, isLatest: isLatest, checksum: level >= .fifth ? rows.checksum : nil, &pages
+            )
             if isLatest { latest.removeValue(forKey: session.chat) }
             if let restored = restorations.ofSession[id],
                 restored.index > restorations.outdatedBefore
@@ -111,10 +115,8 @@ extension RoutingState {
                 restorations.outdatedBefore = restored.index
                 draft.scalars.note(.outdatedBefore)
             }
-            draft.applied.write(.evictedSession, id.rawValue, as: sessions.row(of: id))
-            if let tags = records.tags[id] {
-                draft.applied.write(.evictedTags, id.rawValue, as: tags.encodedAlone())
-            }
+            draft.applied.write(.evictedSession, id.rawValue, as: rows.row)
+            if !rows.tags.isEmpty { draft.applied.write(.evictedTags, id.rawValue, as: rows.tags) }
             removeFromMemory(session)
             count += 1
         }
@@ -151,16 +153,13 @@ extension RoutingState {
         var pages = EvictionIndex.ChangedPages()
         var count: Int64 = 0
         for rows in stored {
-            guard let session = rows.session, session.state == .completed,
-                session.stub == sessions.evicted.stub(of: rows.id), let tags = rows.decodedTags
+            guard let session = rows.session, matchesIndex(session), let tags = rows.decodedTags
             else { continue }
-            let (id, restoration) = (rows.id, Restoration(index: now.index, time: now.time))
-            if sessions.evicted.latest(of: session.chat) == id { latest[session.chat] = id }
-            sessions.evicted.remove(session, &pages)
-            addToMemory(session)
-            restorations.ofSession[id] = restoration
-            draft.applied.write(.restoration, id.rawValue, as: restoration.encodedAlone())
-            draft.applied.write(.evictedSession, id.rawValue, as: nil)
+            let id = rows.id
+            if let checksum = sessions.evicted.checksum(of: id), checksum != rows.checksum {
+                continue
+            }
+            bringBack(session, &pages)
             if !tags.isEmpty {
                 records.tags[id] = tags
                 draft.applied.write(.tags, id.rawValue, as: rows.tags)
@@ -170,6 +169,22 @@ extension RoutingState {
         }
         pages.write(to: &draft.applied)
         return .done(id: count)
+    }
+
+    /// Whether a session is evicted, and agrees with what the index knows without its row.
+    func matchesIndex(_ session: Session) -> Bool {
+        session.state == .completed && session.stub == sessions.evicted.stub(of: session.id)
+    }
+
+    /// Moves an evicted session into memory, without its tags.
+    mutating func bringBack(_ session: Session, _ pages: inout EvictionIndex.ChangedPages) {
+        let (id, restoration) = (session.id, Restoration(index: now.index, time: now.time))
+        if sessions.evicted.latest(of: session.chat) == id { latest[session.chat] = id }
+        sessions.evicted.remove(session, &pages)
+        addToMemory(session)
+        restorations.ofSession[id] = restoration
+        draft.applied.write(.restoration, id.rawValue, as: restoration.encodedAlone())
+        draft.applied.write(.evictedSession, id.rawValue, as: nil)
     }
 
     /// Applies `EvictionCommand.replayRestore`. Under other rules, a customer may have other
@@ -206,6 +221,9 @@ extension RoutingState {
         precondition(latest.allSatisfy { chat, _ in evicted.latest(of: chat) == nil })
         let all = evicted[.all].ascending(after: nil, limit: .max).map(SessionID.init)
         precondition(all.count == evicted[.all].count)
+        let checked = evicted[.checksums].ascending(after: nil, limit: .max).map(SessionID.init)
+        precondition(Set(checked).isSubset(of: all) && Set(checked).count == checked.count)
+        precondition(level >= .fifth || (checked.isEmpty && parked.isEmpty))
         let listed = rooms.map {
             evicted[.project($0.project.id)].count + evicted[.bot($0.project.id)].count
         }

@@ -16,6 +16,17 @@ public struct EvictedSession: Hashable, Sendable {
         (self.id, self.row, self.tags) = (id, row, tags ?? [])
     }
 
+    /// The difference of two such numbers takes four bytes in a page of `PackedPairs`.
+    private static let checksumBits: UInt64 = 27
+
+    /// What the replicated state keeps in order to recognise these rows.
+    var checksum: Int64 {
+        var digest = Digest64(UInt64(bitPattern: id.rawValue))
+        digest.absorb(row)
+        digest.absorb(tags)
+        return Int64(digest.value >> (64 - Self.checksumBits))
+    }
+
     var session: Session? { try? Session(id: id, value: row) }
     var decodedTags: [Text]? { tags.isEmpty ? [] : try? [Text](alone: tags) }
 }
@@ -40,9 +51,12 @@ public enum EvictionCommand: Hashable, Sendable {
     case evict([SessionID])
     /// Restores those of the sessions that are evicted, from rows that were read when state.db had
     /// reached a log index. The outcome counts them; it is 0 if the rows may be outdated.
+    /// Rows that differ from their checksum are left out.
     case restore([EvictedSession], readAt: Int64)
     /// `restore` in the journal, whose base states have no evicted sessions.
     case replayRestore([EvictedSession])
+    /// Restores a session whose rows are lost from a `RoutingState.substitute`.
+    case rebuild(EvictedSession)
 
     /// The most sessions in one command.
     public static let maxSessions = 200
@@ -54,11 +68,17 @@ extension Command {
 }
 
 extension EvictionCommand: CommandFamily {
-    var traits: CommandTraits { CommandTraits(.fourth, isIdempotent: true) }
+    var traits: CommandTraits {
+        switch self {
+        case .evict, .restore, .replayRestore: CommandTraits(.fourth, isIdempotent: true)
+        case .rebuild: CommandTraits(.fifth, isIdempotent: true)
+        }
+    }
 
     var forJournal: Command {
         switch self {
         case .evict: return .advance
+        case .rebuild(let session): return Self.replayRestore([session]).forJournal
         case .restore(let sessions, _), .replayRestore(let sessions):
             let kept = sessions.filter { !$0.isExpiring }.compactMap(\.session).map {
                 EvictedSession($0.id, row: $0.forJournal.encoded(), tags: nil)
@@ -70,6 +90,7 @@ extension EvictionCommand: CommandFamily {
     var customerTraces: [CustomerTrace] {
         switch self {
         case .evict: []
+        case .rebuild(let session): Self.replayRestore([session]).customerTraces
         case .restore(let sessions, _), .replayRestore(let sessions):
             sessions.filter { $0.session?.isErased != true }.map { .session($0.id) }
         }
@@ -80,10 +101,12 @@ extension EvictionCommand: CommandFamily {
         case .evict(let ids): state.evict(ids)
         case .restore(let sessions, let index): state.restore(sessions, readAt: index)
         case .replayRestore(let sessions): state.replayRestore(sessions)
+        case .rebuild(let session): state.rebuild(session)
         }
     }
 
     enum Tag: UInt8, CaseIterable {
+        case rebuild = 158
         case evict = 185
         case restore = 186
         case replayRestore = 187
@@ -94,6 +117,7 @@ extension EvictionCommand: CommandFamily {
         case .evict(let ids): put(.evict, ids, into: &writer)
         case .restore(let sessions, let index): put(.restore, sessions, index, into: &writer)
         case .replayRestore(let sessions): put(.replayRestore, sessions, into: &writer)
+        case .rebuild(let session): put(.rebuild, session, into: &writer)
         }
     }
 
@@ -102,6 +126,7 @@ extension EvictionCommand: CommandFamily {
         case .evict: self = .evict(try r.take())
         case .restore: self = .restore(try r.take(), readAt: try r.take())
         case .replayRestore: self = .replayRestore(try r.take())
+        case .rebuild: self = .rebuild(try r.take())
         }
     }
 }

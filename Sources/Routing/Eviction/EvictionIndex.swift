@@ -27,6 +27,8 @@ struct EvictionIndex: Equatable, Sendable {
         case latest(ProjectID)
         /// A click's sequence number and each session that its token started.
         case starts(epoch: UInt64)
+        /// Session and `EvictedSession.checksum`, for those evicted from feature level 5 on.
+        case checksums
 
         /// The table and major key of the pages. The minor key is a page's first key.
         fileprivate var rows: (table: RowTable, major: Int64) {
@@ -37,6 +39,7 @@ struct EvictionIndex: Equatable, Sendable {
             case .agent(let agent, _): (.evictedByAgent, agent.rawValue)
             case .latest(let project): (.evictedByCustomer, project.rawValue)
             case .starts(let epoch): (.evictedByClick, Int64(bitPattern: epoch))
+            case .checksums: (.evictedChecksums, 0)
             }
         }
     }
@@ -93,14 +96,36 @@ struct EvictionIndex: Equatable, Sendable {
             .map(SessionID.init)
     }
 
-    mutating func insert(_ session: Session, isLatest: Bool, _ changed: inout ChangedPages) {
-        for (list, pair) in Self.entries(of: session, isLatest: isLatest) {
+    /// Nil unless the session was evicted at feature level 5 or later.
+    func checksum(of id: SessionID) -> Int64? { self[.checksums].values(of: id.rawValue).first }
+
+    mutating func insert(
+        _ session: Session, isLatest: Bool, checksum: Int64?, _ changed: inout ChangedPages
+    ) {
+        for (list, pair) in Self.entries(of: session, isLatest: isLatest, checksum: checksum) {
             lists[list, default: PackedPairs()].insert(pair) { changed.note(list, $0, $1) }
         }
     }
 
     mutating func remove(_ session: Session, _ changed: inout ChangedPages) {
-        for (list, pair) in Self.entries(of: session, isLatest: true) {
+        remove(
+            Self.entries(of: session, isLatest: true, checksum: checksum(of: session.id)), &changed)
+    }
+
+    /// Removes a session from the lists of clicks without knowing its tokens. Reads those lists.
+    mutating func removeStarts(of id: SessionID, _ changed: inout ChangedPages) {
+        let epochs = lists.keys.compactMap { list -> UInt64? in
+            if case .starts(let epoch) = list { epoch } else { nil }
+        }
+        for list in epochs.sorted().map({ List.starts(epoch: $0) }) {
+            remove(self[list].keys(of: id.rawValue).map { (list, ($0, id.rawValue)) }, &changed)
+        }
+    }
+
+    private mutating func remove(
+        _ entries: [(List, PackedPairs.Pair)], _ changed: inout ChangedPages
+    ) {
+        for (list, pair) in entries {
             lists[list]?.remove(pair) { changed.note(list, $0, $1) }
             if lists[list]?.isEmpty == true { lists[list] = nil }
         }
@@ -111,7 +136,9 @@ struct EvictionIndex: Equatable, Sendable {
         try lists[list, default: PackedPairs()].load(firstKey: row.minor, bytes: row.value)
     }
 
-    private static func entries(of session: Session, isLatest: Bool) -> [(List, PackedPairs.Pair)] {
+    private static func entries(of session: Session, isLatest: Bool, checksum: Int64?) -> [(
+        List, PackedPairs.Pair
+    )] {
         let (id, project) = (session.id.rawValue, session.project)
         var entries: [(List, PackedPairs.Pair)] = [
             (.all, (id, project.rawValue)),
@@ -124,6 +151,7 @@ struct EvictionIndex: Equatable, Sendable {
         for key in session.startingTouches.map(\.key) {
             entries.append((.starts(epoch: key.epoch), (Int64(bitPattern: key.sequence), id)))
         }
+        if let checksum { entries.append((.checksums, (id, checksum))) }
         return entries
     }
 }

@@ -39,6 +39,12 @@ extension RoutingState {
         }
     }
 
+    /// Removes a session from the index without knowing its transaction IDs. Reads the whole index.
+    mutating func unindexLostTransactions(of session: Session) {
+        let hashes = records.transactions[session.project]?.keys(of: session.id.rawValue) ?? []
+        changeIndex(of: session, hashes: hashes) { $0.remove($1, changed: $2) }
+    }
+
     /// Traps if a session's transaction is not indexed or has outlasted an erasure. For tests.
     func checkOutcomes(of session: Session) {
         for id in session.outcomes.map(\.transactionID) where !id.isEmpty {
@@ -52,10 +58,18 @@ extension RoutingState {
         of session: Session, _ ids: [Text],
         _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void
     ) {
+        let hashes = ids.filter { !$0.isEmpty }.map { Self.hash(ofTransaction: $0) }
+        changeIndex(of: session, hashes: hashes, change)
+    }
+
+    private mutating func changeIndex(
+        of session: Session, hashes: [Int64],
+        _ change: (inout PackedPairs, PackedPairs.Pair, PackedPairs.Change) -> Void
+    ) {
         var index = records.transactions.removeValue(forKey: session.project) ?? PackedPairs()
         var pages: [Int64: [UInt8]?] = [:]
-        for id in ids where !id.isEmpty {
-            change(&index, (Self.hash(ofTransaction: id), session.id.rawValue)) {
+        for hash in hashes {
+            change(&index, (hash, session.id.rawValue)) {
                 pages[$0] = .some($1)
             }
         }

@@ -180,4 +180,8 @@ public enum RowTable: UInt8, CaseIterable, Sendable {
     case pushQueue = 201
     /// Availability on a phone, and the sessions to be opened there: (agent).
     case phone = 204
+    /// Pages of the checksums of evicted sessions: (0, first session).
+    case evictedChecksums = 210
+    /// Updates that wait for a damaged session: (log index).
+    case parkedUpdate = 211
 }

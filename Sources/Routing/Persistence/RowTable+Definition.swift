@@ -300,6 +300,11 @@ extension RowTable {
         case .evictedByCustomer: .evictionPages(customerData: true) { .latest(ProjectID($0.major)) }
         case .evictedByClick:
             .evictionPages(customerData: false) { .starts(epoch: UInt64(bitPattern: $0.major)) }
+        case .evictedChecksums: .evictionPages(customerData: false) { _ in .checksums }
+        case .parkedUpdate:
+            .loaded(.major, journal: .omit, customerData: true) { state, row throws(WireError) in
+                state.parked[row.major] = try ParkedUpdate(alone: row.value)
+            }
         case .restoration:
             .loaded(.major, journal: .omit, customerData: false) { state, row throws(WireError) in
                 state.restorations.ofSession[SessionID(row.major)] =

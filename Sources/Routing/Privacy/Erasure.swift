@@ -145,7 +145,7 @@ extension RoutingState {
         let last = latest[chat].flatMap { sessions[$0] }
         guard user.rawValue > 0,
             last != nil || hasProgramUpdates(of: chat) || isUnsubscribed(user, of: project)
-                || isNamedInBacklog(chat)
+                || isNamedInBacklog(chat) || hasParkedUpdates(of: chat)
         else {
             return .refused(.notFound)
         }
@@ -156,6 +156,7 @@ extension RoutingState {
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
         removeUpdates(of: project) { $0.user == user }
         if level >= .fifth { redactBacklog(naming: chat, last) }
+        eraseFromParkedUpdates(chat, last)
         forgetUnsubscribed(chat)
         guard var session = last else {
             erasures.list.append(erasure)

@@ -33,6 +33,8 @@ public struct RoutingState: Sendable {
 
     var sessions = SessionTable()
     var restorations = Restorations()
+    /// By the log index that parked each.
+    var parked: [Int64: ParkedUpdate] = [:]
     /// Only for projects that have such sessions.
     var botSessions: [ProjectID: BotSessions] = [:]
     /// The latest session of each customer, unless it is evicted.
@@ -250,6 +252,7 @@ extension RoutingState: Equatable {
             && a.deskSlots == b.deskSlots
             && a.linkSlots == b.linkSlots && a.logins == b.logins && a.codes == b.codes
             && a.cleanups == b.cleanups && a.restorations == b.restorations
+            && a.parked == b.parked
             && a.sessions == b.sessions && a.latest == b.latest && a.started == b.started
             && a.seenClicks == b.seenClicks && a.signIns == b.signIns
             && a.tokens == b.tokens && a.twoFactors == b.twoFactors

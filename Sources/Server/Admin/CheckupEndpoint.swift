@@ -17,7 +17,9 @@ extension APIServer {
 
     private func checkup(_ call: APICall) throws(Problem) {
         let project = try activeProject(call)
-        call.borrow(state.completedForCheckup(in: project.id)) { [self] in inquire(project, call) }
+        call.borrow(listed: state.completedForCheckup(in: project.id)) { [self] in
+            inquire(project, call)
+        }
     }
 
     private func inquire(_ project: Project, _ call: APICall) {

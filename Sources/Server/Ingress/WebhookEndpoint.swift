@@ -43,6 +43,12 @@ extension APIServer {
         receive(update, body: body, of: project, from: .polling(completion))
     }
 
+    package func deliver(_ parked: ParkedUpdate, completion: @escaping (Bool) -> Void) {
+        // It was decoded before it was parked.
+        guard let update = try? Update.decode(parked.body) else { return completion(true) }
+        receive(update, body: parked.body, of: parked.chat.project, from: .parked(completion))
+    }
+
     private func receive(
         _ update: Update, body: [UInt8], of project: ProjectID, from source: UpdateSource
     ) {
@@ -54,10 +60,18 @@ extension APIServer {
             metrics.count(.updatesRefused)
             return finish(source, APIServer.unavailable("busy"))
         }
+        let chat = update.customer.map { Chat(project: project, user: $0) }
+        if node.hasParkedUpdates, !source.isParked, let chat, state.hasParkedUpdates(of: chat) {
+            return park(update.id, body: body, of: chat, from: source)
+        }
         if let id = unreadSession(completing: update, in: project) {
-            return node.makeLoan().borrow {
+            let loan = node.makeLoan()
+            return loan.borrow {
                 [id]
             } completion: { [self] isRead in
+                guard loan.damaged.isEmpty else {
+                    return park(update.id, body: body, of: chat, from: source)
+                }
                 guard isRead else { return finish(source, APIServer.unavailable("busy")) }
                 receive(update, body: body, of: project, from: source)
             }
@@ -113,6 +127,7 @@ extension APIServer {
                 metrics.count(.updatesTooLarge)
                 sayNotTaken(id, of: project, "the update exceeds the maximum log entry size")
                 finish(source, APIServer.accepted)
+            case .refused(.damaged): park(id, body: body, of: chat, from: source)
             case .refused(.noRoom):
                 metrics.count(.updatesRefused)
                 finish(source, APIServer.unavailable(Problem.disksFull.sentence))
@@ -124,6 +139,31 @@ extension APIServer {
                 finish(
                     source,
                     APIServer.unavailable("timed out waiting for the cluster to commit the update"))
+            }
+        }
+    }
+
+    /// Keeps an update that needs a damaged session, because Telegram would hold back other
+    /// customers' updates behind it.
+    private func park(_ id: Int64, body: [UInt8], of chat: Chat?, from source: UpdateSource) {
+        let refusal = APIServer.unavailable("the customer's session is damaged on this node")
+        if source.isParked { return finish(source, refusal) }
+        guard let chat, node.level >= .fifth else {
+            metrics.count(.updatesRefused)
+            return finish(source, refusal)
+        }
+        node.submit(.parking(.park(ParkedUpdate(chat, updateID: id, body: body)))) {
+            [self] answer in
+            switch answer {
+            case .applied(_, .done):
+                log.warning(
+                    "update parked until its session is repaired",
+                    ["project": .count(chat.project.rawValue), "update": .number(id)])
+                finish(source, APIServer.accepted)
+            case .applied(_, .duplicate): finish(source, APIServer.accepted)
+            case .applied, .refused, .unknown, .readable:
+                metrics.count(.updatesRefused)
+                finish(source, refusal)
             }
         }
     }
@@ -217,7 +257,8 @@ extension APIServer {
         case .webhook(let answering, let started):
             metrics.countWebhook(status: response.status, seconds: Double(loop.now - started) / 1e9)
             answering.respond(response)
-        case .polling(let completion): completion(response.status == APIServer.accepted.status)
+        case .polling(let completion), .parked(let completion):
+            completion(response.status == APIServer.accepted.status)
         }
     }
 
@@ -318,6 +359,24 @@ extension InboundUpdate.Content {
 private enum UpdateSource {
     case webhook(Answering, started: Int64)
     case polling((Bool) -> Void)
+    case parked((Bool) -> Void)
+
+    var isParked: Bool { if case .parked = self { true } else { false } }
+}
+
+extension Update {
+    /// The person who caused the update, if it can concern a session.
+    fileprivate var customer: TelegramID? {
+        let id: Int64 =
+            switch content {
+            case .message(let message), .editedMessage(let message): message.from.id
+            case .reaction(let reaction): reaction.user
+            case .callbackQuery(let query): query.from.id
+            case .myChatMember(let user, _): user.id
+            case .other: 0
+            }
+        return id > 0 ? TelegramID(id) : nil
+    }
 }
 
 /// What is done once about an update that was taken, after Telegram has its answer.

@@ -254,6 +254,7 @@ extension Problem {
         switch why {
         case .noLeader, .shuttingDown: self = .noQuorum
         case .overloaded: self = .overloaded
+        case .damaged: self = .unreadable
         case .noRoom: self = .disksFull
         case .removed:
             self.init(

@@ -36,7 +36,7 @@ extension APIServer {
             }
             let last = found.count > limit ? found[limit - 1].position : nil
             let page = Array(found.prefix(limit))
-            call.borrow(page.map(\.sessionID)) { [self] in
+            call.borrow(listed: page.map(\.sessionID)) { [self] in
                 call.respond(
                     items: page, next: last?.cursor
                 ) { [self] in API.Assignment($0, in: state, zone: zone) }
@@ -50,7 +50,7 @@ extension APIServer {
         asOf index: UInt64, _ zone: Zone, _ call: APICall
     ) {
         let last = records.count < APIServer.maxAssignments ? nil : records.last?.position
-        call.borrow(records.map(\.sessionID)) { [self] in
+        call.borrow(listed: records.map(\.sessionID)) { [self] in
             let views = records.map { API.Assignment($0, in: state, zone: zone) }
             call.returnSessions()
             call.offLoop {

@@ -84,7 +84,7 @@ extension APIServer {
             }
             return found
         } completion: { [self] found in
-            call.borrow(found.map { SessionID($0.comment.position.session) }) { [self] in
+            call.borrow(listed: found.map { SessionID($0.comment.position.session) }) { [self] in
                 let views = found.compactMap { API.RatingComment($0.comment, $0.item, in: state) }
                 call.respond(items: views, next: next) { $0 }
             }

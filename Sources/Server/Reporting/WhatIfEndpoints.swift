@@ -26,7 +26,7 @@ extension APIServer {
             (try body.span(now: now), try body.changes(for: project))
         } completion: { [self] span, changes in
             let oldest = fits ? state.oldestSession(in: project.id) : nil
-            call.borrow(oldest.map { [$0] } ?? []) { [self] in
+            call.borrow(listed: oldest.map { [$0] } ?? []) { [self] in
                 let first = oldest.flatMap(state.session)?.openedAt
                 let run = WhatIfRun(
                     project: project.id,

@@ -2,6 +2,11 @@ import APIModels
 import NodeRuntime
 import Routing
 
+extension APIServer {
+    /// The response to a request that needs a damaged row.
+    var damageProblem: Problem { services.repair.isUnderWay ? .repairing : .unreadable }
+}
+
 // `state.session` is nil for an evicted session, unless a request has borrowed it.
 extension APICall {
     /// Keeps sessions readable for the rest of the request, and goes on once they are. A failure is
@@ -10,15 +15,22 @@ extension APICall {
         borrow({ ids }, then: proceed)
     }
 
+    /// The same for a list, which leaves out a damaged session that no peer can repair.
+    func borrow(listed ids: [SessionID], then proceed: @escaping () throws(Problem) -> Void) {
+        borrow({ ids }, skipsLost: true, then: proceed)
+    }
+
     /// The same for sessions that reveal each other: `wanted` is called again after each read.
     func borrow(
-        _ wanted: @escaping () -> [SessionID], then proceed: @escaping () throws(Problem) -> Void
+        _ wanted: @escaping () -> [SessionID], skipsLost: Bool = false,
+        then proceed: @escaping () throws(Problem) -> Void
     ) {
         let loan = held.sessions ?? server.node.makeLoan()
         held.sessions = loan
-        loan.borrow(wanted) { isRead in
+        loan.borrow(skipsLost: skipsLost, wanted) { isRead in
             guard isRead else {
-                return respond(server.services.repair.isUnderWay ? Problem.repairing : .overloaded)
+                let isDamaged = server.services.repair.isUnderWay || !loan.damaged.isEmpty
+                return respond(isDamaged ? server.damageProblem : Problem.overloaded)
             }
             do throws(Problem) { try proceed() } catch { respond(error) }
         }

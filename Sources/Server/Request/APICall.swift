@@ -139,6 +139,7 @@ struct APICall {
                 }
                 refuse(refused(refusal) ?? problem(refusal, of: command))
             // This is certain: the request is in no log and never will be.
+            case .refused(.damaged): refuse(server.damageProblem)
             case .refused: refuse(Problem(answer))
             case .unknown, .readable: respond(Problem(answer))
             }
@@ -155,6 +156,7 @@ extension Problem {
             case .refused(.noRoom): .disksFull
             case .refused(.tooLarge): .invalid("The request is too large.", .length)
             case .refused(.needsLevel): .needsLevel
+            case .refused(.damaged): .unreadable
             case .refused: .noQuorum
             case .applied, .unknown, .readable: .unknownOutcome
             }

@@ -89,7 +89,7 @@ extension APIServer {
                 try? PrivateNote(author: author, index: row.minor, value: row.value)
             }
             let next = rows.count == limit ? rows.last.map { "\($0.minor)" } : nil
-            call.borrow(notes.map(\.session)) { [self] in
+            call.borrow(listed: notes.map(\.session)) { [self] in
                 call.respond(items: notes, next: next) { [self] note in
                     let session =
                         state.canSee(author, note.session) ? state.session(note.session) : nil

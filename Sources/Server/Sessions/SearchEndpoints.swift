@@ -66,7 +66,7 @@ extension APIServer {
         guard before == .max, let id = Self.sessionID(typed: text) else {
             return findProfiles(search, before: before)
         }
-        call.borrow([id]) { [self] in
+        call.borrow(listed: [id]) { [self] in
             if named(id, search) != nil {
                 // It comes before every text, and a cursor after it leads to the first text.
                 (search.named, search.last) = (id, .max - 1)
@@ -103,7 +103,7 @@ extension APIServer {
     ) {
         let agent = call.caller.agent
         let ids = searched(filter, by: agent).newest(before: before, limit: SearchLimits.sessions)
-        call.borrow(ids) { [self] in respond(ids, matching: filter, limit: limit, call) }
+        call.borrow(listed: ids) { [self] in respond(ids, matching: filter, limit: limit, call) }
     }
 
     private func respond(
@@ -182,7 +182,7 @@ extension APIServer {
             }
             return Array(found.sorted(by: >).prefix(SearchLimits.hits))
         } completion: { [self] ids in
-            search.call.borrow(ids) { [self] in take(profiles: ids, search) }
+            search.call.borrow(listed: ids) { [self] in take(profiles: ids, search) }
         }
     }
 
@@ -238,7 +238,8 @@ extension APIServer {
                 search.call.respond(
                     Problem.invalidParameter("text", .format, "contains no searchable words."))
             case .success(let step?):
-                search.call.borrow(step.hits.map(\.session)) { [self] in take(step, search) }
+                search.call.borrow(listed: step.hits.map(\.session)) { [self] in take(step, search)
+                }
             }
         }
         if !started { search.call.respond(Problem.overloaded) }

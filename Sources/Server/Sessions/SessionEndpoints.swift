@@ -358,7 +358,7 @@ extension APIServer {
     }
 
     func respondPage(_ ids: [SessionID], next: String?, _ call: APICall) {
-        call.borrow(ids) { [self] in
+        call.borrow(listed: ids) { [self] in
             // A session may have changed hands since it was listed.
             let sessions = ids.filter { state.canSee(call.caller.agent, $0) }.compactMap(
                 state.session)

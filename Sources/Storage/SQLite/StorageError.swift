@@ -35,6 +35,8 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
         self.file = file
         self.detail = detail
     }
+    /// Whether the disk did not return what was written to it.
+    public var isDamage: Bool { kind == .corrupt || kind == .inputOutput }
     /// File and detail.
     public var description: String { "\(file): \(detail)" }
 }

@@ -206,6 +206,11 @@ struct StateFile: Sendable {
         try scrub?.step(bytes: bytes, sums: &sums) ?? .isOver
     }
 
+    /// Lets the next scrub pass accept the rows that it finds in these tables.
+    mutating func forgetSums(of tables: [RowTable]) {
+        for table in tables { sums[table] = nil }
+    }
+
     /// Ends the walk, wherever it is.
     mutating func endScrub() {
         scrub?.close()

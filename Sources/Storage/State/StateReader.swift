@@ -25,13 +25,52 @@ public final class StateReader: Sendable {
             return (table, sql.select(sql.columns, where: sql.key))
         })
 
-    private let path: String
+    let path: String
+    private let options: StoreOptions
+    /// Whether a row with a wrong checksum is returned as an empty one, instead of an error.
+    private let isTolerant: Bool
     private let connection: Mutex<Connection?>
 
-    init(path: String, options: StoreOptions) throws(StorageError) {
-        self.path = path
+    init(path: String, options: StoreOptions, isTolerant: Bool = false) throws(StorageError) {
+        (self.path, self.options, self.isTolerant) = (path, options, isTolerant)
         let database = try Database(path: path, role: .reader(options))
         connection = Mutex(Connection(database: database))
+    }
+
+    /// Lends a connection on which a row with a wrong checksum is empty and `verifySums` passes.
+    /// For work that must go on although the file cannot be repaired.
+    public func toleratingDamage<Value>(
+        _ body: (StateReader) throws(StorageError) -> Value
+    ) throws(StorageError) -> Value {
+        let reader = try StateReader(path: path, options: options, isTolerant: true)
+        defer { reader.close() }
+        return try body(reader)
+    }
+
+    /// The largest table that `verifySums` reads, because other queries wait meanwhile.
+    private static let maxVerifiedRows: Int64 = 50_000
+
+    /// Throws `.corrupt` if a table has a missing, outdated or surplus row. Larger tables than
+    /// `maxVerifiedRows` are left to the scrub.
+    public func verifySums(of tables: [RowTable]) throws(StorageError) {
+        guard !isTolerant else { return }
+        let closed = StorageError(.closed, file: path, "this reader is closed")
+        try connection.withLock { (connection) throws(StorageError) in
+            guard let database = connection?.database else { throw closed }
+            try database.execute("BEGIN")
+            defer { database.rollBack() }
+            var sums = try StateFile.sums(in: database, at: StateFile.mark(in: database).index)
+            var scrub = StateScrub(
+                database, tables: tables.filter { (sums[$0]?.rows ?? .max) <= Self.maxVerifiedRows }
+            )
+            while try scrub.step(bytes: 1 << 20, sums: &sums) != .isOver {}
+        }
+    }
+
+    /// The number of rows under one major key.
+    public func count(_ table: RowTable, major: Int64) throws(StorageError) -> Int64 {
+        let query = "SELECT count(*) FROM \(StateTable(table: table).name) WHERE major = ?1"
+        return try each(query, [major]) { $0.integer(0) }.first ?? 0
     }
 
     /// One row's value.
@@ -73,7 +112,7 @@ public final class StateReader: Sendable {
             }
         }
         let query = sql.select(sql.columns, where: condition) + " ORDER BY \(sql.order) LIMIT ?1"
-        return try collect(table, query, numbers).map { ($0.major, $0.minor, $0.value) }
+        return try collect(table, query, numbers)
     }
 
     /// The rows that came after one into a table with a minor key, in order of arrival: each with
@@ -190,9 +229,16 @@ public final class StateReader: Sendable {
 
     private func collect(
         _ table: RowTable, _ query: String, _ numbers: [Int64]
-    ) throws(StorageError) -> [StateRow] {
-        try each(query, numbers) { (statement) throws(StorageError) in
-            try StateRow(table, of: statement, in: path)
+    ) throws(StorageError) -> [(major: Int64, minor: Int64, value: [UInt8])] {
+        try each(query, numbers) {
+            (statement) throws(StorageError) -> (major: Int64, minor: Int64, value: [UInt8]) in
+            do throws(StorageError) {
+                let row = try StateRow(table, of: statement, in: path)
+                return (row.major, row.minor, row.value)
+            } catch {
+                guard isTolerant else { throw error }
+                return (statement.integer(2), statement.integer(3), [])
+            }
         }
     }
 

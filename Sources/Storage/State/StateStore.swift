@@ -180,6 +180,9 @@ public final class StateStore: Sendable {
         try withFile { (file) throws(StorageError) in try file.stepScrub(bytes: bytes) }
     }
 
+    /// See `StateWriter.forgetSums`.
+    func forgetSums(of tables: [RowTable]) { file.withLock { $0?.forgetSums(of: tables) } }
+
     /// Ends the walk.
     func endScrub() { file.withLock { $0?.endScrub() } }
 

@@ -226,6 +226,10 @@ public final class StateWriter: Sendable {
         if let refusal { completion(.failure(refusal)) }
     }
 
+    /// Lets the next scrub pass accept the rows that it finds in these tables, after lost rows were
+    /// given up. The next write records this. Waits for a write in progress.
+    public func forgetSums(of tables: [RowTable]) { store.forgetSums(of: tables) }
+
     /// How many rows wait or are being written.
     public var pendingRows: Int { pending.rows.load(ordering: .relaxed) }
     /// Whether so many rows wait that ingress must refuse.

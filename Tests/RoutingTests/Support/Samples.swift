@@ -103,9 +103,11 @@ enum Samples {
 
     private static var eviction: [Command] {
         let rows = [EvictedSession(SessionID(9), row: [1, 2], tags: [3])]
+        let chat = Chat(project: ProjectID(8), user: TelegramID(7))
         return [
             .eviction(.evict([SessionID(9)])), .eviction(.restore(rows, readAt: 20)),
-            .eviction(.replayRestore(rows)),
+            .eviction(.replayRestore(rows)), .eviction(.rebuild(rows[0])),
+            .parking(.park(ParkedUpdate(chat, updateID: 3, body: [1, 2]))), .parking(.remove(20)),
         ]
     }
 

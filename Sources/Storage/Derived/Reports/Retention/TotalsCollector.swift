@@ -43,6 +43,8 @@ package struct TotalsCollector: Sendable {
     private func merge(
         _ draft: TotalsDraft, _ reader: StateReader
     ) throws(StorageError) -> TotalsUpdate {
+        // The update overwrites every node's rows, so it must not build on an outdated one.
+        try reader.verifySums(of: [.keptTotals])
         var rows: [TotalsUpdate.Row] = []
         var budget = Self.mergedBytes
         for var totals in draft.quarters {

@@ -1,0 +1,70 @@
+import Wire
+
+/// What other rows say about an evicted session whose own rows are lost.
+public struct SessionRemains: Sendable {
+    /// The customer.
+    public var user: TelegramID
+    /// The customer's preceding session.
+    public var previous: SessionID?
+    /// The number of history items.
+    public var historyCount: Int64 = 0
+    /// The time of the first history item.
+    public var firstAt: LogTime?
+    /// The time of the last history item.
+    public var lastAt: LogTime?
+
+    /// The remains of a customer's only session, without a history.
+    public init(user: TelegramID) { self.user = user }
+}
+
+// A substitute keeps a customer's sessions connected, so that messages, erasure and retention work
+// again on a node that has no good copy of one of them.
+extension RoutingState {
+    /// The customer whose latest session is this evicted one. Reads the project's whole index.
+    public func customer(withLatestEvicted id: SessionID) -> TelegramID? {
+        guard let project = sessions.evicted.stub(of: id)?.project else { return nil }
+        return sessions.evicted[.latest(project)].keys(of: id.rawValue).first.map(TelegramID.init)
+    }
+
+    /// The project of an evicted session.
+    public func project(ofEvicted id: SessionID) -> ProjectID? {
+        sessions.evicted.stub(of: id)?.project
+    }
+
+    /// A row for `EvictionCommand.rebuild`; nil unless the session is evicted.
+    public func substitute(for id: SessionID, from remains: SessionRemains) -> EvictedSession? {
+        guard let stub = sessions.evicted.stub(of: id) else { return nil }
+        let opened = remains.firstAt ?? now.time
+        var session = Session(
+            id: id, project: stub.project, user: remains.user, name: "", username: "", language: "",
+            openedAt: opened, place: opened)
+        (session.state, session.completedAt) = (.completed, remains.lastAt ?? opened)
+        (session.lastOwner, session.isBotOnly) = (stub.lastOwner, stub.isBotOnly)
+        (session.previous, session.historyCount) = (remains.previous, remains.historyCount)
+        return EvictedSession(id, row: session.encoded(), tags: nil)
+    }
+
+    /// Applies `EvictionCommand.rebuild`. The outcome is 1, or 0 if nothing was changed.
+    mutating func rebuild(_ rows: EvictedSession) -> Outcome {
+        guard let session = rows.session, matchesIndex(session),
+            customer(withLatestEvicted: rows.id).map({ $0 == session.user }) ?? true,
+            latestSession(project: session.project, user: session.user).map({ $0 >= rows.id })
+                == true
+        else { return .done(id: 0) }
+        var pages = EvictionIndex.ChangedPages()
+        sessions.evicted.removeStarts(of: session.id, &pages)
+        bringBack(session, &pages)
+        pages.write(to: &draft.applied)
+        draft.applied.write(.evictedTags, session.id.rawValue, as: nil)
+        unindexLostTransactions(of: session)
+        return .done(id: 1)
+    }
+}
+
+extension HistoryItem {
+    /// An empty team note, which an erasure writes in place of an item that no node can read.
+    public static func substitute(in session: Session, by agent: AgentID) -> HistoryItem {
+        HistoryItem(
+            index: session.id.rawValue, at: session.openedAt, what: .remarked(by: agent, text: ""))
+    }
+}
