@@ -92,7 +92,7 @@ extension EvictionCommand: CommandFamily {
         case .evict: []
         case .rebuild(let session): Self.replayRestore([session]).customerTraces
         case .restore(let sessions, _), .replayRestore(let sessions):
-            sessions.filter { $0.session?.isErased != true }.map { .session($0.id) }
+            sessions.flatMap(\.customerTraces)
         }
     }
 
