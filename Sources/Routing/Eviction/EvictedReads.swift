@@ -55,8 +55,8 @@ extension RoutingState {
             .revise(let id, _, _, _, _), .refuseReply(let id, _, _):
             return [id].filter(isEvicted)
         case .family(let family):
-            if case .record(let chat, _)? = family.base as? BotCallCommand {
-                return sessions.evicted.latest(of: chat).map { [$0] } ?? []
+            if case .record(let chat, let message)? = family.base as? BotCallCommand {
+                return evictedSessions(toRecord: message, in: chat)
             }
             if let update = command.programInbound {
                 return evictedSessions(neededBy: .update(update))
