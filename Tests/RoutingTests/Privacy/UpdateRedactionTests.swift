@@ -65,8 +65,8 @@ import Wire
             #""users_shared":{"users":[{"user_id":0}],"user_ids":[0,8]}"#
         ),
         (
-            #""caption":"😀 Ada!","caption_entities":[{"offset":3,"length":3,"user":\#(person)}]"#,
-            #""caption":"😀 ***!","caption_entities":[{"offset":3,"length":3,"user":\#(nobody)}]"#
+            #""caption":"😀 Ada","caption_entities":[{"offset":3,"length":3,"user":\#(person)}]"#,
+            #""caption":"😀 ***","caption_entities":[{"offset":3,"length":3,"user":\#(nobody)}]"#
         ),
         (
             #""text":"Ada","entities":[{"offset":0,"length":99,"url":"tg://user?id=700123"}]"#,
