@@ -2472,6 +2472,63 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/projects/{id}/data-loss:
+    parameters:
+      - {$ref: '#/components/parameters/ID'}
+    post:
+      operationId: countDataLoss
+      tags: [administration]
+      summary: Count the data that other settings would delete
+      description: >-
+        Counts the customers' values, sessions and clicks that saving these settings would delete now, and changes
+        nothing. Requires the `manage` permission. An API token needs the `read` or the `manage` scope.
+      parameters:
+        - {$ref: '#/components/parameters/Fresh'}
+        - {$ref: '#/components/parameters/AtLeast'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                customerSchema: {$ref: '#/components/schemas/CustomerSchemaChange'}
+                sessionRetentionSeconds: {type: integer, minimum: 0, maximum: 316224000, description: 0 keeps all sessions.}
+                clickRetentionDays: {type: integer, minimum: 0, maximum: 3660, description: 0 keeps all clicks.}
+                link: {type: string, description: The ID of one of the project's links. Only its clicks are counted.}
+      responses:
+        '200':
+          description: The counts.
+          headers: {Roundhouse-Index: {$ref: '#/components/headers/Index'}}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [removals, values, sessions, clicks]
+                properties:
+                  removals:
+                    type: array
+                    description: The fields, choices and tags that the schema removes. A new key or type removes a field.
+                    items:
+                      type: object
+                      required: [kind, name, customers]
+                      properties:
+                        kind: {type: string, enum: [field, choice, tag]}
+                        name: {type: string, description: The field's key or the tag's name.}
+                        choice: {type: string, description: The removed choice.}
+                        customers: {type: integer, description: The number of customers who have such a value.}
+                  values: {type: integer, description: The sum of `customers` over all removals.}
+                  sessions: {type: integer, description: The completed sessions that only the present period keeps.}
+                  clicks: {type: integer, description: The clicks that only the present period keeps.}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '401': {$ref: '#/components/responses/NotSignedIn'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/NotJSON'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/projects/{id}/translation:
     parameters:
       - {$ref: '#/components/parameters/ID'}
@@ -7296,6 +7353,9 @@ components:
         hasLocalFiles:
           type: boolean
           description: Whether the node reads files from a Bot API server in local mode, without the 20 MB limit.
+        isRehearsal:
+          type: boolean
+          description: True if the cluster was restored as a rehearsal and contacts no outside service. Otherwise absent.
         preferences:
           type: object
           additionalProperties: {type: string}
@@ -11325,6 +11385,9 @@ components:
           type: array
           items: {type: string}
           description: A human-readable warning and remedy for each clock skew above 5 seconds.
+        isRehearsal:
+          type: boolean
+          description: True if the node belongs to a rehearsal, which contacts no outside service. Otherwise absent.
 
     ExportedSession:
       type: object

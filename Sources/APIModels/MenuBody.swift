@@ -139,7 +139,10 @@ extension API.MenuBody.Step: Codable {
         case .handover:
             (poolId, tags) = (try read(.poolId), try read(.tags))
             (language, whenClosed) = (try read(.language), try read(.whenClosed))
-        case .end, nil: break
+        case .end: break
+        case nil:
+            // The wrong type is the cause to report, so no step's field may count as unknown.
+            for key in fields.allKeys { _ = fields.contains(key) }
         }
     }
 

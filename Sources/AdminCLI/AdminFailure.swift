@@ -12,6 +12,8 @@ struct AdminFailure: Error, CustomStringConvertible {
     var reason: String?
     /// The API's error code; nil for other failures.
     var errorCode: String?
+    /// The path of the refused field in the request's body, if the node named one.
+    var field: String?
 
     /// A failure in these words.
     init(_ description: String, code: Int32) {
@@ -30,6 +32,7 @@ struct AdminFailure: Error, CustomStringConvertible {
         self.init("\(request): \(said)\(name)", code: AdminFailure.code(of: response.status))
         reason = said + name
         errorCode = problem?["code"]?.string
+        field = problem?["field"]?.string
     }
 
     /// The exit code for a status.

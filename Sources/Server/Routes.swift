@@ -61,6 +61,7 @@ extension APIServer {
         addClusterRoutes(&routes)
         addCustomerRoutes(&routes)
         addProfileRoutes(&routes)
+        addDataLossRoutes(&routes)
         addOutcomeRoutes(&routes)
         addCustomerListRoutes(&routes)
         addSegmentRoutes(&routes)

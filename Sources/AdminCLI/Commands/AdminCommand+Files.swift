@@ -33,11 +33,15 @@ extension AdminCommand {
             throw AdminFailure(
                 "this node is too old to check an import; use an upgraded node", code: EX_PROTOCOL)
         }
-        if isDryRun { return tell(trial.report, true) }
+        let losses = try ImportLosses(document, to: current, client)
+        if !arguments.flags.contains("allow-data-loss") { try losses.refuse() }
+        if isDryRun { return tell(trial.report + losses.lines, true) }
         let work = try ConfigurationImport(document, to: current, client, isDryRun: false)
         // What was done before a failure is told, too: it stays done.
-        defer { tell(work.report, false) }
+        var deleted: [String] = []
+        defer { tell(work.report + deleted, false) }
         try work.apply()
+        deleted = losses.lines
     }
 
     private func tell(_ report: [String], _ isDryRun: Bool) {

@@ -14,9 +14,10 @@ extension ConfigurationImport {
         if let wanted = item["published"] {
             let menu = try resolved(wanted, of: bot, over: found.published, found, isDraft: false)
             if !menu.isSame(as: found.published) {
-                try checkPublishing(wanted, in: project)
                 try step("menu of", bot, "published", wanted) {
                     try send(.put, path("draft"), menu)
+                    // After the node's check, or a misspelt value would look like a bad reference.
+                    if isDryRun { try checkPublishing(wanted, in: project) }
                     _ =
                         try isDryRun
                         ? send(.post, path("check"), menu) : send(.post, path("publish"), [:])

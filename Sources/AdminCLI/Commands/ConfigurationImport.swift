@@ -176,6 +176,7 @@ final class ConfigurationImport {
                 let list = try wanted.list("members").map { try member($0, of: found) }
                 try send(.put, path("members"), .array(list))
             }
+            noteRemoved("member", from: found?["members"], by: members, "login", bot)
         }
         for pool in wanted.list("pools") {
             let name = pool.text("name")
@@ -200,13 +201,27 @@ final class ConfigurationImport {
         for (name, what) in [
             ("desk", "tags and message templates of"), ("moderation", "moderation rules of"),
         ] {
-            guard var part = wanted[name] else { continue }
+            guard let written = wanted[name] else { continue }
+            var part = written
             if name == "desk" { part.value = withoutLostReplies(part.value, found?[name], bot) }
             // `says` overlooks a translation that the document removes.
             let removesTranslation =
                 part.value["translations"]?.says(found?[name]?["translations"] ?? [:]) == false
             guard removesTranslation || found?[name]?.says(part.value) != true else { continue }
-            try step(what, bot, "changed", part) { try send(.put, path(name), part.value) }
+            try step(what, bot, "changed", part) {
+                do {
+                    try send(.put, path(name), part.value)
+                } catch let failure as AdminFailure {
+                    var refusal = failure
+                    refusal.field = failure.field.map { Self.field($0, in: written, sent: part) }
+                    throw refusal
+                }
+            }
+            let old = found?[name]
+            noteRemoved("session tag", from: old?["tags"], by: part["tags"], nil, bot)
+            noteRemoved(
+                "canned reply", from: old?["cannedReplies"], by: part["cannedReplies"], "name", bot)
+            noteRemoved("moderation rule", from: old?["rules"], by: part["rules"], "name", bot)
         }
         let noOutcomes: JSONValue = ["types": []]
         if let part = wanted["outcomeTypes"],
@@ -215,6 +230,8 @@ final class ConfigurationImport {
             try step("outcome types of", bot, "changed", part) {
                 try send(.put, path("outcome-types"), part.value)
             }
+            let old = found?["outcomeTypes"]?["types"]
+            noteRemoved("outcome type", from: old, by: part["types"], "key", bot)
         }
         for hook in wanted.list("hooks") { try applyHook(hook, of: bot) }
     }
@@ -230,6 +247,35 @@ final class ConfigurationImport {
             let path = "/api/v1/projects/\(try projectID(bot, project))/customer-schema"
             try send(.put, path, try customerSchema(schema, of: bot))
         }
+        noteRemoved("customer field", from: found?["fields"], by: schema["fields"], "key", bot)
+        noteRemoved("customer tag", from: found?["tags"], by: schema["tags"], "name", bot)
+    }
+
+    /// Reports the entries that a list in the file drops. `key` names an entry that is an object.
+    private func noteRemoved(
+        _ kind: String, from old: JSONValue?, by new: Item?, _ key: String?, _ bot: String
+    ) {
+        guard let entries = new?.value.elements else { return }
+        func name(_ entry: JSONValue) -> JSONValue? {
+            guard let key else { return entry }
+            return entry[key]
+        }
+        let kept = entries.compactMap(name) + entries.compactMap { $0["previousName"] }
+        for gone in (old?.elements ?? []).compactMap(name) where !kept.contains(gone) {
+            note(kind, "\(TextTable.cell(gone)) of \(bot)", "removed")
+        }
+    }
+
+    /// The path of a refused field in the file, where skipped canned replies count too.
+    private static func field(_ path: String, in written: Item, sent: Item) -> String {
+        let all = written.list("cannedReplies").map(\.value)
+        for (place, reply) in sent.list("cannedReplies").enumerated() {
+            let prefix = "cannedReplies[\(place)]"
+            guard path.hasPrefix(prefix), let real = all[place...].firstIndex(of: reply.value)
+            else { continue }
+            return "cannedReplies[\(real)]\(path.dropFirst(prefix.count))"
+        }
+        return path
     }
 
     /// An exported canned reply without text has only files, so it can be kept but not created.

@@ -74,11 +74,21 @@ struct ImportDocument {
     /// A node's refusal of an item, at the field that the refusal names.
     func failure(_ refusal: AdminFailure, of item: Item) -> AdminFailure {
         guard let reason = refusal.reason else { return refusal }
-        let field = reason.split(separator: "The field ").dropFirst().first?.prefix { $0 != " " }
-        let path = field.map { item.path + ($0.hasPrefix("[") ? "" : ".") + $0 }
-        let place = path.flatMap { file.contains($0) ? $0 : nil } ?? item.path
-        return failure(at: place, reason, code: refusal.code)
+        var place = item.path
+        for part in (refusal.field ?? "").replacing("[", with: ".[").split(separator: ".") {
+            let names = [String(part), Self.namesInFile[String(part)]].compactMap { $0 }
+            let paths = names.map { place + ($0.hasPrefix("[") ? "" : ".") + $0 }
+            guard let path = paths.first(where: file.contains) else { break }
+            place = path
+        }
+        let text = reason.replacing("poolId", with: "pool").replacing("linkId", with: "link")
+        return failure(at: place, text, code: refusal.code)
     }
+
+    /// The fields that hold IDs in a request and names in the file.
+    private static let namesInFile = [
+        "agent": "login", "agents": "logins", "poolId": "pool", "linkId": "link",
+    ]
 
     // MARK: Structure
 
@@ -164,6 +174,12 @@ struct ImportDocument {
         var seen: Set<Text> = []
         for item in parent.list(name) {
             guard !item.text(field).isEmpty else {
+                guard item.value.members != nil else {
+                    throw failure(at: item.path, "must be an object")
+                }
+                if let value = item[field] {
+                    throw failure(at: value.path, "must be a string that is not empty")
+                }
                 let present = (item.value.members ?? []).map(\.name.string).filter { $0 != field }
                 if let typed = Spelling.nearest(to: field, among: present) {
                     throw failure(

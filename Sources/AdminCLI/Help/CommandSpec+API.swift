@@ -230,7 +230,10 @@ extension CommandSpec {
             example: "export --to setup.json"),
         .init(
             "import FILE", "Create and update agents, projects and links from an export",
-            [Option("--dry-run", "Only validate the file and show the changes")],
+            [
+                Option("--dry-run", "Only validate the file and show the changes"),
+                Option("--allow-data-loss", "Import even if that deletes stored data"),
+            ],
             example: "import setup.json --dry-run"),
     ]
 }

@@ -31,7 +31,9 @@ package struct Caller {
     package func mayAsk(_ method: HTTPMethod, _ pattern: String) -> Bool {
         guard let scopes else { return true }
         if method == .get { return scopes.contains(.read) }
-        if pattern == "/api/v1/dry-run", scopes.contains(.read) { return true }
+        let changesNothing =
+            pattern == "/api/v1/dry-run" || pattern == "/api/v1/projects/*/data-loss"
+        if changesNothing, scopes.contains(.read) { return true }
         if pattern == "/api/v1/projects/*/customers/*/profile"
             || pattern == "/api/v1/projects/*/customers/*/outcomes"
         {

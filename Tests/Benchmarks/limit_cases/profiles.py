@@ -30,6 +30,17 @@ def customer_schema(world: World, op: Operation) -> None:
                 body={"fields": [{**text, "type": "choice", "choices": [*TAGS, "more"]}]})
 
 
+@case("countDataLoss")
+def data_loss(world: World, op: Operation) -> None:
+    project, body = world.projects[1], schema(world)
+    world.call("PUT", f"/projects/{project}/customer-schema", body)
+    op.worst("removes 50 fields and 100 tags, and shortens both periods", project, body={
+        "customerSchema": {"fields": [], "tags": []}, "sessionRetentionSeconds": 1,
+        "clickRetentionDays": 1})
+    op.over("101 tags", project,
+            body={"customerSchema": {"tags": [*body["tags"], {"name": "more"}]}})
+
+
 @case("updateProfile", "getProfile")
 def profile(world: World, op: Operation) -> None:
     project, user = world.projects[1], 77_000_001

@@ -1,7 +1,7 @@
 /// reports.db: aggregates of sessions, clicks and online time. A `ReportIndexer` builds it from
 /// state.db, and rebuilds it if it is missing or corrupt. Usable from any thread.
 public final class ReportStore: Sendable {
-    private let file: DerivedFile<ReportFile>
+    let file: DerivedFile<ReportFile>
     var reclaimable: any Reclaimable { file }
 
     /// The file is opened or created on first use.

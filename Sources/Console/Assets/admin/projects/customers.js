@@ -6,6 +6,7 @@ import { loadStyles } from '../../lib/dom.js';
 import { loadTexts, locale, t } from '../../lib/i18n.js';
 import { fieldList } from './customerfields.js';
 import { tagList } from './customertags.js';
+import { countLoss } from './dataloss.js';
 import { section, settingsForm } from './form.js';
 
 await Promise.all([loadTexts('schema'), loadStyles('/assets/admin/projects/customers.css')]);
@@ -25,6 +26,17 @@ function losses(stored, { fields = stored.fields, tags = stored.tags }) {
     return [...values, ...removed.map(({ name }) => t('schema.loss.tag', { name }))];
 }
 
+/** Asks before saving lists that remove something, and says how many values would go. */
+async function confirmLosses(project, stored, changes) {
+    const lost = losses(stored, changes);
+    if (!lost.length) return true;
+    const counts = await countLoss(project.id, { customerSchema: changes });
+    const text = t('schema.loss.text', { list: LIST.format(lost) });
+    const amount = counts
+        ? t('schema.loss.count', { count: counts.values }) : t('schema.loss.uncounted');
+    return ask(t('schema.loss.title'), `${text} ${amount}`, t('schema.loss.confirm'));
+}
+
 export async function customersTab({ project, reload }) {
     const path = `/projects/${project.id}/customer-schema`;
     const [schema, pools] = await Promise.all([get(path), get(`/projects/${project.id}/pools`)]);
@@ -38,11 +50,7 @@ export async function customersTab({ project, reload }) {
                 form.track('tags', tagList(data.tags, project, pools.data.items))),
         ],
         save: async (changes) => {
-            const lost = losses(data, changes);
-            if (lost.length && !await ask(t('schema.loss.title'),
-                t('schema.loss.text', { list: LIST.format(lost) }), t('schema.loss.confirm'))) {
-                return false;
-            }
+            if (!await confirmLosses(project, data, changes)) return false;
             ({ data } = await put(path, changes, data.etag));
             return true;
         },

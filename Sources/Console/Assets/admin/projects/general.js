@@ -3,6 +3,7 @@
 import { ask } from '../../lib/dialog.js';
 import { locale, t } from '../../lib/i18n.js';
 import { DAY, line, period } from './controls.js';
+import { countLoss } from './dataloss.js';
 import { section } from './form.js';
 import { projectForm, saveSettings } from './projectform.js';
 import { reject, textError } from './validation.js';
@@ -18,16 +19,20 @@ function inWords(seconds) {
 }
 
 /** Asks before saving a retention period that deletes more than the current one. */
-function confirmDeletion(project, changes) {
+async function confirmDeletion(project, changes) {
+    const { sessionRetentionSeconds, clickRetentionDays } = changes;
     const isShorter = (name) => changes[name] > 0 && changes[name] < (project[name] ?? Infinity);
+    const [sessions, clicks] = ['sessionRetentionSeconds', 'clickRetentionDays'].map(isShorter);
+    if (!sessions && !clicks) return true;
+    const counts = await countLoss(project.id, { sessionRetentionSeconds, clickRetentionDays });
     const warnings = [
-        isShorter('sessionRetentionSeconds') && t('projects.retention.sessions',
-            { period: inWords(changes.sessionRetentionSeconds) }),
-        isShorter('clickRetentionDays') && t('projects.retention.clicks',
-            { period: inWords(changes.clickRetentionDays * DAY) }),
+        sessions && t('projects.retention.sessions', { period: inWords(sessionRetentionSeconds) }),
+        sessions && counts && t('projects.retention.sessionCount', { count: counts.sessions }),
+        clicks && t('projects.retention.clicks', { period: inWords(clickRetentionDays * DAY) }),
+        clicks && counts && t('projects.retention.clickCount', { count: counts.clicks }),
+        t('projects.retention.final'),
     ].filter(Boolean);
-    return !warnings.length || ask(t('projects.retention.title'),
-        [...warnings, t('projects.retention.final')].join(' '), t('projects.retention.confirm'));
+    return ask(t('projects.retention.title'), warnings.join(' '), t('projects.retention.confirm'));
 }
 
 export function generalTab(view) {

@@ -1,0 +1,182 @@
+import Base
+import Glibc
+import Wire
+
+/// The stored data that an import would delete and that no export can bring back.
+struct ImportLosses {
+    typealias Item = ImportDocument.Item
+
+    /// One line for each loss, with its place in the file.
+    private(set) var lines: [String] = []
+    private let document: ImportDocument
+    private let current: ConfigurationExport
+    private let client: AdminClient
+
+    /// Asks the node for the numbers. The document must have passed a dry run.
+    init(_ document: ImportDocument, to current: ConfigurationExport, _ client: AdminClient) throws
+    {
+        self.document = document
+        self.current = current
+        self.client = client
+        for project in document.root.list("projects") {
+            try findValues(of: project)
+            try findExpired(of: project)
+            try findFiles(of: project)
+        }
+        for link in document.root.list("links") { try findClicks(of: link) }
+    }
+
+    /// Throws if there is a loss, after writing each one to standard error.
+    func refuse() throws(AdminFailure) {
+        guard !lines.isEmpty else { return }
+        for line in lines { Terminal.complain(line) }
+        throw AdminFailure(
+            "the import would permanently delete this data, so nothing was changed; correct the "
+                + "file, or repeat the command with --allow-data-loss",
+            code: EX_DATAERR)
+    }
+
+    private func existing(_ bot: String) -> JSONValue? {
+        current.projects.first { $0["botUsername"]?.string == bot }
+    }
+
+    private mutating func add(_ item: Item, _ text: String) {
+        lines.append(document.failure(at: item.path, text).description)
+    }
+
+    private static func counted(_ count: Int64, _ noun: String) -> String {
+        "\(count) \(noun)\(count == 1 ? "" : "s")"
+    }
+
+    /// The node's counts. A node of an earlier release has none, which counts as a loss.
+    private mutating func counts(_ body: JSONValue, in bot: String, for item: Item) throws
+        -> JSONValue
+    {
+        do {
+            let path = "/api/v1/projects/\(current.projectIDs[bot] ?? "")/data-loss"
+            return try client.send(.post, path, body)
+        } catch let failure as AdminFailure where failure.code == EX_NOINPUT {
+            add(item, "may delete data of \(bot); this node is too old to count it")
+            return .null
+        }
+    }
+
+    // MARK: Customer fields and tags
+
+    private mutating func findValues(of project: Item) throws {
+        let bot = project.text("botUsername")
+        guard let schema = project["customerSchema"], let old = existing(bot)?["customerSchema"],
+            old["fields"] != [] || old["tags"] != [], !old.says(schema.value)
+        else { return }
+        // Routing deletes nothing, and may name pools and agents that do not exist yet.
+        let tags = schema["tags"]?.value.elements?.map {
+            $0.setting("pool", to: nil).setting("prefer", to: nil)
+        }
+        let body: JSONValue = [
+            "customerSchema": schema.value.setting("tags", to: tags.map(JSONValue.array))
+        ]
+        let found = try counts(body, in: bot, for: schema)
+        for removal in found["removals"]?.elements ?? [] {
+            guard let count = removal["customers"]?.int, count > 0 else { continue }
+            let (item, cause) = Self.cause(of: removal, in: schema)
+            add(item, "\(cause) deletes \(Self.counted(count, "value")) of customers of \(bot)")
+        }
+    }
+
+    /// The nearest place in the file, and the change in words.
+    private static func cause(of removal: JSONValue, in schema: Item) -> (Item, String) {
+        let name = removal["name"]?.string ?? ""
+        let shown = TextTable.cell(.text(Text(name)))
+        let (list, key, noun) =
+            removal["kind"]?.string == "tag" ? ("tags", "name", "tag") : ("fields", "key", "field")
+        let entries = schema.list(list)
+        if noun == "field", let field = entries.first(where: { $0.text(key) == name }) {
+            guard let choice = removal["choice"] else {
+                return (field["type"] ?? field, "changing the type of the field \(shown)")
+            }
+            return (
+                field["choices"] ?? field,
+                "removing the choice \(TextTable.cell(choice)) of the field \(shown)"
+            )
+        }
+        let respelled = entries.first { $0.text(key).lowercased() == name.lowercased() }
+        guard let typed = respelled?[key] else {
+            return (schema[list] ?? schema, "removing the \(noun) \(shown)")
+        }
+        return (typed, "replacing the \(noun) \(shown) with \(TextTable.cell(typed.value))")
+    }
+
+    // MARK: Retention
+
+    /// Whether a retention period keeps less than the present one. 0 and null keep everything.
+    private static func isShorter(_ new: JSONValue?, than old: JSONValue?) -> Bool {
+        guard let new = new?.double, new > 0 else { return false }
+        guard let old = old?.double, old > 0 else { return true }
+        return new < old
+    }
+
+    private mutating func findExpired(of project: Item) throws {
+        let bot = project.text("botUsername")
+        guard let old = existing(bot) else { return }
+        let periods = [("sessionRetentionSeconds", "session"), ("clickRetentionDays", "click")]
+        for (setting, noun) in periods {
+            guard let period = project[setting], Self.isShorter(period.value, than: old[setting])
+            else { continue }
+            let found = try counts(.object([project.value.member(setting)]), in: bot, for: period)
+            guard let count = found[noun + "s"]?.int, count > 0 else { continue }
+            add(
+                period,
+                "the shorter retention period deletes \(Self.counted(count, noun)) of \(bot)")
+        }
+    }
+
+    /// A link's clicks are kept as long as its project says, so moving the link can delete some.
+    private mutating func findClicks(of link: Item) throws {
+        let (code, setting) = (link.text("code"), "clickRetentionDays")
+        let found = current.links.first { $0["code"]?.string == code }
+        guard let target = link["project"], let bot = target.value.string,
+            let id = current.linkIDs[code], let home = found?["project"]?.string, home != bot
+        else { return }
+        let listed = document.root.list("projects").first { $0.text("botUsername") == bot }
+        guard let days = listed?[setting]?.value ?? existing(bot)?[setting],
+            let old = existing(home), Self.isShorter(days, than: old[setting])
+        else { return }
+        let body: JSONValue = ["clickRetentionDays": days, "link": .text(Text(id))]
+        guard let count = try counts(body, in: home, for: target)["clicks"]?.int, count > 0 else {
+            return
+        }
+        add(
+            target,
+            "the shorter retention period of \(bot) deletes \(Self.counted(count, "click")) of "
+                + "the link \(code)")
+    }
+
+    // MARK: Stored files
+
+    /// Exports have no files, so nothing can restore those of a removed canned reply.
+    private mutating func findFiles(of project: Item) throws {
+        let bot = project.text("botUsername")
+        guard let desk = project["desk"], let list = desk["cannedReplies"],
+            let id = current.projectIDs[bot]
+        else { return }
+        let wanted = desk.list("cannedReplies").map(\.value)
+        let replies = try client.get("/api/v1/projects/\(id)/desk")["cannedReplies"]?.elements ?? []
+        func files(_ reply: JSONValue) -> [JSONValue] {
+            (reply["files"]?.elements ?? []).compactMap { $0["id"] }
+        }
+        // A reply that lists no files keeps those of the reply with its name.
+        let kept = wanted.flatMap { reply -> [JSONValue] in
+            guard reply["files"]?.elements == nil else { return files(reply) }
+            return replies.filter { $0["name"] == reply["name"] }.flatMap(files)
+        }
+        for reply in replies {
+            let count = files(reply).count { !kept.contains($0) }
+            guard count > 0 else { continue }
+            let name = TextTable.cell(reply["name"] ?? .null)
+            add(
+                list,
+                "the canned reply \(name) of \(bot) loses "
+                    + Self.counted(Int64(count), "stored file"))
+        }
+    }
+}

@@ -1,0 +1,16 @@
+// How much stored data a change of a project's settings would delete.
+
+import { post } from '../../lib/api.js';
+
+/**
+ * The node's counts: { values, sessions, clicks }. Null while the node cannot count, for example
+ * because it rebuilds its reports; the form then asks without numbers.
+ */
+export async function countLoss(project, settings) {
+    try {
+        return (await post(`/projects/${project}/data-loss`, settings)).data;
+    } catch (problem) {
+        if (problem.status === undefined) throw problem;
+        return null;
+    }
+}

@@ -1,0 +1,67 @@
+import Routing
+import Wire
+
+/// Counts of the data that a change of settings would delete. reports.db has evicted customers too.
+extension ReportStore {
+    /// For each removal, the number of a project's customers who have such a value.
+    package func customers(
+        losing removals: [SchemaRemoval], in project: ProjectID
+    ) throws(StorageError) -> [Int64] {
+        guard !removals.isEmpty else { return [] }
+        let choiceFields = removals.compactMap { removal -> UInt32? in
+            switch removal {
+            case .field(let field), .choice(_, let field):
+                field.kind == .choice ? field.number : nil
+            case .tag: nil
+            }
+        }
+        let counts = try valueCounts(in: project, byValue: Set(choiceFields))
+        return removals.map { removal -> Int64 in
+            switch removal {
+            case .tag(let tag): return counts[-Int64(tag.number)]?[""] ?? 0
+            case .choice(let choice, let field): return counts[Int64(field.number)]?[choice] ?? 0
+            case .field(let field):
+                // A profile can still hold a choice that was removed earlier.
+                let values: [Text] = field.kind == .choice ? field.choices : [""]
+                let found = counts[Int64(field.number)] ?? [:]
+                return values.map { found[$0] ?? 0 }.reduce(0, +)
+            }
+        }
+    }
+
+    /// How many of a project's customers have a value, by `number` in `customer_values`. The fields
+    /// in `byValue` are counted for each value, and all others under the empty text.
+    private func valueCounts(
+        in project: ProjectID, byValue: Set<UInt32>
+    ) throws(StorageError) -> [Int64: [Text: Int64]] {
+        let fields = byValue.sorted().map { "\($0)" }.joined(separator: ", ")
+        let query =
+            "SELECT number, CASE WHEN number IN (\(fields)) THEN value ELSE '' END, count(*)"
+            + " FROM customers INDEXED BY customers_with_profile CROSS JOIN customer_values"
+            + " USING(session) WHERE project = \(project.rawValue) AND profiled GROUP BY 1, 2"
+        return try file.use { (file) throws(StorageError) -> [Int64: [Text: Int64]] in
+            var counts: [Int64: [Text: Int64]] = [:]
+            try file.database.query(query, named: "count profile values") {
+                counts[$0.integer(0), default: [:]][Text($0.bytes(1))] = $0.integer(2)
+                return true
+            }
+            return counts
+        }
+    }
+
+    /// The number of stored clicks on some links within a span of milliseconds.
+    package func clicks(on links: Set<LinkID>, in span: Range<Int64>) throws(StorageError) -> Int64
+    {
+        guard !links.isEmpty, !span.isEmpty else { return 0 }
+        return try read(LinkTables.self) { (tables) throws(StorageError) -> Int64 in
+            var count: Int64 = 0
+            try tables.sql.run(
+                "SELECT link, count(*) FROM link_clicks WHERE at >= ? AND at < ? GROUP BY link",
+                [span.lowerBound, span.upperBound], []
+            ) { row in
+                if links.contains(LinkID(row.integer(0))) { count += row.integer(1) }
+            }
+            return count
+        }
+    }
+}
