@@ -66,6 +66,8 @@ package enum API {
         var index: String
         /// Whether this node reads files from a local Bot API server, without the 20 MB limit.
         package var hasLocalFiles = false
+        /// True if the cluster is a rehearsal, and otherwise absent.
+        package var isRehearsal: Bool?
         /// Console preferences; absent below feature level 3 and for an API token.
         package var preferences: [String: String]?
         struct Own: Encodable {

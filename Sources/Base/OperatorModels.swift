@@ -92,6 +92,8 @@ package struct StatusView: Codable {
     package var clocks: [Clock]?
     package var logTimeSkewMilliseconds: Int64?
     package var clockNotes: [String]?
+    /// True if the node belongs to a rehearsal, and otherwise nil.
+    package var isRehearsal: Bool?
 
     package init(
         cluster: String, node: UInt64, version: String, role: String, leader: UInt64? = nil,

@@ -45,7 +45,7 @@ extension Node {
 
     /// With whom this node keeps connections when these are the members.
     func plan(for members: Configuration) -> PeerPlan {
-        PeerPlan(of: configuration.node, in: members, overrides: configuration.members)
+        PeerPlan(of: configuration.node, in: members, overrides: host.peerOverrides)
     }
 
     /// Whether to accept a node that is not in this node's membership. Without a leader or with a
@@ -101,7 +101,8 @@ final class Joining: Job {
     }
 
     private var isNeeded: Bool {
-        node.peers.reachable.isEmpty
+        // A rehearsal's `join` setting may be that of the production node that it copies.
+        (node.peers.reachable.isEmpty && !node.host.isRehearsal)
             || !node.replica.raft.configuration.contains(node.configuration.node)
     }
 

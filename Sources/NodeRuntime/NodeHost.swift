@@ -122,6 +122,7 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
         connectionWatch = ConnectionWatch(
             loop: loop, log: log, budget: descriptors, publicFront: publicFront,
             operationsFront: operationsFront)
+        if RehearsalMark.exists(in: directory.path) { isolate() }
         connectionWatch.start()
         backups?.start { [unowned self] in node }
         if configuration.peerListen != nil { certificates?.watch(on: loop) }
@@ -170,6 +171,8 @@ final class NodeHost: @unchecked Sendable {  // other threads only carry it to `
             levels: .init(newest: configuration.newestLevel))
         let links = PeerLinks(loop: loop, identity: identity, certificates: certificates, log: log)
         links.keys = { [unowned self] in secrets.listed.map(\.peerKey) }
+        links.standing = { [unowned self] in standing }
+        links.enterRehearsal = { [unowned self] in enterRehearsal() }
         links.acceptLimit = descriptors.peers
         return links
     }

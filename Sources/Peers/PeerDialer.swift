@@ -61,6 +61,7 @@ final class PeerDialer {
         if names.count >= Self.maxNames { releaseResolvers() }
         let resolver = try Resolver(
             loop: loop, timeToLive: .zero, timeout: Self.lookupTimeout, threads: 1)
+        resolver.isForPeers = true
         names[host] = Name(resolver: resolver, lookups: 1)
         return Name(resolver: resolver)
     }

@@ -51,6 +51,16 @@ package struct PeerHandshake {
         }
     }
 
+    /// Keeps a rehearsal apart from the cluster that it copies, whose name and key it has.
+    package enum Standing: UInt8 {
+        /// The node has data that is no rehearsal's, or its release knows no rehearsals.
+        case live = 0
+        /// It has no data yet, and becomes part of a rehearsal by connecting to one.
+        case empty = 1
+        /// It belongs to a rehearsal.
+        case rehearsal = 2
+    }
+
     /// What a connection is for. Two nodes may have one of each at a time.
     enum Purpose: UInt8 {
         /// The protocol's frames.
@@ -89,7 +99,7 @@ package struct PeerHandshake {
         }
         init(
             purpose: Purpose, cluster: Text, node: NodeID, incarnation: UInt64, url: Text,
-            nonce: [UInt8], levels: Levels
+            nonce: [UInt8], levels: Levels, standing: Standing = .live
         ) {
             self.purpose = purpose
             self.cluster = cluster
@@ -97,6 +107,12 @@ package struct PeerHandshake {
             self.incarnation = incarnation
             self.url = url
             self.nonce = nonce + levels.encoded
+            if standing != .live { self.nonce.append(standing.rawValue) }
+        }
+        /// The byte after the levels, which a live node omits.
+        var standing: Standing {
+            let byte = nonce.dropFirst(PeerHandshake.nonceBytes + Levels().encoded.count).first
+            return byte.flatMap { Standing(rawValue: $0) } ?? .live
         }
         /// What the node says of feature levels; a release without them knows the first.
         var levels: Levels { Levels(nonce.dropFirst(PeerHandshake.nonceBytes)) }

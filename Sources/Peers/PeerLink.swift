@@ -38,6 +38,8 @@ package final class PeerLink {
         package var keys: [[UInt8]]
         /// What it says of feature levels.
         package var levels: PeerHandshake.Levels
+        /// Whether it belongs to a rehearsal, or could join one.
+        var standing = PeerHandshake.Standing.live
 
         package init(
             cluster: Text, node: NodeID, incarnation: UInt64, url: Text, keys: [[UInt8]],
@@ -55,7 +57,8 @@ package final class PeerLink {
         func hello(for purpose: PeerHandshake.Purpose) -> PeerHandshake.Hello {
             PeerHandshake.Hello(
                 purpose: purpose, cluster: cluster, node: node, incarnation: incarnation,
-                url: url, nonce: SecureRandom.bytes(PeerHandshake.nonceBytes), levels: levels)
+                url: url, nonce: SecureRandom.bytes(PeerHandshake.nonceBytes), levels: levels,
+                standing: standing)
         }
     }
 
@@ -101,6 +104,9 @@ package final class PeerLink {
     /// The cluster is at a feature level that this node does not know: a peer that has proved
     /// itself says so.
     var onOutdated: ((PeerRefusal) -> Void)?
+
+    /// The peer has proved that it belongs to a rehearsal. Returns whether this node does by now.
+    var onRehearsal: ((PeerLink) -> Bool)?
 
     /// All waiting bytes went to the kernel after some had to wait.
     package var onDrained: (() -> Void)? {
@@ -308,6 +314,7 @@ package final class PeerLink {
             try tookProof(payload, ours: ours, theirs: theirs)
         case .proved(let theirs):
             guard let news = PeerHandshake.news(inWelcome: payload) else { throw .notAPeer }
+            try follow(theirs)
             self.news = news
             opened(theirs)
         case .closed:
@@ -371,6 +378,7 @@ package final class PeerLink {
         switch judge(theirs.node, theirs.purpose) {
         case .refuse(let refusal): throw refusal
         case .welcome(let news):
+            try follow(theirs)
             sendFrame(PeerHandshake.welcome(news))
             opened(theirs)
         }
@@ -380,6 +388,14 @@ package final class PeerLink {
         guard theirs.cluster == identity.cluster else { throw .cluster(theirs: theirs.cluster) }
         guard theirs.node != identity.node else { throw .node(theirs: theirs.node) }
         try check(isCertified: theirs.node)
+        let both = [identity.standing, theirs.standing]
+        if both.contains(.rehearsal), both.contains(.live) { throw .rehearsal }
+    }
+
+    /// A node without data joins its peer's rehearsal before it takes any frame.
+    private func follow(_ theirs: PeerHandshake.Hello) throws(PeerRefusal) {
+        guard theirs.standing == .rehearsal, identity.standing != .rehearsal else { return }
+        guard onRehearsal?(self) == true else { throw .rehearsal }
     }
 
     /// A node that can't apply what the cluster does takes no part in it.

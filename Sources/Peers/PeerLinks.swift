@@ -41,6 +41,10 @@ package final class PeerLinks {
     package var levels: (() -> PeerHandshake.Levels)?
     /// The keys for new connections, if they can change.
     package var keys: (() -> [[UInt8]])?
+    /// What new connections say about rehearsals.
+    package var standing: () -> PeerHandshake.Standing = { .live }
+    /// Makes this node part of a rehearsal, durably; false if it has data by now or cannot write.
+    package var enterRehearsal: () -> Bool = { false }
     /// Whether a node was a member once and was removed: it is told so.
     package var wasRemoved: (NodeID) -> Bool = { _ in false }
     /// Whether a node outside the known membership is let in, because that may be out of date.
@@ -93,6 +97,7 @@ package final class PeerLinks {
         var identity = ownIdentity
         if let levels { identity.levels = levels() }
         if let keys { identity.keys = keys() }
+        identity.standing = standing()
         return identity
     }
 
@@ -254,8 +259,19 @@ package final class PeerLinks {
         return isWelcome ? .welcome([]) : .refuse(.stranger(node))
     }
 
+    /// Enters a rehearsal that `link` leads to. The other links began while this node was empty,
+    /// so they may lead out of the rehearsal and must start again.
+    private func joinRehearsal(over link: PeerLink) -> Bool {
+        guard enterRehearsal() else { return false }
+        for other in Array(open.values) + Array(others.values) where other !== link {
+            other.close()
+        }
+        return true
+    }
+
     private func adopt(_ link: PeerLink, dialled: NodeID?) {
         others[ObjectIdentifier(link)] = link
+        link.onRehearsal = { [unowned self] in joinRehearsal(over: $0) }
         link.onOpen = { [unowned self] link, node in
             switch link.purpose {
             case .messages:
@@ -382,6 +398,7 @@ package final class PeerLinks {
             case .success(let connection):
                 let link = PeerLink(connection, identity: identity, side: side)
                 others[ObjectIdentifier(link)] = link
+                link.onRehearsal = { [unowned self] in joinRehearsal(over: $0) }
                 link.onRemoved = { [unowned self, weak link] in
                     onRemoved?(link?.claimed ?? NodeID(0))
                 }

@@ -17,6 +17,8 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
     case removed(NodeID)
     /// It does not know the cluster's key.
     case wrongKey
+    /// One of the two belongs to a rehearsal, and the other cannot join it.
+    case rehearsal
     /// Its certificate is no node's: the URI name is missing or of another form.
     case certificate(uri: String?)
     /// Its certificate is of another cluster.
@@ -59,6 +61,9 @@ package enum PeerRefusal: Error, Hashable, CustomStringConvertible {
         case .removedThere: "the other node reports that this node was removed from the cluster"
         case .wrongKey:
             "the other node has a different cluster key; copy the same key file to every node"
+        case .rehearsal:
+            "only one of the two nodes belongs to a rehearsal; a node joins a rehearsal only with "
+                + "an empty data directory and a release that supports rehearsals"
         case .certificate(let uri):
             "the other node's certificate has "
                 + (uri.map { "the name \($0)" } ?? "no single URI name")

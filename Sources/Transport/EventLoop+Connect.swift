@@ -2,6 +2,11 @@ import CLinux
 import Glibc
 
 extension EventLoop {
+    /// From now on, every lookup and connection fails with `.isolated`, except those for a
+    /// cluster's own members: `connect(toFirstOf:)` and a resolver that `isForPeers`. Everything
+    /// that a node sends to the outside passes here, so no feature needs a check of its own.
+    public func isolate() { isIsolated = true }
+
     /// Opens a TCP (and TLS) connection. With TLS, `serverName` is what the certificate must name
     /// (the address when nil); `completion` comes after the handshake, on a later turn, exactly
     /// once. `timeout` covers both.
@@ -11,12 +16,14 @@ extension EventLoop {
         completion: @escaping (Result<Connection, TransportError>) -> Void
     ) {
         checkThread()
+        guard !isIsolated else { return later { completion(.failure(.isolated)) } }
         _ = open(address, tls, serverName ?? address.ip, timeout, limits, completion)
     }
 
     /// Opens a connection to the first of a host's addresses that answers; see `ConnectionRace`.
     /// With a `context` it is one of mutual TLS, and the name in the peer's certificate is for the
     /// caller to check. `peer` names the other end in messages. `timeout` covers each attempt.
+    /// Only for a cluster's own nodes, because `isolate` does not stop it.
     public func connect(
         toFirstOf addresses: [SocketAddress], as context: TLSPeerContext? = nil, peer: String,
         timeout: Duration, completion: @escaping (Result<Connection, TransportError>) -> Void
@@ -79,6 +86,7 @@ extension EventLoop {
         permits: @escaping (SocketAddress) -> Bool = { _ in true },
         completion: @escaping (Result<Connection, TransportError>) -> Void
     ) {
+        guard !isIsolated else { return later { completion(.failure(.isolated)) } }
         let deadline = now.adding(timeout)
         resolver.resolve(host: host, port: port) { [self] result in
             switch result {

@@ -22,6 +22,8 @@ public final class EventLoop: @unchecked Sendable {
     public var onTurnMeasured: ((Int64) -> Void)?
     /// Monotonic nanoseconds at the start of this turn.
     public private(set) var now: Int64
+    /// Whether `isolate` was called.
+    public internal(set) var isIsolated = false
 
     /// What a file descriptor belongs to.
     enum Target {

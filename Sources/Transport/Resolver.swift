@@ -17,6 +17,9 @@ public final class Resolver {
         let completion: (Result<[SocketAddress], TransportError>) -> Void
     }
 
+    /// Whether it looks up a cluster's own members, which an isolated loop still may.
+    public var isForPeers = false
+
     private let loop: EventLoop
     private let timeToLive: Duration
     private let timeout: Duration
@@ -59,6 +62,9 @@ public final class Resolver {
         completion: @escaping (Result<[SocketAddress], TransportError>) -> Void
     ) {
         loop.checkThread()
+        guard isForPeers || !loop.isIsolated else {
+            return loop.later { completion(.failure(.isolated)) }
+        }
         if let literal = SocketAddress(ip: host, port: port) {
             return loop.later { completion(.success([literal])) }
         }

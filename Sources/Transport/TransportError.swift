@@ -18,6 +18,8 @@ public enum TransportError: Error, Equatable, Sendable, CustomStringConvertible 
     case overloaded(what: String)
     /// None of a host's addresses is one that the caller wants to talk to.
     case notPermitted(host: String)
+    /// The loop is isolated; see `EventLoop.isolate`.
+    case isolated
     /// A proxy did not open a tunnel.
     case tunnel(detail: String)
     /// The peer hung up before the connection stood.
@@ -36,6 +38,7 @@ public enum TransportError: Error, Equatable, Sendable, CustomStringConvertible 
         case .certificate(let file, let detail): "\(file): \(detail)"
         case .overloaded(let what): "\(what) is full"
         case .notPermitted(let host): "\(host) resolves to an address that is not allowed"
+        case .isolated: "this cluster is a rehearsal and contacts no outside service"
         case .tunnel(let detail): "the proxy opened no tunnel: \(detail)"
         case .closed: "the peer closed the connection during setup"
         }

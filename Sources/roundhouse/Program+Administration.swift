@@ -32,6 +32,7 @@ extension Program {
         return try Backup.restore(
             arguments.words[0], try configuration(arguments),
             isForced: arguments.flags.contains("force-new-cluster"),
-            adoptsKey: arguments.flags.contains("adopt-key"))
+            adoptsKey: arguments.flags.contains("adopt-key"),
+            isRehearsal: arguments.flags.contains("rehearsal"))
     }
 }

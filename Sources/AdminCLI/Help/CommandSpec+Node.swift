@@ -125,6 +125,7 @@ extension CommandSpec {
             [
                 config, forceNewCluster,
                 Option("--adopt-key", "Use a new cluster key because the backup's key is lost"),
+                Option("--rehearsal", "Restore a test copy that contacts no outside service"),
             ], example: "restore backup.db --config node.json --force-new-cluster"),
         .init(
             "recover", "Make a stopped node the only member after quorum is lost for good",

@@ -99,6 +99,9 @@ public enum StatusReport {
         let clockNotes = Set(views.flatMap { $0?.clockNotes ?? [] })
         for note in clockNotes.sorted() { print(note) }
         for view in views.compactMap(\.self) {
+            if view.isRehearsal == true {
+                print("node \(view.node): belongs to a rehearsal and contacts no outside service")
+            }
             for note in view.storageNotes ?? [] { print("node \(view.node): \(note)") }
             if let last = view.lastErasure, last > view.erasedThrough ?? 0 {
                 print(

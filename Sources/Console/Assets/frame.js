@@ -1,4 +1,5 @@
-// The frame around every page: the navigation, the top bar and the outage banner.
+// The frame around every page: the navigation, the top bar and the banner for outages and
+// rehearsals.
 
 import { PAGES } from './admin/pages.js';
 import { openStatus } from './inbox/presence.js';
@@ -168,13 +169,18 @@ function outage() {
 
 function banner() {
     const node = h('div.banner', { role: 'status' });
-    const draw = whenDifferent(() => [outage(), state.me.nodes], (kind, nodes) => {
-        node.hidden = !kind;
+    const inputs = () => [outage(), state.me.nodes, state.me.isRehearsal];
+    const draw = whenDifferent(inputs, (kind, nodes, isRehearsal) => {
+        node.hidden = !kind && !isRehearsal;
+        if (node.hidden) return;
+        node.replaceChildren(icon('warn'));
+        if (isRehearsal) {
+            node.append(h('p', h('strong', t('rehearsal.title')), ' ', t('rehearsal.text')));
+        }
         if (!kind) return;
         const links = otherNodes(nodes).map(nodeLink);
         const text = kind === 'guest' ? guestAdvice() : t(`outage.text.${kind}`);
-        node.replaceChildren(icon('warn'),
-            h('p', h('strong', t(`outage.title.${kind}`)), ' ', text),
+        node.append(h('p', h('strong', t(`outage.title.${kind}`)), ' ', text),
             links.length ? h('p.nodes', t('outage.otherNodes'), links) : '');
     });
     return { node, draw };

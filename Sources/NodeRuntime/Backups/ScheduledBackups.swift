@@ -40,6 +40,7 @@ final class ScheduledBackups {
 
     /// Finds the newest backup of an earlier run, then follows the schedule.
     func start(currentNode: @escaping () -> Node?) {
+        guard !loop.isIsolated else { return }
         self.currentNode = currentNode
         let folder = folder
         // The queue is empty, and closed only after the loop has ended.
@@ -74,6 +75,11 @@ final class ScheduledBackups {
     }
 
     private func look() {
+        // A rehearsal's folder and command may be production's. An empty node may yet join one.
+        guard !loop.isIsolated else { return }
+        guard let current = currentNode(), current.host.standing != .empty else {
+            return look(after: Self.tick)
+        }
         let now = WallClock.now() / 1000
         // A node that is not ready may hold old state, which must not displace good backups.
         guard schedule.isDue(at: now, after: newest), let node = currentNode(),

@@ -17,6 +17,8 @@ final class Recovery: CustomStringConvertible {
     private let from: LogIndex
     private let peers: PeerLinks
     private var plan: PeerPlan
+    /// The `join` setting; empty for a rehearsal's member, whose setting may name production.
+    private let join: [HostPort]
     private var pool: WorkerPool?
     private var taker: SnapshotTaker?
     private var next = 0
@@ -30,9 +32,10 @@ final class Recovery: CustomStringConvertible {
         from = base
         let settings = host.configuration
         let listed = Configuration(
-            founding: settings.members.keys.sorted(), at: settings.members)
+            founding: settings.members.keys.sorted(), at: host.peerOverrides)
+        join = host.isRehearsal && members != nil ? [] : settings.join
         plan = PeerPlan(
-            of: settings.node, in: members ?? listed, overrides: settings.members)
+            of: settings.node, in: members ?? listed, overrides: host.peerOverrides)
         peers = host.makePeers(incarnation: SecureRandom.uint64())
         peers.onOutdated = { [unowned host] refusal in
             host.log.error(
@@ -42,7 +45,7 @@ final class Recovery: CustomStringConvertible {
     }
 
     /// Whether there is anybody to ask.
-    var hasPeers: Bool { !plan.addresses.isEmpty || !host.configuration.join.isEmpty }
+    var hasPeers: Bool { !plan.addresses.isEmpty || !join.isEmpty }
 
     /// Begins to ask.
     func start() throws {
@@ -98,14 +101,14 @@ final class Recovery: CustomStringConvertible {
     }
 
     private func askIntroductions() {
-        for address in host.configuration.join {
+        for address in join {
             peers.askIntroduction(at: address) { [weak self] result in
                 guard let self, !isClosed, case .success(let answer) = result,
                     let members = Configuration(encoded: answer.news)
                 else { return }
                 plan = PeerPlan(
                     of: host.configuration.node, in: members,
-                    overrides: host.configuration.members)
+                    overrides: host.peerOverrides)
                 peers.follow(plan)
             }
         }

@@ -50,7 +50,9 @@ extension APIServer {
 
     /// Where other nodes reach this one according to its settings.
     private var configuredAddress: HostPort? {
-        let address = configuration.members[configuration.node] ?? configuration.peerListen
+        // In a rehearsal, the listed address may be that of a production node.
+        let listed = loop.isIsolated ? nil : configuration.members[configuration.node]
+        let address = listed ?? configuration.peerListen
         return address?.isWildcard == false ? address : nil
     }
 
@@ -70,6 +72,7 @@ extension APIServer {
             let resolver = try? Resolver(
                 loop: loop, timeout: Self.lookupTimeout, threads: Self.lookupThreads)
         else { return completion([:]) }
+        resolver.isForPeers = true
         var found: [HostPort: Set<SocketAddress>] = [:]
         var remaining = addresses.count
         for address in addresses {

@@ -44,6 +44,9 @@ public enum Backup {
                 // The copy is sound, and `restore --adopt-key` needs one after a key was lost.
                 Terminal.complain("warning: this configuration cannot restore the backup: \(error)")
             }
+            if RehearsalMark.exists(in: configuration.dataDirectory) {
+                Terminal.complain("warning: this is a backup of a rehearsal, not of production")
+            }
             let time = found.meta.time.text
             let bytes = try SnapshotFile.open(file).size()
             AdminOutput(isJSON: asJSON).show([
@@ -131,10 +134,11 @@ public enum Backup {
 
     /// Tells what a copy has and what its restoration loses; with `isForced` it makes the data
     /// directory of this configuration out of it. Gives the exit code: 0 done, 75 when it was only
-    /// told. Another cluster key than the backup's is refused unless `adoptsKey` is set.
+    /// told. Another cluster key than the backup's is refused unless `adoptsKey` is set. A
+    /// rehearsal endangers nothing, and so needs no `isForced`.
     public static func restore(
         _ file: String, _ configuration: NodeConfiguration, isForced: Bool,
-        adoptsKey: Bool = false
+        adoptsKey: Bool = false, isRehearsal: Bool = false
     ) throws(Roundhouse.StartFailure) -> Int32 {
         try reporting {
             let isHashed = try showingProgress { try BackupFile.compareChecksum(of: file, $0) }
@@ -156,17 +160,19 @@ public enum Backup {
                 adoptsKey
                 ? try evidence.replacement(keyFile: keyFile)
                 : try evidence.verifiedSecrets(keyFile: keyFile)
-            report(file, configuration, mark, meta, isHashed: isHashed)
+            describe(file, mark, meta, isHashed: isHashed)
+            if isRehearsal { print(rehearsalNotes) } else { reportConsequences(configuration) }
             if adoptsKey, !evidence.proves(secrets) {
                 KeyAdoption.report(evidence, secrets, keyFile: keyFile)
             }
-            guard isForced else {
+            guard isForced || isRehearsal else {
                 print(
                     "Nothing was changed. To restore, make sure that no node of the old cluster "
                         + "will ever run again, then repeat the command with --force-new-cluster.")
                 return 75
             }
-            try install(file, configuration, members.configuration, secrets)
+            try install(
+                file, configuration, members.configuration, secrets, isRehearsal: isRehearsal)
             return 0
         }
     }
@@ -190,11 +196,12 @@ public enum Backup {
 
     private static func install(
         _ file: String, _ configuration: NodeConfiguration, _ members: Configuration,
-        _ secrets: Keyring
+        _ secrets: Keyring, isRehearsal: Bool
     ) throws {
         umask(0o077)
         let id = configuration.node
         let directory = try DataDirectory.open(configuration.dataDirectory)
+        try RehearsalMark.set(isRehearsal, in: directory.path)
         try KeyEvidence.record(secrets, in: directory)
         let identity = Stores.identity(configuration)
         let history = try showingProgress {
@@ -207,6 +214,7 @@ public enum Backup {
         try history.install(log: log)
         let sole = SoleMember(configuration, after: members)
         let alone = sole.configuration
+        let purpose = isRehearsal ? " as a rehearsal" : ""
         let (term, index) = (history.mark.term.next, history.mark.index.next)
         let entries = [
             Entry(index: index, term: term, kind: .configuration, payload: alone.encoded)
@@ -216,7 +224,7 @@ public enum Backup {
         ])
         print(
             """
-            Done: restored the backup into \(configuration.dataDirectory).
+            Done: restored the backup into \(configuration.dataDirectory)\(purpose).
             Node \(id) is the only member, as of entry \(index) of term \(term).
             \(sole.nextSteps)
             """)
@@ -233,9 +241,8 @@ public enum Backup {
         }
     }
 
-    private static func report(
-        _ file: String, _ configuration: NodeConfiguration, _ mark: AppliedMark,
-        _ meta: Replica.Mark.Meta, isHashed: Bool
+    private static func describe(
+        _ file: String, _ mark: AppliedMark, _ meta: Replica.Mark.Meta, isHashed: Bool
     ) {
         let members = meta.members?.configuration.members.map { "\($0)" } ?? []
         print(
@@ -245,6 +252,20 @@ public enum Backup {
               members at backup:   \(members.joined(separator: " "))
               SHA-256:             \(isHashed ? "verified" : "not verified (no checksum file)")
 
+            """)
+    }
+
+    private static let rehearsalNotes = """
+        This is a rehearsal. The restored cluster contacts neither Telegram, nor any other outside
+        service, nor the original nodes, and it makes no scheduled backups. The original cluster
+        can keep running. A rehearsal cannot become a production cluster; delete its data
+        directory when you are done, because it contains customers' data.
+
+        """
+
+    private static func reportConsequences(_ configuration: NodeConfiguration) {
+        print(
+            """
             Restoring creates \(configuration.dataDirectory) from this backup, with
             node \(configuration.node) as the only member. Consequences:
               - Everything after that log time is lost: sessions, messages, settings and sign-ins.
@@ -256,6 +277,10 @@ public enum Backup {
             \(NewHistoryNotes.consequences)
               - No node of the old cluster may ever start again with its old files. That would
                 create two clusters with the same identity (split brain).
+
+            Warning: the restored cluster acts as production as soon as it starts. It takes over
+            the bots' webhooks, polls their updates, and repeats webhook events and conversions.
+            To test a backup while the original cluster runs, use --rehearsal instead.
             """)
     }
 

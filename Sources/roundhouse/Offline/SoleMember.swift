@@ -1,4 +1,5 @@
 import Base
+import NodeRuntime
 import Raft
 import Transport
 
@@ -16,7 +17,9 @@ struct SoleMember {
             HostPort(String(decoding: $0, as: UTF8.self))
         }
         let listed = settings.members[id]
-        let known = members.hasUpdatedAddress(id) ? [stored, listed] : [listed, stored]
+        var known = members.hasUpdatedAddress(id) ? [stored, listed] : [listed, stored]
+        // The nodes that join a rehearsal must not dial the production node that it copies.
+        if RehearsalMark.exists(in: settings.dataDirectory) { known = [] }
         let address = Self.choose(among: known.compactMap(\.self), listen: settings.peerListen)
         configuration = Configuration(
             voters: [id],

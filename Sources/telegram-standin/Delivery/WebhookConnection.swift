@@ -164,7 +164,8 @@ final class WebhookConnection {
         case .tls(let failure):
             "SSL error {error:0A000086:SSL routines::certificate verify failed}: "
                 + failure.description
-        case .system, .listen, .lookUp, .certificate, .overloaded, .tunnel, .notPermitted, .closed:
+        case .system, .listen, .lookUp, .certificate, .overloaded, .tunnel, .notPermitted, .closed,
+            .isolated:
             "\(error)"
         }
     }
