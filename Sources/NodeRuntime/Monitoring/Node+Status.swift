@@ -75,6 +75,7 @@ extension Node {
                 StatusView.Clock(node: $0.node.rawValue, skewMilliseconds: $0.skewMilliseconds)
             }, logTimeSkewMilliseconds: report.logSkewMilliseconds,
             clockNotes: ClockFinding.all(in: report).map { "\($0.text) \($0.fix)" })
+        view.isRehearsal = host.isRehearsal ? true : nil
         if !view.membership.isEmpty {
             view.nextNode = status.configuration.highestUsed.rawValue + 1
         }

@@ -118,6 +118,7 @@ extension APIServer {
                 at: logTime)
         else { return call.respond(Problem.notSignedIn) }
         me.hasLocalFiles = configuration.telegram.filesDirectory != nil
+        me.isRehearsal = loop.isIsolated ? true : nil
         me.preferences = preferences(of: call.caller)
         let agent = call.caller.agent
         let projects = state.projects(seenBy: agent).compactMap(state.project)
