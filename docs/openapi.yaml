@@ -1184,7 +1184,8 @@ paths:
       description: |
         Translates messages, captions, edits and rating comments, for anyone who can read the session's history. The
         request can take 45 seconds. Each new result is added to the history as a `translation` item, so a message is
-        translated and charged once per language, and repeating the request needs no idempotency key.
+        translated and charged once per language, and repeating the request needs no idempotency key. A message that a
+        moderation rule hides or that the bot program has deleted is translated only if `revealed` lists it.
 
         The budget is spent in the order of `ordinals`, and a failed call is refunded. If a node fails during a call, its
         messages stay charged and are `pending` for 90 seconds. Fails with 409 `translation_off` unless the project has
@@ -7131,6 +7132,11 @@ components:
           maxItems: 8
           items: {$ref: '#/components/schemas/TranslationLanguage'}
         ordinals: {type: array, minItems: 1, maxItems: 20, items: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}}
+        revealed:
+          description: Those of `ordinals` that are hidden, and that the reader has chosen to see.
+          type: array
+          maxItems: 20
+          items: {type: string, pattern: '^(0|[1-9][0-9]{0,17})$'}
     Translations:
       type: object
       required: [translations]
@@ -7147,9 +7153,10 @@ components:
                   - `translated`: `text` is in `language`. That can be any of `languages`, if it was already stored.
                   - `readable`: The item is a `summary`, has no words of the customer, or is in one of `languages`.
                   - `pending`: Another request is translating it. Wait for the history item, or ask again.
+                  - `hidden`: The message is hidden and not in `revealed`, so it was not sent to the service.
                   - `failed`: See `problem`.
                 type: string
-                enum: [translated, readable, pending, failed]
+                enum: [translated, readable, pending, hidden, failed]
               language: {$ref: '#/components/schemas/TranslationLanguage'}
               sourceLanguage: {$ref: '#/components/schemas/SourceLanguage'}
               text: {type: [string, 'null'], description: Plain text.}
@@ -7532,8 +7539,8 @@ components:
               type: string
               description: >-
                 The message type, such as `text` or `photo`. If the customer's message matches a moderation rule with
-                the action `confirm`, the type is `withheld` and `text` is empty. For an agent's message that was
-                deleted or withdrawn, the type is `deleted`.
+                the action `confirm`, or the bot program has deleted it, the type is `withheld` and `text` is empty. For
+                an agent's message that was deleted or withdrawn, the type is `deleted`.
             at: {$ref: '#/components/schemas/Time'}
             from: {type: string, enum: [customer, agent, bot]}
             summary: {type: boolean, description: True if `text` is a summary that Roundhouse wrote.}
@@ -7938,7 +7945,16 @@ components:
           properties:
             origin: {$ref: '#/components/schemas/Origin'}
             summary: {type: string, description: A description of that message's media. Absent for a text message.}
-        quote: {type: string, description: The passage that the customer quoted from the message they replied to.}
+        quote:
+          type: string
+          description: >-
+            The passage that the customer quoted from the message they replied to. The history and search omit it once
+            the bot program has deleted that message.
+        deleted:
+          type: boolean
+          description: >-
+            True in the history for a customer's message that the bot program has deleted, and for its edits. Show such
+            an item only on request. Needs feature level 5.
         number:
           type: string
           pattern: '^[0-9]+$'
@@ -10111,7 +10127,11 @@ components:
           description: Whether it has been silent or failing for `unreachableSeconds`, so that customers get a person.
         mode: {type: string, enum: [none, polling, webhook]}
         lastSeenAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
-        webhookUrl: {type: [string, 'null'], description: The program's webhook. A bot token in it is masked.}
+        webhookUrl:
+          type: [string, 'null']
+          description: >-
+            The program's webhook. A bot token in it is masked. A token without the `manage` scope gets only the scheme,
+            host and port.
         lastError: {type: [string, 'null'], description: Why a delivery to the webhook last failed.}
         lastErrorAt: {oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]}
         backlog:
