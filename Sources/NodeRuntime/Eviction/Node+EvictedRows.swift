@@ -8,8 +8,8 @@ extension Node {
     /// Why evicted sessions are read. Restoring has its own thread, so that no customer's message
     /// waits behind a console's query.
     enum EvictedRead {
-        /// See `StateReader.evicted` for `chains`.
-        case restoring(chains: Set<SessionID>)
+        /// See `StateReader.evicted` for `chains`. `summed` are the tables to verify first.
+        case restoring(chains: Set<SessionID>, summed: [RowTable])
         case borrowing
     }
 
@@ -20,14 +20,16 @@ extension Node {
         _ ids: [SessionID], for purpose: EvictedRead, flushed: Int64? = nil,
         completion: @escaping (EvictedRows?) -> Void
     ) {
-        let (pool, reader, chains): (WorkerPool, StateReader, Set<SessionID>) =
+        let (pool, reader, chains, summed): (WorkerPool, StateReader, Set<SessionID>, [RowTable]) =
             switch purpose {
-            case .restoring(let chains): (workers.restores, stores.restoreReader, chains)
-            case .borrowing: (workers.queries, stores.reader, [])
+            case .restoring(let chains, let summed):
+                (workers.restores, stores.restoreReader, chains, summed)
+            case .borrowing: (workers.queries, stores.reader, [], [])
             }
         let checksummed = Set(ids.filter(state.hasChecksum))
         let started = pool.submit(on: loop) { () -> Result<EvictedRows, StorageError> in
             do throws(StorageError) {
+                if !summed.isEmpty { try reader.verifySums(of: summed) }
                 return .success(try reader.evicted(ids, chains: chains, checksummed: checksummed))
             } catch {
                 return .failure(error)

@@ -22,6 +22,8 @@ final class Restorer {
     private var held: [Submission] = []
     private var heldChats: Set<Chat> = []
     private var isRestoring = false
+    /// The loop's time before which table sums are not verified again.
+    private var nextSumCheck = Int64.min
 
     init(node: Node) { self.node = node }
 
@@ -78,9 +80,20 @@ final class Restorer {
 
     /// Half of the largest log entry.
     private static let maxRestoredBytes = 512 << 10
+    /// The pause after verifying table sums is this many times as long as that took.
+    private static let sumCheckRestParts: Int64 = 10
 
     private func restore(_ isExpiring: [SessionID: Bool], chains: Set<SessionID>) {
-        node.readEvicted(isExpiring.keys.sorted(), for: .restoring(chains: chains)) { [self] rows in
+        let (ids, began) = (isExpiring.keys.sorted(), node.loop.now)
+        // Without a checksum, only the sums reveal every lost write.
+        let checksSums =
+            began >= nextSumCheck && !node.repair.isUnderWay && !node.repair.isImpossible
+            && !ids.allSatisfy(node.state.hasChecksum)
+        let summed: [RowTable] = checksSums ? [.evictedSession, .evictedTags] : []
+        node.readEvicted(ids, for: .restoring(chains: chains, summed: summed)) { [self] rows in
+            if checksSums {
+                nextSumCheck = node.loop.now + (node.loop.now - began) * Self.sumCheckRestParts
+            }
             guard var rows else { return refuseAll(.overloaded) }
             var damaged = Set(rows.errors.keys)
             if node.repair.isUnderWay {

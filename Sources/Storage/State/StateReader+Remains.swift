@@ -9,11 +9,11 @@ extension StateReader {
     public func remains(
         of id: SessionID, in project: ProjectID, user: TelegramID?
     ) throws(StorageError) -> SessionRemains? {
-        var user = user
-        if user == nil {
-            try forEachSession(in: project) { if $0.previous == id { user = $0.user } }
+        var named = user
+        if named == nil {
+            try forEachSession(in: project) { if $0.previous == id { named = $0.user } }
         }
-        guard let user else { return nil }
+        guard let user = named else { return nil }
         var remains = SessionRemains(user: user)
         try forEachSession(in: project) {
             if $0.user == user, $0.id < id { remains.previous = $0.id }

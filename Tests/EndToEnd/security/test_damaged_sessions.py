@@ -103,6 +103,22 @@ def test_a_stale_row_of_level_4_is_recognised_by_its_history(new_cluster, standi
     desk.close()
 
 
+def test_lost_tags_of_level_4_are_recognised_by_the_table_sums(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes={**EAGER, "newestLevel": 4})
+    [node] = cluster.nodes
+    desk = tagged_desk(cluster, standin)
+    customer = Customer(desk)
+    session = converse(customer, "Line 1")["id"]
+    desk.admin.post(f"{customer.project}/polling", {})
+    stored(node, TAGS, session)
+    wait_scrubbed(node)
+    delete(node, TAGS, session)
+    standin.customer_writes(desk.bot, customer.user, "Line 2")
+    wait_until("it arrives", lambda: len(texts(desk.admin, session)) == 2, 30)
+    assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
+    desk.close()
+
+
 @pytest.mark.parametrize("table", [SESSIONS, TAGS])
 def test_a_leader_that_misses_a_row_hands_over_and_polled_updates_arrive(
         new_cluster, standin, table):
