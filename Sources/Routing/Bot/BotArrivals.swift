@@ -72,13 +72,17 @@ extension RoutingState {
         return BotReceipt(outcome: outcome, isForBot: isForBot && asks == nil)
     }
 
-    /// A customer whom a person has asks for one. A Complete that is on its way must not bury that.
+    /// A customer whom a person has asks for one. As with a message, neither a Complete that is on
+    /// its way nor auto-complete or a snooze may bury that.
     mutating func noteRequestForPerson(in chat: Chat, recordsPress: Bool = false) {
         var session = sessions[latest[chat]!]!
+        let slot = roomSlots[chat.project]!
         noteWriting(in: &session)
-        if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: roomSlots[chat.project]!) {
+        if recordsPress, !isFloodingAside(&session, writtenAt: nil, in: slot) {
             record(.callback(data: BotButton.agent), in: &session)
         }
+        awaitNewAnswer(&session, in: slot)
+        wakeForCustomer(&session)
         store(session)
     }
 

@@ -27,13 +27,16 @@ extension RoutingState {
         if let refusal = rooms[slot].project.lifecycle.refusal { return .refused(refusal) }
         // The button outlives the program that sent it.
         let isPress = level >= .fifth && request.cause == .button
-        // So does a message that the program never took.
-        let isStranded = level >= .fifth && request.cause == .unreachable
+        // So do a message that the program never took, and an edit of an answer to a menu.
+        let isStranded = level >= .fifth && [.unreachable, .freeText].contains(request.cause)
         guard hasBot(chat.project) || isPress || isStranded else { return .refused(.wrongState) }
         if let refusal = refusal(of: request, in: chat.project) { return .refused(refusal) }
         guard !rooms[slot].barred.contains(chat.user) else { return .refused(.forbidden) }
         let known = latest[chat].flatMap { sessions[$0] }
-        if let known, isWithPerson(chat) { return .done(id: known.id.rawValue) }
+        if let known, isWithPerson(chat) {
+            if level >= .fifth, request.cause == .program { noteRequestForPerson(in: chat) }
+            return .done(id: known.id.rawValue)
+        }
         // A press proves that the customer exists and has not blocked the bot.
         if request.cause != .button {
             guard let known else { return .refused(.notFound) }
@@ -46,11 +49,12 @@ extension RoutingState {
         var session: Session
         if let known, known.state == .bot {
             session = known
-        } else if request.cause == .unreachable,
-            level < .fifth || known?.hadOnlyBotConversation == true
+        } else if isStranded || request.cause == .unreachable, known?.hadOnlyBotConversation == true
         {
-            guard known?.hadOnlyBotConversation == true else { return .refused(.wrongState) }
+            // The agent needs the session that has the message, whatever the time for reopening.
             session = beginWithBot(chat, after: known, isContinued: true, in: slot)
+        } else if level < .fifth, request.cause == .unreachable {
+            return .refused(.wrongState)
         } else {
             let isContinued = known.map { mayReopen($0, nil, in: slot) } ?? false
             session = beginWithBot(

@@ -16,9 +16,10 @@ extension RoutingState {
         else { return receipt.outcome }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
+        // The agent who has the chat cannot see whether the program accepts a payment.
         let hasPaid = level >= .fifth && update.role == .payment && inbound.chat != nil
         let awaitsAnswer =
-            receipt.isForBot && (update.role == .message || update.role == .press || hasPaid)
+            hasPaid || (receipt.isForBot && (update.role == .message || update.role == .press))
         let queued = QueuedUpdate(id: id, at: now.time, awaitsAnswer: awaitsAnswer, update: update)
         // The program's first call may ask for any kind.
         let isWanted =

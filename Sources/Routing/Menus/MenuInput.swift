@@ -97,10 +97,12 @@ extension RoutingState {
         ask(&run, &session)
     }
 
-    /// A menu cannot tell what an edit has added, so a person must read it.
+    /// A menu cannot tell what an edit has added, so a person must read it. The same holds once the
+    /// project has no bot any more.
     mutating func followEditInMenu(by user: TelegramID, in slot: Int) {
         let chat = Chat(project: rooms[slot].project.id, user: user)
-        guard hasMenu(chat.project), var session = latest[chat].flatMap({ sessions[$0] }),
+        guard hasMenu(chat.project) || !hasProgram(chat.project),
+            var session = latest[chat].flatMap({ sessions[$0] }),
             session.state == .bot || session.hadOnlyBotConversation
         else { return }
         guard var run = menuRun(of: session), run.place.delivery != .failed else {

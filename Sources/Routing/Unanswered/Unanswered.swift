@@ -129,6 +129,11 @@ extension RoutingState {
     mutating func noteEdit(of session: inout Session, in slot: Int) {
         session.editedAt = now.time
         if let agent = session.decidingAgent { notify(agent, of: .edited, in: session) }
+        awaitNewAnswer(&session, in: slot)
+    }
+
+    /// The customer has asked for something without sending a message, and waits again.
+    mutating func awaitNewAnswer(_ session: inout Session, in slot: Int) {
         session.answer = nil
         guard session.isAnswered else { return }
         if session.state != .unassigned { session.place = now.time }

@@ -219,6 +219,57 @@ import Wire
         #expect(shop.session.owner == shop.ana)
     }
 
+    @Test(arguments: [true, false])
+    func `A late edit reopens the session that has it`(isPublished: Bool) throws {
+        var shop = Self.form(endingAt: "hours")
+        shop.world.change(shop.project) { $0.reopenMilliseconds = 0 }
+        shop.write()
+        shop.write("Zoë")
+        shop.write("17")
+        let ended = shop.session
+        if !isPublished { shop.world.done(.menu(.unpublish(shop.project, by: nil))) }
+        shop.world.pass(milliseconds: 5_000)
+        _ = shop.world.update(shop.project, .edit(shop.world.message(7, "18, and it is broken")))
+        #expect(ended.state == .completed && shop.session.id == ended.id)
+        #expect(shop.causes == [.freeText] && shop.session.owner == shop.ana)
+        try shop.world.checkRestart()
+    }
+
+    @Test func `The same button brings a person again straight after Complete`() {
+        var shop = MenuShop()
+        shop.write()
+        let person = shop.data("Person")
+        shop.tap("Person")
+        shop.world.done(.complete(shop.session.id, by: shop.ana, version: shop.session.version))
+        #expect([person, person].map { shop.press($0) } == [.accepted, .repeated])
+        #expect(shop.session.state == .assigned)
+    }
+
+    @Test(arguments: ["menu", "button", "requestAgent"])
+    func `A request for a person ends an answer and a snooze`(way: String) throws {
+        var shop = MenuShop()
+        shop.write()
+        let person = shop.data("Person")
+        shop.tap("Person")
+        let id = shop.session.id
+        shop.world.done(.reply(id, by: shop.ana, text: "Solved"))
+        shop.world.pass(milliseconds: 10_000)
+        let (version, until) = (shop.session.version, shop.world.time.adding(milliseconds: 600_000))
+        shop.world.done(.snoozing(.snooze(id, by: shop.ana, version: version, until: until)))
+        #expect(shop.session.isAnswered && shop.session.isSnoozed)
+        let seen = shop.world.index
+        switch way {
+        case "menu": _ = shop.press(person)
+        case "button": shop.pressProgramsButton()
+        default: shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.program))))
+        }
+        #expect(!shop.session.isAnswered && !shop.session.isSnoozed && shop.session.unread == 1)
+        let complete = SeenCommand.complete(
+            id, by: shop.ana, version: shop.session.version, seen: seen)
+        #expect(shop.world.apply(.ifSeen(complete)) == .refused(.customerWrote))
+        try shop.world.checkRestart()
+    }
+
     @Test(arguments: ["in the menu", "menu off", "unknown customer"])
     func `A program's button for a person works without the program`(state: String) throws {
         var shop = MenuShop()

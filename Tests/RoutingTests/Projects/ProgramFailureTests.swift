@@ -116,6 +116,25 @@ extension ProgramBacklogTests.Shop {
         #expect(shop.stranded == [] && shop.status.isConnected)
     }
 
+    @Test func `A payment that fails during a handover brings the customer back once`() throws {
+        var shop = Shop()
+        shop.setWebhook()
+        shop.pressAsGreta(BotButton.agent)
+        shop.send("paid", .payment)
+        let payment = shop.program.lastID
+        for expected: [Int64] in [[1], []] {
+            shop.fail(payment)
+            shop.world.pass(milliseconds: 20_000)
+            shop.fail(payment)
+            #expect(shop.stranded == [])
+            let session = try #require(shop.session)
+            shop.world.done(.complete(session.id, by: shop.admin, version: session.version))
+            #expect(shop.stranded == expected)
+            shop.world.done(.bot(.handOver(shop.chat, HandoverRequest(.unreachable))))
+        }
+        try shop.check()
+    }
+
     @Test func `One failing update does not hand over a chat that is having its first try`() {
         var shop = Shop()
         shop.setWebhook()
