@@ -25,23 +25,28 @@ struct UpdateRedaction {
     /// The name under which a forward hides its sender's account; may be empty.
     private let fullName: Text
 
-    /// `session` is the person's latest, if they have one.
-    init(of user: TelegramID, _ session: Session?) {
+    /// `session` is the person's latest, and `own` their newest update in the backlog. Only that
+    /// update has the username of someone who writes in groups alone.
+    init(of user: TelegramID, _ session: Session?, own: ProgramUpdate? = nil) {
+        let sender = own.flatMap { Self.parse($0.fields)?[$0.kind.string]?["from"] }
+        let newest = sender?["id"]?.int == user.rawValue ? sender?["username"]?.text : nil
         self.user = user.rawValue
         digits = Array("\(user.rawValue)".utf8)
-        username = (session?.username.utf8 ?? []).map(Self.lowercased)
+        username = ((newest ?? session?.username)?.utf8 ?? []).map(Self.lowercased)
         fullName = session?.name ?? ""
     }
 
     /// An update's `fields` without the person; nil if they do not name the person.
     func redacted(_ fields: [UInt8]) -> [UInt8]? {
-        guard mayName(fields),
-            // The ingress queues only valid JSON.
-            let update = try? JSONValue.parse(
-                [UInt8(ascii: "{")] + fields + [UInt8(ascii: "}")], depthLimit: Self.depthLimit)
-        else { return nil }
+        guard mayName(fields), let update = Self.parse(fields) else { return nil }
         let result = redacted(update, key: "")
         return result == update ? nil : Array(result.serialized().dropFirst().dropLast())
+    }
+
+    private static func parse(_ fields: [UInt8]) -> JSONValue? {
+        let json = [UInt8(ascii: "{")] + fields + [UInt8(ascii: "}")]
+        // The ingress queues only valid JSON.
+        return try? JSONValue.parse(json, depthLimit: depthLimit)
     }
 
     /// Spares most updates the parsing.
@@ -189,9 +194,9 @@ extension RoutingState {
         return backlog.page().contains { redaction.redacted($0.update.fields) != nil }
     }
 
-    /// Removes a person from the updates of others. `session` is the person's latest.
-    mutating func redactBacklog(naming chat: Chat, _ session: Session?) {
-        let redaction = UpdateRedaction(of: chat.user, session)
+    /// Removes a person from the updates of others. See `UpdateRedaction.init` for the arguments.
+    mutating func redactBacklog(naming chat: Chat, _ session: Session?, own: ProgramUpdate?) {
+        let redaction = UpdateRedaction(of: chat.user, session, own: own)
         for var queued in programs[chat.project]?.backlog.page() ?? [] {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }
             queued.update.fields = fields

@@ -92,6 +92,15 @@ import Wire
         #expect(try erasing(members) == members)
     }
 
+    @Test func `A group member's username is taken from their own update`() {
+        let own = ProgramUpdate(
+            kind: "message", role: .other, lane: -5, user: TelegramID(Self.user),
+            fields: Array(#""message":{"from":\#(Self.person)}"#.utf8))
+        let redaction = UpdateRedaction(of: TelegramID(Self.user), nil, own: own)
+        let fields = redaction.redacted(Array(#""message":{"text":"@customer"}"#.utf8))
+        #expect(Text(fields ?? []).string == #""message":{"text":"@********"}"#)
+    }
+
     @Test func `Level 4 leaves the updates of others alone`() throws {
         let members = #""left_chat_member":\#(Self.person)"#
         #expect(try erasing(members, level: .fourth) == members)
