@@ -60,7 +60,7 @@ extension APIServer {
             metrics.count(.updatesRefused)
             return finish(source, APIServer.unavailable("busy"))
         }
-        let chat = update.customer.map { Chat(project: project, user: $0) }
+        let chat = update.customer.map { Routing.Chat(project: project, user: $0) }
         if node.hasParkedUpdates, !source.isParked, let chat, state.hasParkedUpdates(of: chat) {
             return park(update.id, body: body, of: chat, from: source)
         }
@@ -145,7 +145,8 @@ extension APIServer {
 
     /// Keeps an update that needs a damaged session, because Telegram would hold back other
     /// customers' updates behind it.
-    private func park(_ id: Int64, body: [UInt8], of chat: Chat?, from source: UpdateSource) {
+    private func park(_ id: Int64, body: [UInt8], of chat: Routing.Chat?, from source: UpdateSource)
+    {
         let refusal = APIServer.unavailable("the customer's session is damaged on this node")
         if source.isParked { return finish(source, refusal) }
         guard let chat, node.level >= .fifth else {
