@@ -2496,7 +2496,6 @@ paths:
                 customerSchema: {$ref: '#/components/schemas/CustomerSchemaChange'}
                 sessionRetentionSeconds: {type: integer, minimum: 0, maximum: 316224000, description: 0 keeps all sessions.}
                 clickRetentionDays: {type: integer, minimum: 0, maximum: 3660, description: 0 keeps all clicks.}
-                link: {type: string, description: The ID of one of the project's links. Only its clicks are counted.}
       responses:
         '200':
           description: The counts.

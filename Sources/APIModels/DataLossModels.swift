@@ -7,7 +7,6 @@ extension API {
         var customerSchema: CustomerSchemaBody?
         var sessionRetentionSeconds: Int64?
         var clickRetentionDays: Int64?
-        var link: String?
 
         /// What the schema in the body removes from a project's.
         package func removals(in project: ProjectID, _ state: RoutingState) throws(Problem)
@@ -34,18 +33,6 @@ extension API {
                 new.clickRetentionDays = UInt32(clickRetentionDays)
             }
             return new
-        }
-
-        /// The links whose clicks count.
-        package func links(of project: ProjectID, _ state: RoutingState) throws(Problem)
-            -> Set<LinkID>
-        {
-            let all = Set(state.links.filter { $0.settings.project == project }.map(\.id))
-            guard let link else { return all }
-            guard let id = Int64(link).map({ LinkID($0) }), all.contains(id) else {
-                throw .invalidField("link", .reference, "must be the ID of a link of this project.")
-            }
-            return [id]
         }
 
         private static func check(_ value: Int64, _ field: String, most: Int64) throws(Problem) {

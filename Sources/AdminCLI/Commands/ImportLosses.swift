@@ -23,7 +23,6 @@ struct ImportLosses {
             try findExpired(of: project)
             try findFiles(of: project)
         }
-        for link in document.root.list("links") { try findClicks(of: link) }
     }
 
     /// Throws if there is a loss, after writing each one to standard error.
@@ -128,27 +127,6 @@ struct ImportLosses {
                 period,
                 "the shorter retention period deletes \(Self.counted(count, noun)) of \(bot)")
         }
-    }
-
-    /// A link's clicks are kept as long as its project says, so moving the link can delete some.
-    private mutating func findClicks(of link: Item) throws {
-        let (code, setting) = (link.text("code"), "clickRetentionDays")
-        let found = current.links.first { $0["code"]?.string == code }
-        guard let target = link["project"], let bot = target.value.string,
-            let id = current.linkIDs[code], let home = found?["project"]?.string, home != bot
-        else { return }
-        let listed = document.root.list("projects").first { $0.text("botUsername") == bot }
-        guard let days = listed?[setting]?.value ?? existing(bot)?[setting],
-            let old = existing(home), Self.isShorter(days, than: old[setting])
-        else { return }
-        let body: JSONValue = ["clickRetentionDays": days, "link": .text(Text(id))]
-        guard let count = try counts(body, in: home, for: target)["clicks"]?.int, count > 0 else {
-            return
-        }
-        add(
-            target,
-            "the shorter retention period of \(bot) deletes \(Self.counted(count, "click")) of "
-                + "the link \(code)")
     }
 
     // MARK: Stored files

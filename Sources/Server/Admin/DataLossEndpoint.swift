@@ -22,7 +22,6 @@ extension APIServer {
         let body = try call.body(API.DataLossBody.self)
         let removals = try body.removals(in: id, state)
         let new = try body.settings(after: old)
-        let links = try body.links(of: id, state)
         let clickSpan = Self.newlyExpired(
             old.clicksKeptSince(at: now), new.clicksKeptSince(at: now))
         let sessionSpan = Self.newlyExpired(
@@ -30,7 +29,7 @@ extension APIServer {
         try call.hold(quotas.scans)
         readReport(call) { store throws(StorageError) in
             let customers = try store.customers(losing: removals, in: id)
-            return (customers, try store.clicks(on: links, in: clickSpan))
+            return (customers, try store.clicks(of: id, in: clickSpan))
         } completion: { [self] (found: (customers: [Int64], clicks: Int64), _) in
             countExpiring(of: id, in: sessionSpan, call) { sessions in
                 call.respond(

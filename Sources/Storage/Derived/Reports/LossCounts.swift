@@ -49,19 +49,15 @@ extension ReportStore {
         }
     }
 
-    /// The number of stored clicks on some links within a span of milliseconds.
-    package func clicks(on links: Set<LinkID>, in span: Range<Int64>) throws(StorageError) -> Int64
+    /// The number of stored clicks on a project's links within a span of milliseconds.
+    package func clicks(of project: ProjectID, in span: Range<Int64>) throws(StorageError) -> Int64
     {
-        guard !links.isEmpty, !span.isEmpty else { return 0 }
-        return try read(LinkTables.self) { (tables) throws(StorageError) -> Int64 in
-            var count: Int64 = 0
-            try tables.sql.run(
-                "SELECT link, count(*) FROM link_clicks WHERE at >= ? AND at < ? GROUP BY link",
-                [span.lowerBound, span.upperBound], []
-            ) { row in
-                if links.contains(LinkID(row.integer(0))) { count += row.integer(1) }
-            }
-            return count
+        try read(LinkTables.self) { (tables) throws(StorageError) -> Int64 in
+            let count = try tables.sql.one(
+                "SELECT count(*) FROM link_clicks WHERE project = ? AND at >= ? AND at < ?",
+                [project.rawValue, span.lowerBound, span.upperBound]
+            ) { $0.integer(0) }
+            return count ?? 0
         }
     }
 }
