@@ -103,9 +103,11 @@ import Wire
         for role in roles { shop.send("\(role) during", role) }
         let version = shop.world.version(session)
         shop.world.done(.bot(.returnToBot(session, by: shop.admin, version: version)))
-        // The press from before the handover no longer counts as a waiting customer.
+        // Only a payment since the handover still counts as a waiting customer.
         shop.world.pass(milliseconds: 30_000)
-        #expect(shop.stranded == [2])
+        let awaited = shop.program.backlog.page().filter(\.awaitsAnswer)
+        #expect(awaited.map { Text($0.update.fields).string } == ["neighbour", "payment during"])
+        #expect(shop.stranded == [2, 1])
         shop.send("after")
         #expect(
             shop.queued == [
