@@ -40,17 +40,19 @@ def program_call(world: World, op: Operation) -> None:
         body = iter(parts) if is_chunked else b"".join(parts)
         return call(f"sendDocument?chat_id={user}", body, MULTIPART)
 
-    def upload_texts() -> tuple[int, bytes]:
+    def upload_texts(count: int, size: int) -> tuple[int, bytes]:
         body = b"".join(
             b'--Edge\r\nContent-Disposition: form-data; name="a%d"\r\n\r\n%b\r\n'
-            % (number, b"a" * MIB) for number in range(63)) + b"--Edge--\r\n"
+            % (number, b"a" * MIB) for number in range(size)) + b"--Edge--\r\n"
         answers, grown = growth_mib(world.node, lambda: in_parallel(
-            lambda _: call("getMe", body, MULTIPART), range(3)))
+            lambda _: call("getMe", body, MULTIPART), range(count)))
         if grown > UPLOADS_MIB:
             raise RuntimeError(f"the uploads took {grown} MiB, more than {UPLOADS_MIB}")
         return max(answers)
 
-    op.measure("three uploads of 63 MiB of text fields", upload_texts)
+    # The stand-in refuses this size, and may close the connection before it has read the body.
+    op.measure("three uploads of 63 MiB of text fields", lambda: upload_texts(3, 63), [413, 502])
+    op.measure("four uploads of 47 MiB of text fields", lambda: upload_texts(4, 47))
     op.measure("a file of 50 MiB", functools.partial(upload, 50))
     op.measure("the same in chunks", functools.partial(upload, 50, is_chunked=True))
     op.measure("32,000 arguments in the query", lambda: call(f"getMe?{'a&' * 32_000}", b""))

@@ -48,7 +48,7 @@ class Shop(Desk):
 
     def translate(self, ordinals, **fields):
         results = self.admin.post(f"{V1}/sessions/{self.session()['id']}/translations", {
-            "languages": ["en"], "ordinals": ordinals, **fields})["translations"]
+            "languages": ["de"], "ordinals": ordinals, **fields})["translations"]
         return [result["state"] for result in results]
 
 
@@ -61,10 +61,10 @@ def node(module_cluster, standin):
 def test_a_deleted_message_leaves_previews_search_quotes_and_translations(node, standin, method):
     shop, service = Shop(node, standin), FakeTranslator(standin)
     shop.admin.put(f"{shop.url}/translation", service.settings())
-    secret = shop.says("Passwort hunter2")
-    shop.send("edited_message", shop.message(secret, text="Mein Passwort hunter2"))
-    shop.says("Stimmt das", reply_to_message=shop.message(secret), quote={"text": "hunter2"})
-    last = shop.says("Nochmal hunter2")
+    secret = shop.says("Password hunter2")
+    shop.send("edited_message", shop.message(secret, text="My password hunter2"))
+    shop.says("Correct?", reply_to_message=shop.message(secret), quote={"text": "hunter2"})
+    last = shop.says("Again hunter2")
     wait_until("all are indexed", lambda: len(shop.search("hunter2")) == 4)
 
     if method == "deleteMessages":
@@ -74,7 +74,7 @@ def test_a_deleted_message_leaves_previews_search_quotes_and_translations(node, 
             shop.program.call(method, chat_id=shop.user, message_id=number)
     wait_until("the preview is empty", lambda: shop.session()["lastMessage"]["text"] == "")
     assert shop.search("hunter2") == []
-    for text in ("stimmt", "Marta"):
+    for text in ("correct", "Marta"):
         [found] = shop.search(text)
         assert "hunter2" not in json.dumps(found)
     telling = [item for item in shop.history() if "hunter2" in json.dumps(item)]
@@ -91,16 +91,16 @@ def test_a_message_that_moderation_hides_is_translated_only_once_revealed(node, 
     shop, service = Shop(node, standin), FakeTranslator(standin)
     shop.admin.put(f"{shop.url}/translation", service.settings())
     shop.admin.put(f"{shop.url}/moderation", {"rules": [
-        {"text": "Passwort", "match": "word", "direction": "in", "action": "confirm"}]})
-    shop.says("Mein Passwort")
-    harmless = shop.says("Guten Tag")
-    shop.send("edited_message", shop.message(harmless, text="Neues Passwort"))
+        {"text": "password", "match": "word", "direction": "in", "action": "confirm"}]})
+    shop.says("My password")
+    harmless = shop.says("Good morning")
+    shop.send("edited_message", shop.message(harmless, text="New password"))
     ordinals = [item["ordinal"] for item in shop.history() if item["from"] == "customer"]
     assert shop.translate(ordinals) == ["hidden", "translated", "hidden"]
-    assert service.texts() == ["Guten Tag"]
+    assert service.texts() == ["Good morning"]
     assert shop.translate(ordinals, revealed=ordinals) == ["translated"] * 3
     assert shop.admin.attempt("POST", f"{V1}/sessions/{shop.session()['id']}/translations", {
-        "languages": ["en"], "ordinals": ordinals[:1], "revealed": ordinals[1:]}).status == 422
+        "languages": ["de"], "ordinals": ordinals[:1], "revealed": ordinals[1:]}).status == 422
 
 
 def test_a_token_without_manage_sees_only_the_hosts_of_urls(node, standin):
