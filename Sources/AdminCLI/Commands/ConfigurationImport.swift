@@ -221,7 +221,7 @@ final class ConfigurationImport {
             noteRemoved("session tag", from: old?["tags"], by: part["tags"], nil, bot)
             noteRemoved(
                 "canned reply", from: old?["cannedReplies"], by: part["cannedReplies"], "name", bot)
-            noteRemoved("moderation rule", from: old?["rules"], by: part["rules"], "name", bot)
+            noteRemoved("moderation rule", from: old?["rules"], by: part["rules"], "text", bot)
         }
         let noOutcomes: JSONValue = ["types": []]
         if let part = wanted["outcomeTypes"],

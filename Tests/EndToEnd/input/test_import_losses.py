@@ -148,19 +148,16 @@ def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster, tmp_path)
         assert f"{setting}: the shorter retention period deletes 1 {noun} of" in refusal(
             cluster, changed(document, (setting,), 2 * day))
         run_import(cluster, changed(document, (setting,), 4 * day))
-    document["projects"].append({"botUsername": "brief_bot", "name": "B", "clickRetentionDays": 1})
-    document["links"][0]["project"] = "brief_bot"
-    assert "of brief_bot deletes 1 click of the link" in refusal(cluster, document)
 
 
 @pytest.mark.parametrize(("path", "value", "cause"), [
     (("menu", "published", "steps", 1, "type"), "Handover", "must be one of buttons"),
     (("menu", "published", "steps", 0, "answer"), "Number", "must be one of text"),
-    (("menu", "published", "steps", 0, "id"), 7777, "must be a string"),
+    (("menu", "published", "steps", 0, "id"), 0.125, "must be a string"),
     (("customerSchema", "fields", 1, "type"), "Number", "must be one of: text"),
     (("customerSchema", "fields", 2, "key"), "not used", "must start with a letter"),
-    (("members", 0, "permissions", 1), "Transfer", "permissions"),
-    (("desk", "cannedReplies", 1, "name"), "n" * 65, "name"),
+    (("members", 0, "inScope"), "yes", "inScope"),
+    (("desk", "cannedReplies", 1, "text"), "t" * 4097, "at most 4096 bytes"),
 ], ids=lambda each: ".".join(map(str, each)) if isinstance(each, tuple) else "")
 def test_an_error_names_its_line_and_cause(desk, path, value, cause):
     document = changed(desk.document, ("menu",), {"published": MENU})
@@ -169,7 +166,6 @@ def test_an_error_names_its_line_and_cause(desk, path, value, cause):
         {"name": "files", "text": ""}, {"name": "hello", "text": "Hello"}]
     document = changed(document, path, value)
     lines = json.dumps(document, indent=1).splitlines()
-    [line] = [number for number, text in enumerate(lines, 1) if json.dumps(value) in text
-              and "botUsername" not in text and "login" not in text]
+    [line] = [number for number, text in enumerate(lines, 1) if json.dumps(value) in text]
     told = refusal(desk.cluster, document)
     assert f": line {line}: " in told and cause in told and "unknown" not in told

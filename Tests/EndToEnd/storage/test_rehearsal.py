@@ -8,8 +8,10 @@ import socket
 import sys
 
 import pytest
+from clicks import BROWSER
 from desk import Desk, new_user
 from driver import outcomes
+from driver.api import request
 from driver.bot_api import PROGRAM_PATH, BotApi
 from driver.processes import ROOT, Cluster, Node
 from driver.seeding import administrator
@@ -61,7 +63,8 @@ def copy_of(tmp_path):
         settings = {
             **original.configuration, "dataDirectory": str(directory / "node1"),
             "public": {"listen": public, "url": f"http://{public}"},
-            "operations": {"listen": operations}, "peer": {"listen": peer}, **changes}
+            "operations": {"listen": operations}, "peer": {"listen": peer, "insecure": True},
+            **changes}
         (directory / "node1.json").write_text(
             json.dumps({name: value for name, value in settings.items() if value is not None}))
         made.append(Cluster(directory, bound=True))
@@ -82,7 +85,7 @@ def back_up(node, file):
 def test_a_rehearsal_calls_no_service_after_a_restart(new_cluster, outside, copy_of, tmp_path):
     production = new_cluster(nodes=1, telegram=outside.url,
                              changes={"hooks": {"allowPrivate": True}})
-    desk, user = Desk(production, None, ["Ana"]), new_user()
+    desk, user = Desk(production, None, ["Ana"], links=["ad"]), new_user()
     project = f"/api/v1/projects/{desk.id}"
     desk.admin.post(f"{project}/hooks", {"url": outside.url, "events": ["customer.updated"]})
     desk.admin.put(f"{project}/customer-schema", {"tags": [{"name": "VIP"}]})
@@ -93,7 +96,9 @@ def test_a_rehearsal_calls_no_service_after_a_restart(new_cluster, outside, copy
     desk.admin.put(f"{project}/translation",
                    {"enabled": True, "service": "libretranslate", "url": outside.url})
     desk.admin.put(project, {"botProgram": {"enabled": True}})
-    desk.write(user, "Hello")
+    click = request(production[1].url, "GET", f"/{desk.links['ad']}", BROWSER)
+    desk.write(user, f"/start {click.headers['Location'].split('start=')[1]}")
+    wait_until("the click is stored", lambda: production[1].status()["spooledClicks"] == 0)
     desk.admin.put(project, {"intake": "polling"})
     backup = back_up(production[1], tmp_path / "backup.db")
     production.kill()
@@ -135,7 +140,7 @@ def test_a_rehearsal_calls_no_service_after_a_restart(new_cluster, outside, copy
     roundhouse(*restore, "--force-new-cluster")
     copy.start()
     assert "isRehearsal" not in node.status()
-    wait_until("a normal restore calls out", lambda: outside.connections() and trace.exists())
+    wait_until("a normal restore calls out", lambda: trace.exists() and outside.connections())
 
 
 def test_a_node_that_joins_is_isolated_too_and_production_stays_apart(
