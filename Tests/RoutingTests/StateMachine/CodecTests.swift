@@ -160,6 +160,7 @@ extension Session {
         (session.writtenIndex, session.undelivered, session.refusedCalls) = (0, nil, [])
         (session.broadcastBox, session.hasStaleContactButton) = (.none, false)
         (session.menuProgress, session.ratingBox) = (nil, .none)
+        session.deletedMessages = DeletedMessages()
         return session
     }
 }
