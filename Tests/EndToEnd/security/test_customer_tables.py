@@ -73,11 +73,12 @@ class Scenario:
         standin.post(self.faults, {"method": "sendMessage", "effect": "fail", "code": 429,
                                    "retry_after": 1, "count": 1000})
         customer.agent("reply", text=self.markers["unsent reply"])
-        desk.admin.post(f"{customer.path}/block", {"blocked": True})
         customer.presses("roundhouse:u:0:1:0")
         # An update stays in the backlog for as long as no program fetches it.
         desk.admin.put(customer.project, {"botProgram": {"enabled": True}})
         customer.sends(text=self.markers["program's update"], chat={"id": -5, "type": "group"})
+        # Last, because the program gets nothing from a blocked customer.
+        desk.admin.post(f"{customer.path}/block", {"blocked": True})
         self.planted = self.rows()
         desk.close()
 
