@@ -182,22 +182,36 @@ def test_a_new_leader_continues_and_repeats_nobody(desk):
     assert set(copies) <= {0, 1} and copies[1] > report["sent"]
 
 
-def test_a_restore_stops_the_broadcasts_that_may_have_been_sent_since(
-        new_cluster, standin, tmp_path):
+@pytest.mark.parametrize("way", ["restore", "recover"])
+def test_broadcasts_that_a_lost_history_may_have_sent_are_held(new_cluster, standin, tmp_path, way):
     cluster = new_cluster(nodes=1, telegram=standin.url)
     mailing, node = Mailing(Desk(cluster, standin, ["Ana"]), 3), cluster[1]
     mailing.fault("sendMessage", code=429, description="Too Many Requests", retry_after=60)
     mailing.do("start")
     mailing.wait_calls(1)
-    sending = mailing.path
+    assert "warning" not in mailing.do("pause")
+    held = {mailing.path: "paused"}
+    for state in ("paused", "draft"):
+        mailing.draft()
+        mailing.do("start")
+        mailing.wait_state("sending" if state == "paused" else "scheduled")
+        held[mailing.path] = state
     mailing.draft()
-    assert mailing.do("start")["state"] == "scheduled"
+    held[mailing.path] = "draft"
     cluster.stop()
-    roundhouse("backup", "--config", node.path, "--to", tmp_path / "backup")
-    shutil.rmtree(node.data)
-    roundhouse("restore", tmp_path / "backup", "--config", node.path, "--force-new-cluster")
+    words = [way]
+    if way == "restore":
+        words.append(tmp_path / "backup")
+        roundhouse("backup", "--config", node.path, "--to", words[1])
+        shutil.rmtree(node.data)
+    output = roundhouse(*words, "--config", node.path, "--force-new-cluster").stdout
     cluster.start()
-    assert mailing.wait_state("draft")["problem"] == "backupRestored"
-    mailing.path = sending
-    assert mailing.wait_state("paused")["problem"] == "backupRestored"
+    for path, state in held.items():
+        broadcast = mailing.admin.get(path)
+        assert (broadcast["state"], broadcast["problem"]) == (state, "backupRestored")
+        assert "who has unsubscribed" in broadcast["warning"] and broadcast["warning"] in output
+        assert f"broadcast {broadcast['id']} of project {mailing.desk.id} ({state})" in output
     assert mailing.copies() == {0: 3}
+    mailing.path = next(iter(held))
+    resumed = mailing.do("resume")
+    assert (resumed["state"], resumed["problem"], resumed.get("warning")) == ("sending", None, None)

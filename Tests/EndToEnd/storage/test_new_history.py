@@ -1,0 +1,135 @@
+"""After `restore` or `recover`, nothing that the outside world has seen means something else."""
+
+import contextlib
+import pathlib
+import shutil
+
+import pytest
+from ad_platform import AdPlatform
+from desk import Desk, new_user
+from driver import outcomes
+from driver.api import Api, request
+from driver.bot_api import PROGRAM_PATH, BotApi
+from driver.configuration import make_cluster, write_secret
+from driver.processes import Cluster
+from driver.waiting import free_ports, wait_until
+from hook_receiver import Receiver
+from make_fixture import KEY
+from setup_folders import roundhouse
+
+FIXTURES = pathlib.Path(__file__).resolve().parents[2] / "Fixtures"
+
+
+def back_up(cluster, file):
+    """Returns the backup, and keeps a copy of the directory, as a lagging survivor would be."""
+    cluster.stop()
+    roundhouse("backup", "--config", cluster[1].path, "--to", file)
+    shutil.copytree(cluster[1].data, f"{file}.directory")
+    cluster.start()
+    return file
+
+
+def go_back(cluster, file, way="restore"):
+    node = cluster[1]
+    cluster.kill()
+    shutil.rmtree(node.data)
+    if way == "recover":
+        shutil.copytree(f"{file}.directory", node.data)
+    words = ["restore", file] if way == "restore" else ["recover"]
+    roundhouse(*words, "--config", node.path, "--force-new-cluster")
+    cluster.start()
+
+
+@pytest.mark.parametrize(("way", "level"), [("restore", None), ("restore", 4), ("recover", None)])
+def test_sessions_events_and_updates_get_unused_ids(new_cluster, standin, tmp_path, way, level):
+    settings = {"hooks": {"allowPrivate": True}, **({"newestLevel": level} if level else {})}
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes=settings)
+    desk = Desk(cluster, standin, ["Ana"], {"botProgram": {"enabled": True}})
+    program = BotApi(cluster[1].url + PROGRAM_PATH, desk.token)
+    events, sessions, updates = [], [], []
+    telegram_ids = iter(range(500_000, 600_000, 3))
+
+    def serve_customers():
+        """Updates that arrive out of order put the program's IDs ahead of Telegram's."""
+        numbers, users = [next(telegram_ids) for _ in range(6)], [new_user() for _ in range(6)]
+        for number, user in zip(numbers[::-1], users, strict=True):
+            desk.write(user, f"order {user}", update_id=number)
+        got = program.poll()
+        assert [each["message"]["from"]["id"] for each in got] == users
+        updates.extend(each["update_id"] for each in got)
+
+        def opened():
+            found = [call.document for call in receiver.taken()
+                     if int(call.document["data"]["session"]["customer"]) in users]
+            return len(found) == len(users) and found
+
+        for event in wait_until("the receiver has every event", opened):
+            events.append(event["id"])
+            sessions.append(event["data"]["session"]["id"])
+
+    with contextlib.closing(Receiver()) as receiver:
+        desk.admin.post(f"/api/v1/projects/{desk.id}/hooks",
+                        {"url": receiver.url, "events": ["session.opened"]})
+        first = back_up(cluster, tmp_path / "first")
+        serve_customers()
+        for _ in range(2):
+            go_back(cluster, first, way)
+            serve_customers()
+        second = back_up(cluster, tmp_path / "second")
+        serve_customers()
+        go_back(cluster, second, way)
+        serve_customers()
+    assert len(set(events)) == len(set(sessions)) == len(set(updates)) == 30
+    assert updates == sorted(updates) and updates[-1] < 2**31
+
+
+def test_a_transaction_keeps_its_event_id(new_cluster, standin, tmp_path):
+    with contextlib.closing(AdPlatform()) as platform:
+        cluster = new_cluster(nodes=1, telegram=standin.url, changes=platform.settings)
+        desk = Desk(cluster, standin, ["Ana"], {"clickIdParameter": "subid"}, links=["ad"])
+        outcomes.enable(desk.admin, desk.id)
+        desk.admin.post(f"/api/v1/projects/{desk.id}/conversion-destinations", {
+            "name": "Tracker", "type": "postback",
+            "url": platform.url + "/sold?subid={click_id}&id={event_id}&order={transaction_id}",
+            "events": [{"on": "outcome", "outcome": "sale", "name": "sale"}]})
+        click = request(cluster[1].url, "GET", f"/{desk.links['ad']}?subid=a",
+                        {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0"})
+        user = new_user()
+        desk.write(user, "/start " + click.headers["Location"].split("start=")[1])
+        wait_until("the click is stored", lambda: cluster[1].status()["spooledClicks"] == 0)
+        backup = back_up(cluster, tmp_path / "backup")
+        outcomes.record(desk.admin, desk.id, user, transactionId="A")
+        platform.wait("/sold", 1)
+        go_back(cluster, backup)
+        for order in "BA":
+            outcomes.record(desk.admin, desk.id, user, transactionId=order)
+        lost, other, again = (call.query for call in platform.wait("/sold", 3))
+    assert again == lost and other["id"] != lost["id"]
+
+
+@pytest.mark.parametrize("level", [1, 4])
+def test_a_released_backup_keeps_its_level_and_reaches_a_new_member(tmp_path, level):
+    write_secret(tmp_path / "cluster.key", KEY)
+    write_secret(tmp_path / "admin.password", "password of admin")
+    make_cluster(tmp_path, [tuple(free_ports(3))], name="fixture")
+    shutil.copytree(FIXTURES / f"level-{level}", tmp_path / "node1")
+    cluster = Cluster(tmp_path, bound=True)
+    try:
+        cluster.start()
+        go_back(cluster, back_up(cluster, tmp_path / "backup"))
+        one, two = cluster[1], cluster.join(2, free_ports(3))
+        roundhouse("members", "add", "2", two.configuration["peer"]["listen"], "--wait",
+                   "--config", one.path)
+        two.wait_ready()
+        cluster.wait_level()
+        assert two.status()["level"] == level and two.status()["applied"] > 2**34
+        admin = Api(two.url)
+        admin.sign_in("admin", "password of admin")
+        if level == 4:
+            unfinished = [
+                each for project in admin.get("/api/v1/projects")["items"]
+                for each in admin.get(f"/api/v1/projects/{project['id']}/broadcasts")["items"]
+                if each["state"] not in ("done", "cancelled")]
+            assert {each["problem"] for each in unfinished} == {"backupRestored"}
+    finally:
+        cluster.kill()
