@@ -98,6 +98,8 @@ public struct RawUpdate: Hashable, Sendable {
                 user = try Self.id(&json) ?? user
             } else if json.keyIs("message") {
                 if try json.beginObjectOrSkip() { try readMembers(&json, isNested: true) }
+            } else if json.keyIs("boost") || json.keyIs("source") {
+                if try json.beginObjectOrSkip() { try readMembers(&json, isNested: false) }
             } else if json.keyIs("text") {
                 text = Self.withoutBrace(try json.skipValue())
             } else if json.keyIs("entities") {

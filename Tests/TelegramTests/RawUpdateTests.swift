@@ -30,6 +30,9 @@ import Wire
         #expect(press.chat == -9 && press.user == 5 && !press.isPayment)
         let vote = try raw(#""poll_answer":{"user":{"id":5}}"#)
         #expect(vote.chat == nil && vote.user == 5)
+        let source = #""source":{"source":"premium","user":{"id":5}}"#
+        #expect(try raw(#""chat_boost":{"chat":{"id":-9},"boost":{\#(source)}}"#).user == 5)
+        #expect(try raw(#""removed_chat_boost":{"chat":{"id":-9},\#(source)}"#).user == 5)
         #expect(try raw(#""business_message":{"from":{"id":1},"chat":{"id":5}}"#).user == 5)
         #expect(try raw(#""message":{"chat":7,"from":[],"message":3}"#).chat == nil)
     }

@@ -111,8 +111,12 @@ extension RoutingState {
         }
         if let counted, counted.count > limit, counted.isRunning(at: now.time) { return false }
         var rates = program(of: inbound.project).rates
+        // Edits, reactions and presses in the private chat share a counter, as in a session.
+        let isAside =
+            update.role == .change || (update.role == .press && update.kind == "callback_query")
         let isAdmitted = rates.admit(
-            update.kind, from: user, writtenAt: writtenAt, now: now.time, limit: limit)
+            isAside ? "" : update.kind, from: user, writtenAt: writtenAt, now: now.time,
+            limit: limit)
         changeProgram(of: inbound.project) { $0.rates = rates }
         return isAdmitted
     }

@@ -154,9 +154,7 @@ extension RoutingState {
         }
         let erasure = Erasure(
             id: ErasureID(now.index), project: project, by: agent, askedAt: now.time, user: user)
-        let own = programs[project]?.backlog.updates(of: user).last?.update
-        removeUpdates(of: project) { $0.user == user }
-        if level >= .fifth { redactBacklog(naming: chat, last, own: own) }
+        eraseFromBacklog(chat, last)
         eraseFromParkedUpdates(chat, last)
         forgetUnsubscribed(chat)
         guard var session = last else {

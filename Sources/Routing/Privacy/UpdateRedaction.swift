@@ -9,6 +9,8 @@ struct UpdateRedaction {
     private static let depthLimit = 256
     /// A shorter number in a text is taken for an ID only in a link such as `tg://user?id=`.
     private static let minDigits = 5
+    /// The most names, and the most usernames, that are searched for.
+    private static let maxNames = 8
     private static let name: JSONValue = "Deleted Account"
     /// The members that remain of a message that the person wrote.
     private static let envelope: Set<Text> = [
@@ -20,20 +22,35 @@ struct UpdateRedaction {
 
     private let user: Int64
     private let digits: [UInt8]
-    /// In lower case; may be empty.
-    private let username: [UInt8]
-    /// The name under which a forward hides its sender's account; may be empty.
-    private let fullName: Text
+    /// In lower case.
+    private var usernames: [[UInt8]] = []
+    /// The names under which a forward can hide its sender's account.
+    private var fullNames: [Text] = []
 
-    /// `session` is the person's latest, and `own` their newest update in the backlog. Only that
-    /// update has the username of someone who writes in groups alone.
-    init(of user: TelegramID, _ session: Session?, own: ProgramUpdate? = nil) {
-        let sender = own.flatMap { Self.parse($0.fields)?[$0.kind.string]?["from"] }
-        let newest = sender?["id"]?.int == user.rawValue ? sender?["username"]?.text : nil
+    /// The person's names are those of their latest session, and those in any of the updates.
+    init(of user: TelegramID, _ session: Session?, seenIn updates: [QueuedUpdate] = []) {
         self.user = user.rawValue
         digits = Array("\(user.rawValue)".utf8)
-        username = ((newest ?? session?.username)?.utf8 ?? []).map(Self.lowercased)
-        fullName = session?.name ?? ""
+        learn(name: session?.name ?? "", username: session?.username ?? "")
+        for queued in updates where !Self.places(of: digits, in: queued.update.fields).isEmpty {
+            if let update = Self.parse(queued.update.fields) { learnNames(in: update) }
+        }
+    }
+
+    private mutating func learnNames(in value: JSONValue) {
+        if isPerson(value) {
+            let parts = ["first_name", "last_name"].compactMap { value[$0]?.text?.string }
+            let username = value["username"]?.text ?? ""
+            return learn(name: Text(parts.joined(separator: " ")), username: username)
+        }
+        for part in value.elements ?? value.members?.map(\.value) ?? [] { learnNames(in: part) }
+    }
+
+    private mutating func learn(name: Text, username: Text) {
+        if !name.isEmpty, fullNames.count < Self.maxNames { fullNames.note(name) }
+        if !username.isEmpty, usernames.count < Self.maxNames {
+            usernames.note(username.utf8.map(Self.lowercased))
+        }
     }
 
     /// An update's `fields` without the person; nil if they do not name the person.
@@ -51,7 +68,7 @@ struct UpdateRedaction {
 
     /// Spares most updates the parsing.
     private func mayName(_ fields: [UInt8]) -> Bool {
-        [digits, username, Array("sender_user_name".utf8)].contains {
+        ([digits, Array("sender_user_name".utf8)] + usernames).contains {
             !Self.places(of: $0, in: fields).isEmpty
         }
     }
@@ -64,7 +81,7 @@ struct UpdateRedaction {
             return isID && number == user ? .int(0) : value
         case .text(let text):
             if key == "sender_user_name" || key == "forward_sender_name" {
-                return text == fullName ? Self.name : value
+                return fullNames.contains(text) ? Self.name : value
             }
             // The program passes these back to Telegram.
             let isOpaque = key == "id" || key == "chat_instance" || Self.has(key, suffix: "_id")
@@ -100,6 +117,7 @@ struct UpdateRedaction {
             return false
         }
         let origin = value["forward_origin"] ?? value["origin"]
+        if origin?["sender_user_name"]?.text.map(fullNames.contains) == true { return true }
         return [value["from"], value["forward_from"], origin?["sender_user"]].contains(
             where: isPerson)
     }
@@ -152,8 +170,10 @@ struct UpdateRedaction {
             else { continue }
             for place in start..<end { bytes[place] = UInt8(ascii: "0") }
         }
-        for start in Self.places(of: username, in: bytes) {
-            let end = start + username.count
+        let found = usernames.flatMap { name in
+            Self.places(of: name, in: bytes).map { ($0, $0 + name.count) }
+        }
+        for (start, end) in found {
             let isMention = byte(start - 1) == UInt8(ascii: "@") && !Self.isWord(byte(start - 2))
             let isLink = Self.has(Text(Array(bytes[max(0, start - 4)..<start])), suffix: ".me/")
             guard isMention || isLink, !Self.isWord(byte(end)) else { continue }
@@ -194,9 +214,13 @@ extension RoutingState {
         return backlog.page().contains { redaction.redacted($0.update.fields) != nil }
     }
 
-    /// Removes a person from the updates of others. See `UpdateRedaction.init` for the arguments.
-    mutating func redactBacklog(naming chat: Chat, _ session: Session?, own: ProgramUpdate?) {
-        let redaction = UpdateRedaction(of: chat.user, session, own: own)
+    /// Removes a person's own updates, and from level 5 the person from the updates of others.
+    /// `session` is their latest.
+    mutating func eraseFromBacklog(_ chat: Chat, _ session: Session?) {
+        let before = programs[chat.project]?.backlog.page() ?? []
+        removeUpdates(of: chat.project) { $0.user == chat.user }
+        guard level >= .fifth else { return }
+        let redaction = UpdateRedaction(of: chat.user, session, seenIn: before)
         for var queued in programs[chat.project]?.backlog.page() ?? [] {
             guard let fields = redaction.redacted(queued.update.fields) else { continue }
             queued.update.fields = fields

@@ -86,10 +86,10 @@ extension Session {
     /// Whether it is a holder without any history, which is no conversation to show.
     public var isEmptyHolder: Bool { isHolder && historyCount == 0 }
 
-    /// Whether it holds only what a bot program sent: the person has neither written nor pressed a
-    /// button, and has no profile or outcome. They may have been erased just before.
+    /// Whether only a bot program or an agent has acted: the person has neither written nor pressed
+    /// a button, and has no profile or outcome. They may have been erased just before.
     public var isKnownOnlyFromBot: Bool {
-        isHolder && previous == nil && name.isEmpty && !hasProfile && !hasOutcomes
+        name.isEmpty && lastUpdate == 0 && !hasProfile && !hasOutcomes
             && broadcastMark.pressedAt == nil
     }
 

@@ -24,4 +24,17 @@ import Wire
         #expect(mailing.world.state.outgoing.messages(of: mailing.chat(5)).isEmpty)
         try mailing.checkRestart()
     }
+
+    @Test func `A handover that the program asks for makes nobody a recipient`() {
+        var mailing = Mailing()
+        mailing.world.change(mailing.project) { $0.botProgram.enabled = true }
+        let message = BotMessage(.sent, messageID: 1, kind: "text", text: "Deleted")
+        let (chat, request) = (mailing.chat(5), HandoverRequest(.program))
+        mailing.world.done(.botCall(.record(chat, message)))
+        mailing.world.done(.bot(.handOver(chat, request)))
+        #expect(mailing.world.state.isWithPerson(chat))
+        mailing.begin()
+        _ = mailing.queue(5)
+        #expect(mailing.world.state.outgoing.messages(of: chat).isEmpty)
+    }
 }

@@ -43,8 +43,16 @@ import Wire
             #""forward_origin":{"sender_user":\#(nobody)},"text":"[erased]""#
         ),
         (
-            #""forward_origin":{"sender_user_name":"Customer"}"#,
-            #""forward_origin":{"sender_user_name":"Deleted Account"}"#
+            #""forward_origin":{"sender_user_name":"Customer"},"text":"secret""#,
+            #""forward_origin":{"sender_user_name":"Deleted Account"},"text":"[erased]""#
+        ),
+        (
+            #""external_reply":{"origin":{"sender_user_name":"Customer"}},"quote":{"text":"s"}"#,
+            #""external_reply":{"origin":{"sender_user_name":"Deleted Account"}}"#
+        ),
+        (
+            #""text":"@ada_old","new_chat_members":[{"id":700123,"username":"Ada_Old"}]"#,
+            #""text":"@*******","new_chat_members":[{"id":0}]"#
         ),
         (
             #""reply_to_message":{"message_id":2,"from":\#(person),"text":"secret"},"#
@@ -92,11 +100,15 @@ import Wire
         #expect(try erasing(members) == members)
     }
 
-    @Test func `A group member's username is taken from their own update`() {
+    @Test func `A group member's names are taken from any update`() {
         let own = ProgramUpdate(
-            kind: "message", role: .other, lane: -5, user: TelegramID(Self.user),
-            fields: Array(#""message":{"from":\#(Self.person)}"#.utf8))
-        let redaction = UpdateRedaction(of: TelegramID(Self.user), nil, own: own)
+            kind: "message_reaction", role: .other, lane: -5, user: TelegramID(Self.user),
+            fields: Array(#""message_reaction":{"user":\#(Self.person)}"#.utf8))
+        let queued = QueuedUpdate(
+            id: 1, at: LogTime(milliseconds: 0), awaitsAnswer: false, update: own)
+        let redaction = UpdateRedaction(of: TelegramID(Self.user), nil, seenIn: [queued])
+        let forward = #""message":{"message_id":1,"forward_origin":{"sender_user_name":"Ada L"}}"#
+        #expect(Text(redaction.redacted(Array(forward.utf8)) ?? []).string.contains("[erased]"))
         let fields = redaction.redacted(Array(#""message":{"text":"@customer"}"#.utf8))
         #expect(Text(fields ?? []).string == #""message":{"text":"@********"}"#)
     }

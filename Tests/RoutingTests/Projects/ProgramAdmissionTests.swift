@@ -14,6 +14,12 @@ import Wire
         ]
     }
 
+    @Test func `Edits, reactions and presses share one limit without a session too`() {
+        var shop = Shop(limit: 3)
+        let passed = [Action.edit, .reaction, .move, .press].map { shop.passes($0, count: 2) }
+        #expect(passed == [2, 1, 0, 0])
+    }
+
     struct Shop {
         var world = World()
         let admin: AgentID
