@@ -1,9 +1,11 @@
 """Writing, sending and following a broadcast, and what an agent sees of it."""
 
 import os
+import subprocess
 
 from accessibility import COLOUR_RULES, violations
 from driver import menus
+from driver.processes import binary
 from driver.waiting import wait_until
 from playwright.sync_api import expect
 from steps import hold, open_session
@@ -258,3 +260,28 @@ def test_on_a_phone_a_draft_outlasts_its_node_and_is_paused_and_cancelled(new_of
     assert arrived < len(users)
     page.get_by_role("link", name="创建副本").click()
     expect(label(page, "消息")).to_have_value("春季特价")
+
+
+def test_a_broadcast_that_a_recovery_has_held_is_resumed_only_after_a_warning(new_office):
+    office = new_office(1)
+    path, segment, _ = prepare(office)
+    office.standin.post(f"/standin/bots/{office.bots[office.project]}/faults", {
+        "method": "sendMessage", "effect": "fail", "code": 429, "retry_after": 60})
+    held = office.admin.post(path, {"name": "Sale", "segmentId": segment, "text": "Sale"})["id"]
+    office.admin.post(f"{path}/{held}/start")
+    wait_until("it is sending", lambda: office.admin.get(f"{path}/{held}")["state"] == "sending")
+    office.cluster.stop()
+    subprocess.run([binary("roundhouse"), "recover", "--config", office.cluster[1].path,
+                    "--force-new-cluster"], check=True, capture_output=True)
+    office.cluster.start()
+    for locale, width, resume, warning in [("zh-CN", 390, "继续发送", "哪些客户已退订"),
+                                           ("en-US", 1280, "Resume", "who has unsubscribed")]:
+        page = office.page(width=width, locale=locale, at=f"#/admin/broadcasts/{held}")
+        office.sign_in(page, office.login, office.password)
+        expect(page.locator(".bc-status")).to_contain_text(warning)
+        check_page(page, f"held-{locale}")
+        button(page, resume).click()
+        expect(page.get_by_role("dialog")).to_contain_text(warning)
+        assert office.admin.get(f"{path}/{held}")["state"] == "paused"
+    button(page.get_by_role("dialog"), "Resume").click()
+    expect(page.locator(".bc-status")).not_to_contain_text(warning)
