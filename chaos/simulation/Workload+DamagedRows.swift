@@ -4,25 +4,45 @@ import Routing
 
 /// Disks that lose a write of an evicted session's rows, or the rows altogether.
 extension Workload {
-    /// Changes an evicted session and evicts it again. One node's disk records the log index but
-    /// not the rows, and that node then needs the session.
-    func damageRows(of id: SessionID, at member: SimulatedCluster.Member) throws {
-        guard let former = member.disk.evicted([id]).first else { return }
-        let session = try Session(id, row: former.row)
+    /// Evicts sessions, changes one of them and evicts it again. One node's disk then records the
+    /// log index but not the rows, and that node tries to restore the session.
+    func damageRows(evicting ids: [SessionID], at member: SimulatedCluster.Member) throws {
+        let id = cluster.chance.pick(ids)
         let remark = Command.addRemark(id, by: agents[0], text: "remark")
-        let isMissing = cluster.chance.happens(permille: 300)
-        _ = try cluster.submit(remark, at: member.id) { [self] _ in
-            _ = try? cluster.submit(.eviction(.evict([id])), at: member.id) { [self] answer in
-                guard case .applied(_, .done(id: 1)) = answer else { return }
-                member.disk.flush()
-                member.disk.settle()
-                member.disk.damaged[id] = .some(isMissing ? nil : former)
-                if isMissing {
-                    try? parkUpdate(of: Chat(project: session.project, user: session.user))
+        evict(ids, at: member) { [self] in
+            guard let former = member.disk.evicted([id]).first else { return }
+            _ = try? cluster.submit(remark, at: member.id) { [self] _ in
+                evict([id], at: member) { [self] in
+                    try? loseWrite(after: former, at: member)
+                    // Another remark would overwrite the lost one, and hide the loss.
+                    _ = try? cluster.submit(member.disk.restoration(of: [id]), at: member.id) { _ in
+                    }
                 }
-                _ = try? cluster.submit(remark, at: member.id) { _ in }
             }
         }
+    }
+
+    /// Goes on once the eviction is on the node's disk.
+    private func evict(
+        _ ids: [SessionID], at member: SimulatedCluster.Member, then proceed: @escaping () -> Void
+    ) {
+        _ = try? cluster.submit(.eviction(.evict(ids)), at: member.id) { answer in
+            guard case .applied(_, .done(let count)) = answer, count > 0 else { return }
+            member.disk.flush()
+            member.disk.settle()
+            proceed()
+        }
+    }
+
+    private func loseWrite(after former: EvictedSession, at member: SimulatedCluster.Member) throws
+    {
+        let isMissing = cluster.chance.happens(permille: 300)
+        member.disk.damaged[former.id] = .some(isMissing ? nil : former)
+        let loss = isMissing ? "rows" : "last write"
+        cluster.note { "node \(member.id) loses the \(loss) of session \(former.id)" }
+        guard isMissing else { return }
+        let session = try Session(former.id, row: former.row)
+        try parkUpdate(of: Chat(project: session.project, user: session.user))
     }
 
     private func parkUpdate(of chat: Chat) throws {

@@ -13,6 +13,9 @@ extension Workload {
             in: project, completedBefore: never, restoredBefore: never
         ).sessions.filter { _ in cluster.chance.happens(permille: 700) }
         guard !ids.isEmpty else { return try evictAgain(project, view.node) }
+        if cluster.chance.happens(permille: 500), let member = cluster.members[view.node] {
+            return try damageRows(evicting: ids, at: member)
+        }
         try submit(.eviction(.evict(ids)))
     }
 
@@ -21,7 +24,6 @@ extension Workload {
         guard let member = cluster.members[node], let state = member.process?.replica.state.routing,
             let id = state.completed(in: project, limit: 5).first(where: state.isEvicted)
         else { return }
-        if cluster.chance.happens(permille: 600) { return try damageRows(of: id, at: member) }
         let outdated = member.disk.restoration(of: [id])
         try submit(.addRemark(id, by: agents[0], text: "remark")) { [self] _ in
             try? submit(.eviction(.evict([id]))) { [self] _ in try? submit(outdated) }

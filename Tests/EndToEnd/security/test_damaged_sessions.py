@@ -168,13 +168,13 @@ def test_an_erasure_does_not_rely_on_a_leader_that_misses_a_click(new_cluster, s
     stored(leader, SESSIONS, session)
     wait_scrubbed(leader)
     [(click,)] = execute(leader, f"SELECT value FROM {CLICKS}")
-    assert b"spring" in click
+    assert b"Firefox" in click
     execute(leader, f"DELETE FROM {CLICKS}")
     erase(customer)
     wait_repaired(leader)
     for node in cluster.nodes:
         wait_until("the click is redacted", lambda node=node: [
-            b"spring" in value for (value,) in execute(node, f"SELECT value FROM {CLICKS}")
+            b"Firefox" in value for (value,) in execute(node, f"SELECT value FROM {CLICKS}")
         ] == [False], 30)
     desk.close()
 
