@@ -12,9 +12,8 @@ extension RoutingState {
         let project = inbound.project
         let receipt = receiveForBot(inbound, asks: asks)
         guard receipt.outcome.isDone, hasProgram(project), let update,
-            receipt.isForBot || !update.isConversation
+            receipt.isForBot || !update.isConversation, admit(update, of: inbound)
         else { return receipt.outcome }
-        guard admit(update, of: inbound) else { return receipt.outcome }
         let proposed = inbound.updateID <= Self.maxUpdateID ? inbound.updateID : 0
         let id = max(proposed, program(of: project).lastID + 1)
         // The agent who has the chat cannot see whether the program accepts a payment.
