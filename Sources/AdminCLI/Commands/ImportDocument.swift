@@ -40,6 +40,11 @@ struct ImportDocument {
     init(_ file: JSONFile, for current: ConfigurationExport) throws(AdminFailure) {
         self.file = file
         root = Item(value: file.value, path: "$")
+        if let version = root["roundhouse"], version.value.int == nil {
+            throw failure(
+                at: version.path,
+                "must be written as \(ConfigurationExport.version), without quotes or decimals")
+        }
         guard file.value["roundhouse"]?.int == ConfigurationExport.version else {
             throw failure(
                 at: "$.roundhouse",
@@ -50,6 +55,7 @@ struct ImportDocument {
         let bots = Self.spellings(
             current.projects, root.list("projects"), "botUsername", BotName.extract)
         root.value = Self.respelled(file.value, in: "", logins: logins, bots: bots)
+        root.value = Self.recomposed(root.value, in: "", as: Self.profileNames(in: current))
         try checkFields(of: root, among: (current.document.members ?? []).map(\.name.string))
         try checkList("agents", of: root, namedBy: "login")
         try checkList("projects", of: root, namedBy: "botUsername")
@@ -207,6 +213,35 @@ struct ImportDocument {
             names[Login.key(name)] = [name]
         }
         return names
+    }
+
+    /// The cluster's customer tags and choices. Keys are equal in any Unicode normalisation form.
+    private static func profileNames(in current: ConfigurationExport) -> [String: [Text]] {
+        var names: [JSONValue] = []
+        for schema in current.projects.compactMap({ $0["customerSchema"] }) {
+            for tag in schema["tags"]?.elements ?? [] { names.append(tag.member("name").value) }
+            for field in schema["fields"]?.elements ?? [] {
+                names += field["choices"]?.elements ?? []
+            }
+        }
+        return Dictionary(grouping: names.compactMap(\.text), by: \.string)
+    }
+
+    /// Some programs save accents decomposed, which would replace a tag or choice with a new one.
+    private static func recomposed(
+        _ value: JSONValue, in field: String, as names: [String: [Text]]
+    ) -> JSONValue {
+        if let members = value.members {
+            return .object(
+                members.map { .init($0.name, recomposed($0.value, in: $0.name.string, as: names)) })
+        }
+        if let elements = value.elements {
+            return .array(elements.map { recomposed($0, in: field, as: names) })
+        }
+        guard ["name", "previousName", "choices", "tags", "withoutTags", "value"].contains(field),
+            let text = value.text, let known = names[text.string], !known.contains(text)
+        else { return value }
+        return .text(known[0])
     }
 
     private static func respelled(

@@ -98,7 +98,9 @@ struct ImportLosses {
                 "removing the choice \(TextTable.cell(choice)) of the field \(shown)"
             )
         }
-        let respelled = entries.first { $0.text(key).lowercased() == name.lowercased() }
+        let respelled = entries.first {
+            $0.value[key]?.text != Text(name) && $0.text(key).lowercased() == name.lowercased()
+        }
         guard let typed = respelled?[key] else {
             return (schema[list] ?? schema, "removing the \(noun) \(shown)")
         }

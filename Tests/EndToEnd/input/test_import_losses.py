@@ -83,7 +83,7 @@ def changed(document, path, value):
     (("fields", 0, "choices"), ["Free"], "removing the choice Pro of the field plan deletes 2 "),
     (("fields",), [], "fields: removing the field plan deletes 3 values"),
     (("tags",), [{"name": "Late"}], "tags: removing the tag VIP deletes 2 values"),
-    (("tags",), [{"name": "VIP", "previousName": "Late"}], "the tag VIP with VIP deletes 2 values"),
+    (("tags",), [{"name": "VIP", "previousName": "Late"}], "removing the tag VIP deletes 2 values"),
 ], ids=["key", "type", "choice", "field", "tag", "displaced tag"])
 def test_an_import_that_deletes_values_changes_nothing(desk, path, value, expected):
     document = changed(desk.document, ("customerSchema", *path), value)
@@ -107,9 +107,12 @@ def test_only_a_loss_needs_the_option(new_cluster):
     desk = with_customers(new_cluster(nodes=1, changes=SETTINGS))
     plan = {**SCHEMA["fields"][0], "choices": ["Free", "Pro"]}
     schema = {"fields": [plan, SCHEMA["fields"][1]],
-              "tags": [{"name": "Gold", "previousName": "VIP"}]}
+              "tags": [{"name": "Fid\u00e8le", "previousName": "VIP"}]}
     run_import(desk.cluster, changed(desk.document, ("customerSchema",), schema))
-    assert desk.admin.get(desk.profiles[0])["tags"] == ["Gold"]
+    # An editor saves the accent decomposed.
+    schema["tags"] = [{"name": "Fide\u0300le"}]
+    run_import(desk.cluster, changed(desk.document, ("customerSchema",), schema))
+    assert desk.admin.get(desk.profiles[0])["tags"] == ["Fid\u00e8le"]
     schema["fields"] = [plan]
     told = run_import(
         desk.cluster, changed(desk.document, ("customerSchema",), schema), "--allow-data-loss")
