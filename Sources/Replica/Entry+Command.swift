@@ -9,11 +9,3 @@ package func command(of entry: Entry) -> Command? {
     guard (try? EntryPayload(from: &reader)) != nil else { return nil }
     return try? Command.decode(&reader)
 }
-
-/// The entry for a command that an offline tool appends to a log.
-package func entry(of command: Command, at index: LogIndex, term: Term, time: LogTime) -> Entry {
-    var writer = ByteWriter()
-    EntryPayload(time: time).encode(into: &writer)
-    command.encode(into: &writer)
-    return Entry(index: index, term: term, kind: .command, payload: writer.bytes)
-}
