@@ -9,6 +9,16 @@ import Wire
 /// The state file from which `restore` and `recover` continue: a copy of a backup or of a
 /// survivor's rows, moved to a log index that the lost history has not used. See `NewHistory`.
 package struct NewHistoryFile {
+    /// The rows from which the file starts.
+    package enum Source {
+        /// A backup or state file, all of whose rows must be intact.
+        case file(String)
+        /// A state file whose damage is kept. The rows that a node loads must still be intact.
+        case damagedFile(String)
+        /// No rows, because a complete log follows.
+        case empty
+    }
+
     /// Where the new log begins.
     package let mark: AppliedMark
     /// The broadcasts that wait for a manager's decision.
@@ -19,15 +29,14 @@ package struct NewHistoryFile {
     /// Makes the file beside a directory's data, which does not change yet. `entries` are the log
     /// entries that follow the rows of `source`; they count as committed.
     package init(
-        from source: String, followedBy entries: [Entry] = [], in directory: DataDirectory,
+        from source: Source, followedBy entries: [Entry] = [], in directory: DataDirectory,
         identity: StoreIdentity, progress: BackupProgress
     ) throws {
         (self.directory, self.identity) = (directory, identity)
         do {
-            let store = try StateBackup.stage(
-                source, in: directory, identity: identity, progress: progress)
+            let (store, name) = try Self.stage(source, in: directory, identity, progress)
             defer { store.close() }
-            var state = try Self.load(store, from: source)
+            var state = try Self.load(store, from: name)
             var mark = store.applied
             var meta =
                 Replica.Mark.Meta(mark.meta)
@@ -63,6 +72,25 @@ package struct NewHistoryFile {
     package func install(log: LogStore) throws(StorageError) {
         _ = try StateInstall.install(
             directory.incomingPath, mark: mark, into: directory, log: log, identity: identity)
+    }
+
+    /// Opens the source's rows at `incomingPath`. `name` stands for them in error messages.
+    private static func stage(
+        _ source: Source, in directory: DataDirectory, _ identity: StoreIdentity,
+        _ progress: BackupProgress
+    ) throws -> (store: StateStore, name: String) {
+        func copy(_ path: String, isDamaged: Bool) throws -> StateStore {
+            try StateBackup.stage(
+                path, isDamaged: isDamaged, in: directory, identity: identity, progress: progress)
+        }
+        switch source {
+        case .file(let path): return (try copy(path, isDamaged: false), path)
+        case .damagedFile(let path): return (try copy(path, isDamaged: true), path)
+        case .empty:
+            removeFile(directory.incomingPath)
+            let store = try StateStore.open(path: directory.incomingPath, identity: identity)
+            return (store, directory.logPath)
+        }
     }
 
     private static func load(_ store: StateStore, from source: String) throws -> ReplicatedState {

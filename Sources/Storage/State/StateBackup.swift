@@ -89,15 +89,16 @@ public enum StateBackup {
     }
 
     /// Copies a backup or a state file to the directory's `incomingPath`, verifies the copy and
-    /// opens it as this node's. `StateInstall` can install it once it is closed.
+    /// opens it as this node's. `StateInstall` can install it once it is closed. A file that
+    /// `isDamaged` is not verified; the copy keeps its sums, so the damage stays detectable.
     public static func stage(
-        _ path: String, in directory: DataDirectory, identity: StoreIdentity,
+        _ path: String, isDamaged: Bool, in directory: DataDirectory, identity: StoreIdentity,
         progress: BackupProgress
     ) throws(StorageError) -> StateStore {
         let incoming = directory.incomingPath
         removeFile(incoming)
         try copy(path, to: incoming, progress)
-        try StateInstall.verify(incoming, progress: progress)
+        if !isDamaged { try StateInstall.verify(incoming, progress: progress) }
         try StateInstall.adopt(
             incoming, mark: try examine(path), identity: identity, options: .state)
         return try StateStore.open(path: incoming, identity: identity)

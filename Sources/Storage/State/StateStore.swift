@@ -106,6 +106,14 @@ public final class StateStore: Sendable {
         mark.withLock { $0 = applied }
     }
 
+    /// Compares every row with its checksum and every table with its sums. Nothing may be written
+    /// meanwhile. Slow.
+    public func verify() throws(StorageError) {
+        let database = try Database(path: path, role: .reader(options))
+        defer { database.close() }
+        try StateInstall.verifyRows(of: database, BackupProgress())
+    }
+
     /// A read-only connection; needs this store to stay open.
     public func reader() throws(StorageError) -> StateReader {
         try StateReader(path: path, options: options)

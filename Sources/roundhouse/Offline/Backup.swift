@@ -205,7 +205,7 @@ public enum Backup {
         try KeyEvidence.record(secrets, in: directory)
         let identity = Stores.identity(configuration)
         let history = try showingProgress {
-            try NewHistoryFile(from: file, in: directory, identity: identity, progress: $0)
+            try NewHistoryFile(from: .file(file), in: directory, identity: identity, progress: $0)
         }
         let (log, _) = try LogStore.open(
             path: directory.logPath, identity: identity,

@@ -56,6 +56,7 @@ public enum ForcedRecovery {
                 "Warning: this data directory is new or an older copy, and has not caught up. "
                     + "Prefer any other survivor.")
         }
+        let (source, entries) = try chooseSource(found)
         guard isForced else {
             print(
                 "Nothing was changed. If the other nodes are permanently lost and no other "
@@ -69,10 +70,9 @@ public enum ForcedRecovery {
         let index = found.stored.last.index.next
         let membership = Entry(
             index: index, term: term, kind: .configuration, payload: alone.encoded)
-        let unapplied = found.stored.tail.filter { $0.index > found.state.applied.index }
         umask(0o077)
         let history = try NewHistoryFile(
-            from: found.state.path, followedBy: unapplied + [membership], in: directory,
+            from: source, followedBy: entries + [membership], in: directory,
             identity: Stores.identity(configuration), progress: BackupProgress())
         // The membership comes first, so that no crash leaves the new history in the old cluster.
         try found.log.write([
@@ -93,6 +93,35 @@ public enum ForcedRecovery {
             """)
         NewHistoryNotes.report(held: history.heldBroadcasts)
         return 0
+    }
+
+    /// The rows to continue from, and the log entries that follow them. Warns about damaged rows.
+    private static func chooseSource(
+        _ found: Stores.Found
+    ) throws -> (NewHistoryFile.Source, [Entry]) {
+        let unapplied = found.stored.tail.filter { $0.index > found.state.applied.index }
+        do throws(StorageError) {
+            try found.state.verify()
+            return (.file(found.state.path), unapplied)
+        } catch {
+            guard error.isDamage else { throw error }
+            print("Warning: the state file is damaged (\(error.description)).")
+        }
+        if found.stored.base.index == .zero {
+            print("The log is complete, so recovery rebuilds the file from it.")
+            let entries = try found.log.read(
+                from: found.stored.base.index.next, through: found.stored.last.index,
+                maxBytes: .max)
+            return (.empty, entries)
+        }
+        print(
+            """
+            The log has been compacted, so recovery keeps the damage, or fails if the node needs
+            those rows to start. Prefer another survivor with the same last entry. Otherwise repair
+            this node afterwards, as docs/operating/disks.md describes for a single node. Until
+            then it cannot make a backup, and no other node can join it.
+            """)
+        return (.damagedFile(found.state.path), unapplied)
     }
 
     /// Who takes part, as far as this directory knows. The founders are in no entry, and

@@ -4,7 +4,8 @@ import contextlib
 import sqlite3
 
 import pytest
-from desk import new_user
+from desk import new_update_id, new_user
+from driver import telegram
 from driver.api import request
 from driver.waiting import wait_until
 from markers import back_up
@@ -62,6 +63,17 @@ def wait_repaired(node):
     node.wait_ready()
 
 
+def compact(desk, node):
+    filler = new_user()
+
+    def is_compacted():
+        for _ in range(40):
+            desk.write(filler, "Meanwhile")
+        return int(node.status()["base"]) > 0
+
+    wait_until("the log is compacted", is_compacted, 60)
+
+
 def outdate(desk, node):
     """A customer whose evicted session has an older row on one node."""
     customer = Customer(desk)
@@ -115,6 +127,23 @@ def test_lost_tags_of_level_4_are_recognised_by_the_table_sums(new_cluster, stan
     delete(node, TAGS, session)
     standin.customer_writes(desk.bot, customer.user, "Line 2")
     wait_until("it arrives", lambda: len(texts(desk.admin, session)) == 2, 30)
+    assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
+    desk.close()
+
+
+def test_the_table_sums_are_compared_again_right_after_another_restoration(new_cluster, standin):
+    cluster = new_cluster(nodes=1, telegram=standin.url, changes={**EAGER, "newestLevel": 4})
+    [node] = cluster.nodes
+    desk = tagged_desk(cluster, standin)
+    first, second = Customer(desk), Customer(desk)
+    _, session = [converse(customer, "Line 1")["id"] for customer in (first, second)]
+    wait_evicted(cluster.nodes, 2)
+    stored(node, TAGS, session)
+    wait_scrubbed(node)
+    first.sends(text="Line 2")
+    delete(node, TAGS, session)
+    body = telegram.message_update(new_update_id(), second.user, "Line 2")
+    wait_until("it is accepted", lambda: desk.post_update(body, 1).status == 200, 30)
     assert desk.admin.get(f"/api/v1/sessions/{session}")["tags"] == ["vip"]
     desk.close()
 
@@ -189,14 +218,7 @@ class Alone:
         self.earlier, self.session = [converse(self.customer, "Line 1")["id"] for _ in range(2)]
         self.others = converse(self.other, "Line 1")["id"]
         wait_evicted(cluster.nodes, 3)
-        filler = new_user()
-
-        def is_compacted():
-            for _ in range(40):
-                desk.write(filler, "Meanwhile")
-            return int(self.node.status()["base"]) > 0
-
-        wait_until("the log is compacted", is_compacted, 60)
+        compact(desk, self.node)
         self.row = stored(self.node, SESSIONS, self.session)
         wait_scrubbed(self.node)
         put(self.node, SESSIONS, self.session, (self.row[0] ^ 1, self.row[1]))
