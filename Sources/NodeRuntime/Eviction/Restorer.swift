@@ -22,8 +22,10 @@ final class Restorer {
     private var held: [Submission] = []
     private var heldChats: Set<Chat> = []
     private var isRestoring = false
-    /// The loop's time before which table sums are not verified again.
+    /// The loop's time before which table sums are not verified again. Sessions without a
+    /// checksum wait for it.
     private var nextSumCheck = Int64.min
+    private var awaitsSumCheck = false
 
     init(node: Node) { self.node = node }
 
@@ -42,6 +44,10 @@ final class Restorer {
         let place = held.lastIndex { $0.number < submission.number }.map { $0 + 1 } ?? 0
         held.insert(submission, at: place)
         if let chat = submission.command.updatedChat { heldChats.insert(chat) }
+        resume()
+    }
+
+    private func resume() {
         guard !isRestoring else { return }
         isRestoring = true
         node.loop.later { [self] in advance() }
@@ -54,6 +60,7 @@ final class Restorer {
         (held, heldChats) = ([], [])
         var isExpiring: [SessionID: Bool] = [:]
         var chains: Set<SessionID> = []
+        let isResting = needsSums && node.loop.now < nextSumCheck
         for submission in submissions {
             guard now < submission.deadline else {
                 node.loop.later { submission.completion(.refused(.overloaded)) }
@@ -71,28 +78,49 @@ final class Restorer {
             let expires = submission.command.expiringSessions != nil
             for id in needed
             where isExpiring.count < EvictionCommand.maxSessions || isExpiring[id] != nil {
+                if isResting, !node.state.hasChecksum(id) { continue }
                 isExpiring[id] = expires && isExpiring[id] ?? true
             }
         }
-        isRestoring = !held.isEmpty
-        if isRestoring { restore(isExpiring, chains: chains) }
+        isRestoring = !isExpiring.isEmpty
+        if isRestoring {
+            restore(isExpiring, chains: chains)
+        } else if !held.isEmpty {
+            awaitSumCheck()
+        }
+    }
+
+    /// Whether sessions without a checksum need the table sums verified, which alone reveal every
+    /// lost write. The sums of a file that is known to be damaged reveal nothing more.
+    private var needsSums: Bool { !node.repair.isUnderWay && !node.repair.isImpossible }
+
+    private func awaitSumCheck() {
+        guard !awaitsSumCheck else { return }
+        awaitsSumCheck = true
+        let rest = Duration.nanoseconds(max(0, nextSumCheck - node.loop.now))
+        // The timer keeps the node alive, so that a retired one still refuses the held commands.
+        _ = node.loop.schedule(after: rest) { [self, node] in
+            awaitsSumCheck = false
+            guard !isRestoring else { return }
+            withExtendedLifetime(node) { advance() }
+        }
     }
 
     /// Half of the largest log entry.
     private static let maxRestoredBytes = 512 << 10
     /// The pause after verifying table sums is this many times as long as that took.
     private static let sumCheckRestParts: Int64 = 10
+    /// The longest such pause in nanoseconds, well within a command's deadline.
+    private static let maxSumCheckRest: Int64 = 1_000_000_000
 
     private func restore(_ isExpiring: [SessionID: Bool], chains: Set<SessionID>) {
         let (ids, began) = (isExpiring.keys.sorted(), node.loop.now)
-        // Without a checksum, only the sums reveal every lost write.
-        let checksSums =
-            began >= nextSumCheck && !node.repair.isUnderWay && !node.repair.isImpossible
-            && !ids.allSatisfy(node.state.hasChecksum)
+        let checksSums = needsSums && !ids.allSatisfy(node.state.hasChecksum)
         let summed: [RowTable] = checksSums ? [.evictedSession, .evictedTags] : []
         node.readEvicted(ids, for: .restoring(chains: chains, summed: summed)) { [self] rows in
             if checksSums {
-                nextSumCheck = node.loop.now + (node.loop.now - began) * Self.sumCheckRestParts
+                let rest = (node.loop.now - began) * Self.sumCheckRestParts
+                nextSumCheck = node.loop.now + min(rest, Self.maxSumCheckRest)
             }
             guard var rows else { return refuseAll(.overloaded) }
             var damaged = Set(rows.errors.keys)
@@ -100,6 +128,9 @@ final class Restorer {
                 // Peers could not verify these rows, and this disk is known to lose writes.
                 damaged.formUnion(rows.sessions.map(\.id).filter { !node.state.hasChecksum($0) })
                 rows.sessions.removeAll { damaged.contains($0.id) }
+            } else if needsSums, !checksSums {
+                // A chain can bring sessions without a checksum. They follow after the next check.
+                rows.sessions.removeAll { !node.state.hasChecksum($0.id) }
             }
             if !damaged.isEmpty { refuse(needing: damaged) }
             // Sessions with many outcomes may not fit in one entry. The rest follow in the next.
