@@ -15,6 +15,9 @@ final class ProgramHistory {
         static let pending = 5_000
         /// Messages that are submitted at a time.
         static let submitted = 256
+        /// A message to a damaged session is retried only while fewer than this many are queued.
+        /// Such messages would otherwise fill every submission and hold up all others.
+        static let queuedDespiteDamage = submitted / 2
         /// The pause after a refusal.
         static let pause: Duration = .seconds(1)
         /// The least time between two warnings, in nanoseconds.
@@ -54,6 +57,8 @@ final class ProgramHistory {
                 // It may still be committed, and a repetition would show the message twice.
                 case .unknown: noteLoss("the commit timed out")
                 case .refused(let why) where why == .tooLarge || node.isRetired: noteLoss("\(why)")
+                case .refused(.damaged) where queue.count >= Limits.queuedDespiteDamage:
+                    noteLoss("its session is damaged")
                 case .refused:
                     let place = queue.firstIndex { $0.number > entry.number } ?? queue.count
                     queue.insert(entry, at: place)
