@@ -199,17 +199,14 @@ final class StorageRelay: @unchecked Sendable {  // `node` is touched on the loo
         loop.post { self.node?.repair.begin(error) }
     }
     /// search.db can't be read or written; it is tried again, or made anew.
-    func searchFailed(_ error: StorageError) {
-        loop.post {
-            self.node?.log.warning("search index error", ["reason": .text(error.description)])
-        }
-    }
-    /// Indexing for reports failed and will be retried. A corrupt row of state.db would block it
-    /// until the next scrub.
-    func reportsFailed(_ error: StorageError) {
+    func searchFailed(_ error: StorageError) { indexingFailed("search index error", error) }
+    /// Indexing for reports failed and will be retried.
+    func reportsFailed(_ error: StorageError) { indexingFailed("report index error", error) }
+    /// A corrupt row of state.db would block an indexer until the next scrub.
+    private func indexingFailed(_ message: String, _ error: StorageError) {
         loop.post {
             guard let node = self.node, !node.isStopping else { return }
-            node.log.warning("report index error", ["reason": .text(error.description)])
+            node.log.warning(message, ["reason": .text(error.description)])
             if error.kind == .corrupt, error.file == node.stores.statePath {
                 node.repair.begin(error)
             }

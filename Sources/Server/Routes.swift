@@ -242,9 +242,9 @@ extension APIServer {
     // MARK: Reading state.db
 
     /// Reads state.db on the query thread once it holds everything applied so far; a failure is
-    /// answered here.
+    /// answered here. With `skipsLost`, a corrupt row that no peer can repair reads as empty.
     func read<Value: Sendable>(
-        _ call: APICall,
+        _ call: APICall, skipsLost: Bool = false,
         _ body: @escaping @Sendable (StateReader) throws(StorageError) -> Value,
         completion: @escaping (Value) -> Void
     ) {
@@ -254,19 +254,20 @@ extension APIServer {
             loop.post {
                 let (call, completion) = ticket.take()
                 guard isWritten, let server else { return call.respond(Problem.overloaded) }
-                server.query(call, body, completion)
+                server.query(call, skipsLost: skipsLost, body, completion)
             }
         }
     }
 
     private func query<Value: Sendable>(
-        _ call: APICall, _ body: @escaping @Sendable (StateReader) throws(StorageError) -> Value,
+        _ call: APICall, skipsLost: Bool,
+        _ body: @escaping @Sendable (StateReader) throws(StorageError) -> Value,
         _ completion: @escaping (Value) -> Void
     ) {
-        let reader = stores.reader
+        let (reader, isTolerant) = (stores.reader, skipsLost && services.repair.isImpossible)
         call.offLoop { () -> Result<Value, StorageError> in
             do throws(StorageError) {
-                return .success(try body(reader))
+                return .success(isTolerant ? try reader.toleratingDamage(body) : try body(reader))
             } catch {
                 return .failure(error)
             }
@@ -277,6 +278,9 @@ extension APIServer {
                 log.error("failed to read state.db", ["reason": .text(error.description)])
                 if error.kind == .corrupt || error.kind == .inputOutput {
                     services.repair.begin(error)
+                }
+                if skipsLost, !isTolerant, services.repair.isImpossible {
+                    return query(call, skipsLost: true, body, completion)
                 }
                 call.respond(services.repair.isUnderWay ? Problem.repairing : .unreadable)
             }

@@ -5,7 +5,7 @@ import Routing
 import Storage
 import Transport
 
-/// Replaces damaged evicted sessions with substitutes, one at a time, on a node that has no peer
+/// Replaces damaged evicted sessions and history items with substitutes, on a node that has no peer
 /// and whose operator has set `rebuildDamagedSessions`. Loop's thread only.
 final class SessionRebuilder: Job {
     /// The pause between two sessions.
@@ -15,6 +15,9 @@ final class SessionRebuilder: Job {
     /// The sessions that cannot be rebuilt. Another rebuilt session may change that.
     private var failed: Set<SessionID> = []
 
+    /// The last session whose history was checked; nil once all were.
+    private var checked: SessionID? = SessionID(0)
+
     init(node: Node) { self.node = node }
 
     func start() {
@@ -23,10 +26,9 @@ final class SessionRebuilder: Job {
             guard let self, !node.isStopping else { return }
             // Newest first, because a session's successor names its customer.
             let ids = node.repair.damagedSessions.subtracting(failed).filter(node.state.isEvicted)
-            guard node.repair.isImpossible, node.state.level >= .fifth, let id = ids.max() else {
-                return start()
-            }
-            collectRemains(of: id)
+            guard node.repair.isImpossible else { return start() }
+            if node.state.level >= .fifth, let id = ids.max() { return collectRemains(of: id) }
+            checkHistories()
         }
     }
 
@@ -63,7 +65,7 @@ final class SessionRebuilder: Job {
             }
             node.log.warning("damaged session rebuilt", ["session": .count(id.rawValue)])
             node.repair.foundIntact([id])
-            failed = []
+            (failed, checked) = ([], SessionID(0))
             start()
         }
     }
@@ -73,6 +75,64 @@ final class SessionRebuilder: Job {
             "failed to rebuild a damaged session",
             ["session": .count(id.rawValue), "reason": .text(reason)])
         failed.insert(id)
+        start()
+    }
+
+    // MARK: Histories
+
+    /// Reads every history, because the scrub names no session and stops at its first finding.
+    private func checkHistories() {
+        guard let after = checked else { return start() }
+        let reader = node.stores.reader
+        let started = node.workers.snapshots.submit(on: node.loop) {
+            () -> Result<HistoryCheck, StorageError> in
+            Result { () throws(StorageError) -> HistoryCheck in
+                try reader.checkHistories(after: after)
+            }
+        } completion: { [weak self] result in
+            guard let self, !node.isStopping else { return }
+            switch result {
+            case .success(let check): replaceLostItems(check)
+            case .failure(let error): giveUpHistories(error)
+            }
+        }
+        if !started { start() }
+    }
+
+    /// The substitutes bypass the log: no state in memory depends on them, and a later peer gets
+    /// them in its snapshot.
+    private func replaceLostItems(_ check: HistoryCheck) {
+        guard node.repair.hasNoPeers else { return start() }
+        if check.damaged.isEmpty, let last = check.last {
+            checked = last
+            return checkHistories()
+        }
+        let finish = { [weak self] (result: Result<[RowChange], StorageError>) in
+            guard let self, !node.isStopping else { return }
+            switch result {
+            case .failure(let error): giveUpHistories(error)
+            case .success(let rows):
+                for id in Set(rows.map(\.major)).sorted() {
+                    node.log.warning("damaged history rebuilt", ["session": .count(id)])
+                }
+                checked = check.last
+                if checked == nil { node.log.info("all histories checked", [:]) }
+                checkHistories()
+            }
+        }
+        let (ticket, reader) = (LoopBound(finish, loop: node.loop), node.stores.reader)
+        // The sums also count lost items that an erasure or retention has since removed.
+        node.stores.state.forgetSums(of: [.history])
+        node.stores.state.amend { () throws(StorageError) -> [RowChange] in
+            try reader.substitutes(in: check.damaged)
+        } completion: { [loop = node.loop] result in
+            loop.post { ticket.take()(result) }
+        }
+    }
+
+    private func giveUpHistories(_ error: StorageError) {
+        node.log.error("failed to rebuild histories", ["reason": .text(error.description)])
+        checked = nil
         start()
     }
 }

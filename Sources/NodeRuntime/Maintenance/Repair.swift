@@ -46,6 +46,9 @@ package final class Repair {
     /// Whether rows are damaged, and neither a peer nor the log can replace them.
     package var isImpossible: Bool { state == .hopeless }
 
+    /// Whether this node is the cluster's only member.
+    var hasNoPeers: Bool { others.isEmpty }
+
     /// Whether a peer's rows are on their way; the log is not cut meanwhile.
     package var isUnderWay: Bool {
         switch state {
@@ -85,6 +88,10 @@ package final class Repair {
         } else if node.logBase == .zero, error.kind == .corrupt {
             node.host.replaceState(node, error)
         } else {
+            if !isImpossible {
+                node.stores.indexer.tolerateDamage()
+                node.stores.reportIndexer.tolerateDamage()
+            }
             state = .hopeless
             node.log.error(text ?? "", [:])
         }

@@ -110,9 +110,8 @@ package struct ConversionScan: Sendable {
     /// Reads one page of a history.
     private mutating func proceed(_ walk: Walk, _ reader: StateReader) throws(StorageError) {
         var walk = walk
-        let rows = try reader.rows(
-            .history, major: walk.session.id.rawValue, minorIn: walk.ordinal ... .max,
-            limit: Limits.page)
+        let rows = try reader.history(
+            of: walk.session.id, in: walk.ordinal ... .max, limit: Limits.page)
         rowsRead += rows.count
         for row in rows {
             walk.ordinal = row.minor + 1

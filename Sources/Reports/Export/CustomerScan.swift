@@ -52,15 +52,20 @@ package final class CustomerScan: @unchecked Sendable {
     /// The next item of the first of them.
     private var ordinal: Int64 = 0
     private var piece: Piece?
+    private let latest: SessionID?
+    /// The sessions with a corrupt row, whoever their customer is.
+    private var corrupt: [SessionID: StorageError] = [:]
 
-    /// Reads from a place on; nil: from the beginning.
+    /// Reads from a place on; nil: from the beginning. `latest` is the customer's latest session.
     package init(
         _ user: TelegramID, of project: ProjectID, from start: Place? = nil,
+        latest: SessionID? = nil,
         zone: Zone = .utc, size: AnswerSize = AnswerSize()
     ) {
         self.user = user
         self.project = project
         self.start = start ?? Place(session: SessionID(1), ordinal: 0)
+        self.latest = latest
         self.size = size
         self.zone = zone
         lastSession = self.start.session.rawValue - 1
@@ -77,8 +82,10 @@ package final class CustomerScan: @unchecked Sendable {
         return lastSession != nil || !found.isEmpty
     }
 
-    /// The sessions that `show` needs.
-    package var sessionsToShow: [SessionID] { piece.map { [$0.session.id] } ?? [] }
+    /// The session that `show` needs, and its predecessor, whose row may have been lost.
+    package var sessionsToShow: [SessionID] {
+        [piece?.session.id, piece?.session.previous].compactMap(\.self)
+    }
 
     /// Shows what the last step read; on the loop, whose state has the names.
     package func show(in state: RoutingState) {
@@ -99,7 +106,7 @@ package final class CustomerScan: @unchecked Sendable {
     }
 
     private func findSessions(after: Int64, _ reader: StateReader) throws(StorageError) {
-        let rows = try reader.scan(.session, after: (after, 0), limit: Limits.rows)
+        let rows = try sessionRows(after: after, reader)
         for row in rows {
             // The row's checksum held: what can't be read is of a release that is newer.
             guard let session = try? Session(SessionID(row.major), row: row.value),
@@ -108,14 +115,33 @@ package final class CustomerScan: @unchecked Sendable {
             found.append(session)
         }
         lastSession = rows.count < Limits.rows ? nil : rows.last?.major
-        if lastSession == nil, found.first?.id == start.session { ordinal = start.ordinal }
+        guard lastSession == nil else { return }
+        for case let id? in found.map(\.previous) + [latest] {
+            if let error = corrupt[id] { throw error }
+        }
+        if found.first?.id == start.session { ordinal = start.ordinal }
+    }
+
+    /// A corrupt row is empty, because it must fail only its own customer's export.
+    private func sessionRows(
+        after: Int64, _ reader: StateReader
+    ) throws(StorageError) -> [(major: Int64, minor: Int64, value: [UInt8])] {
+        do throws(StorageError) {
+            return try reader.scan(.session, after: (after, 0), limit: Limits.rows)
+        } catch {
+            guard error.kind == .corrupt else { throw error }
+            let rows = try reader.toleratingDamage { (reader) throws(StorageError) in
+                try reader.scan(.session, after: (after, 0), limit: Limits.rows)
+            }
+            for row in rows where row.value.isEmpty { corrupt[SessionID(row.major)] = error }
+            return rows
+        }
     }
 
     private func takeItems(
         of session: Session, _ reader: StateReader
     ) throws(StorageError) {
-        let rows = try reader.rows(
-            .history, major: session.id.rawValue, minorIn: ordinal ... .max, limit: Limits.rows)
+        let rows = try reader.history(of: session.id, in: ordinal ... .max, limit: Limits.rows)
         var piece = Piece(session: session)
         for row in rows where !size.isFull {
             size.add(row.value)

@@ -76,8 +76,7 @@ package final class SessionExport: @unchecked Sendable {
         var bytes = AnswerSize(most: size.most)
         var ordinal: Int64 = 0
         while true {
-            let rows = try reader.rows(
-                .history, major: session.rawValue, minorIn: ordinal ... .max, limit: Limits.rows)
+            let rows = try reader.history(of: session, in: ordinal ... .max, limit: Limits.rows)
             for row in rows {
                 guard !bytes.isFull else {
                     found.isWhole = false

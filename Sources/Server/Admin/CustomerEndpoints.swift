@@ -51,7 +51,9 @@ extension APIServer {
         let project = try managedProject(call).id
         let user = try call.customer
         guard hasData(of: user, in: project) else { throw .notFound }
-        let scan = CustomerScan(user, of: project, from: try exportPlace(call), zone: try call.zone)
+        let scan = CustomerScan(
+            user, of: project, from: try exportPlace(call),
+            latest: state.latestSession(project: project, user: user), zone: try call.zone)
         try call.hold(quotas.reports)
         readOn(call, scan)
     }

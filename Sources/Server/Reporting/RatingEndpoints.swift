@@ -72,7 +72,7 @@ extension APIServer {
     }
 
     private func respond(_ call: APICall, with page: [RatingComment], next: String?) {
-        read(call) { reader throws(StorageError) in
+        read(call, skipsLost: true) { reader throws(StorageError) in
             var found: [(comment: RatingComment, item: HistoryItem)] = []
             for comment in page {
                 let row = try reader.row(

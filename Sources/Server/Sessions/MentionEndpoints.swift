@@ -73,7 +73,7 @@ extension APIServer {
     private func listMentions(_ call: APICall) {
         let agent = call.caller.agent
         let unread = state.unreadMentions(of: agent)
-        read(call) { reader throws(StorageError) in
+        read(call, skipsLost: true) { reader throws(StorageError) in
             var notes: [(mention: Mention, item: HistoryItem)] = []
             for mention in unread {
                 let row = try reader.row(

@@ -274,7 +274,7 @@ extension APIServer {
 
     private func respond(_ search: TextSearch, next: Int64?) {
         let call = search.call
-        read(call) { [hits = search.found] reader throws(StorageError) in
+        read(call, skipsLost: true) { [hits = search.found] reader throws(StorageError) in
             var read: [FoundItem] = []
             var bytes = 0
             for hit in hits {

@@ -177,7 +177,7 @@ extension APIServer {
         guard let ordinal = state.session(id)?.decisionOrdinal else {
             return respondWhole(id, decision: nil, ordinal: nil, call)
         }
-        read(call) { reader throws(StorageError) in
+        read(call, skipsLost: true) { reader throws(StorageError) in
             try reader.row(.history, major: id.rawValue, minor: ordinal)
         } completion: { [self] row in
             var decision: API.Decision?
@@ -379,8 +379,7 @@ extension APIServer {
         // What is told while state.db is read is newer than what is found there.
         let seen = appliedIndex
         read(call) { reader throws(StorageError) in
-            let rows = try reader.rows(
-                .history, major: id.rawValue, minorIn: 0...last, descending: true, limit: limit)
+            let rows = try reader.history(of: id, in: 0...last, descending: true, limit: limit)
             var read: [(item: HistoryItem, ordinal: Int64, note: PrivateNote?)] = []
             var size = AnswerSize(most: APIServer.maxHistoryBytes)
             for row in rows where !size.isFull {

@@ -27,15 +27,21 @@ public final class StateReader: Sendable {
 
     let path: String
     private let options: StoreOptions
-    /// Whether a row with a wrong checksum is returned as an empty one, instead of an error.
-    private let isTolerant: Bool
+    private let tolerance: Atomic<Bool>
     private let connection: Mutex<Connection?>
 
     init(path: String, options: StoreOptions, isTolerant: Bool = false) throws(StorageError) {
-        (self.path, self.options, self.isTolerant) = (path, options, isTolerant)
+        (self.path, self.options) = (path, options)
+        tolerance = Atomic(isTolerant)
         let database = try Database(path: path, role: .reader(options))
         connection = Mutex(Connection(database: database))
     }
+
+    /// Whether a row with a wrong checksum is returned as an empty one, instead of an error.
+    var isTolerant: Bool { tolerance.load(ordering: .sequentiallyConsistent) }
+
+    /// Makes this reader behave like that of `toleratingDamage` from now on.
+    func tolerateDamage() { tolerance.store(true, ordering: .sequentiallyConsistent) }
 
     /// Lends a connection on which a row with a wrong checksum is empty and `verifySums` passes.
     /// For work that must go on although the file cannot be repaired.
@@ -118,15 +124,21 @@ public final class StateReader: Sendable {
     /// The rows that came after one into a table with a minor key, in order of arrival: each with
     /// its place in that order, which a row keeps when it is replaced, and what `keep` makes of it.
     func arrivals<Kept: Sendable>(
-        _ table: RowTable, after place: Int64, limit: Int, keep: (StateRow) -> Kept
-    ) throws(StorageError) -> [(place: Int64, kept: Kept)] {
+        _ table: RowTable, after place: Int64, limit: Int, keep: (StateRow) -> Kept?
+    ) throws(StorageError) -> [(place: Int64, kept: Kept?)] {
         precondition(table.hasMinorKey, "table \(table) has no order of arrival")
         let sql = StateTable(table: table)
         let query =
             "SELECT \(sql.columns), rowid FROM \(sql.name) WHERE rowid > ?1"
             + " ORDER BY rowid LIMIT ?2"
-        return try each(query, [place, Int64(limit)]) { (statement) throws(StorageError) in
-            (statement.integer(4), keep(try StateRow(table, of: statement, in: path)))
+        return try each(query, [place, Int64(limit)]) {
+            (statement) throws(StorageError) -> (place: Int64, kept: Kept?) in
+            do throws(StorageError) {
+                return (statement.integer(4), keep(try StateRow(table, of: statement, in: path)))
+            } catch {
+                guard isTolerant else { throw error }
+                return (statement.integer(4), nil)
+            }
         }
     }
 

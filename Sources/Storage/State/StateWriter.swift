@@ -66,7 +66,12 @@ public final class StateWriter: Sendable {
         var due = Int64.max
         var isFinal = false
     }
+    private struct Amendment: Sendable {
+        var rows: @Sendable () throws(StorageError) -> [RowChange]
+        var completion: @Sendable (Result<[RowChange], StorageError>) -> Void
+    }
     private enum Work {
+        case amend(Amendment)
         case write([Submission])
         case makeDurable([@Sendable (LogIndex) -> Void])
         case emptyWAL([@Sendable (Bool) -> Void])
@@ -91,6 +96,7 @@ public final class StateWriter: Sendable {
         var askedDurable: [@Sendable (LogIndex) -> Void] = []
         /// Who wants the WAL to be emptied.
         var askedEmpty: [@Sendable (Bool) -> Void] = []
+        var amendments: [Amendment] = []
         var copy: Copy?
         var wipe = Wipe()
         var written: LogIndex
@@ -230,6 +236,19 @@ public final class StateWriter: Sendable {
     /// given up. The next write records this. Waits for a write in progress.
     public func forgetSums(of tables: [RowTable]) { store.forgetSums(of: tables) }
 
+    /// Writes rows that no log entry made, which only a node without peers may do. Both closures
+    /// run on the thread, so the file does not change between `rows` and the write.
+    public func amend(
+        _ rows: @escaping @Sendable () throws(StorageError) -> [RowChange],
+        completion: @escaping @Sendable (Result<[RowChange], StorageError>) -> Void
+    ) {
+        queue.withLock { queue in
+            guard !queue.isDead, !queue.isClosing else { return ((), notify: false) }
+            queue.amendments.append(Amendment(rows: rows, completion: completion))
+            return ((), notify: true)
+        }
+    }
+
     /// How many rows wait or are being written.
     public var pendingRows: Int { pending.rows.load(ordering: .relaxed) }
     /// Whether so many rows wait that ingress must refuse.
@@ -283,6 +302,7 @@ public final class StateWriter: Sendable {
                         isEmpty = try store.emptyWAL()
                     }
                     for completion in completions { completion(isEmpty) }
+                case .amend(let amendment): write(amendment, store)
                 case .copy(let copy): advance(copy, store, limits, queue)
                 case .scrub: scrub.step()
                 case .wipe(let page): wipe(from: page, store, queue)
@@ -297,7 +317,7 @@ public final class StateWriter: Sendable {
             if isDead { queue.isDead = true }
             defer {
                 (queue.waiters, queue.copy) = ([], nil)
-                (queue.askedDurable, queue.askedEmpty) = ([], [])
+                (queue.askedDurable, queue.askedEmpty, queue.amendments) = ([], [], [])
             }
             return ((queue.waiters, queue.copy), notify: false)
         }
@@ -350,6 +370,17 @@ public final class StateWriter: Sendable {
         pending.rows.subtract(packs.reduce(0) { $0 + $1.changes.count }, ordering: .relaxed)
         for waiter in settle(queue, applied.index) { waiter.completion(true) }
         return true
+    }
+
+    /// A failure that closes the store also ends the thread, at its next write.
+    private static func write(_ amendment: Amendment, _ store: StateStore) {
+        do throws(StorageError) {
+            let rows = try amendment.rows()
+            try store.write(rows, applied: store.applied)
+            amendment.completion(.success(rows))
+        } catch {
+            amendment.completion(.failure(error))
+        }
     }
 
     private static func advance(
@@ -413,6 +444,7 @@ public final class StateWriter: Sendable {
                 defer { queue.askedEmpty = [] }
                 return .ready(.emptyWAL(queue.askedEmpty))
             }
+            if !queue.amendments.isEmpty { return .ready(.amend(queue.amendments.removeFirst())) }
             if let copy = queue.copy, now >= copy.due { return .ready(.copy(copy)) }
             if now >= scrubAt { return .ready(.scrub) }
             if let page = queue.wipe.page, now >= queue.wipe.due {

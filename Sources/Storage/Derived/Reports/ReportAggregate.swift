@@ -62,6 +62,8 @@ final class SessionHistory {
     private let id: Int64
     /// The number of items.
     let count: Int64
+    /// Whether an item that was asked for is missing or corrupt.
+    private(set) var lacksItems = false
     private let reader: StateReader
     private var firstPage: [HistoryItem]?
 
@@ -89,8 +91,9 @@ final class SessionHistory {
     private func page(from first: Int64) throws(StorageError) -> [HistoryItem] {
         guard first < count else { return [] }
         let last = min(count, first + Self.pageItems) - 1
-        return try reader.rows(
-            .history, major: id, minorIn: first...last, limit: Int(Self.pageItems)
-        ).compactMap { try? HistoryItem(value: $0.value) }
+        let rows = try reader.rows(
+            .history, major: id, minorIn: first...last, limit: Int(Self.pageItems))
+        if rows.count(where: { !$0.value.isEmpty }) < (first...last).count { lacksItems = true }
+        return rows.compactMap { try? HistoryItem(value: $0.value) }
     }
 }

@@ -7,7 +7,7 @@ import Wire
 /// The table `sources` has the checksum of every row of state.db that the aggregates include. A
 /// new connection compares the two files and reads the rows that differ. That one mechanism covers
 /// the first build, a crash, a snapshot install and an overflow of `ChangedRows`. After an orderly
-/// stop, a `ReportBacklog` names those rows instead.
+/// stop, a `ReportBacklog` names those rows instead, unless state.db was damaged.
 struct ReportFile: DerivedConnection {
     /// The work that brings the file up to a log index.
     private struct Round {
@@ -37,6 +37,8 @@ struct ReportFile: DerivedConnection {
     private(set) var erased: Int64 = 0
     private(set) var aggregates: [any ReportAggregate] = []
     private var round: Round?
+    /// Whether state.db failed to match its sums when the files were last compared.
+    private var isSourceDamaged = false
     let database: Database
     private let getSources: Statement
     private let putSource: Statement
@@ -90,6 +92,11 @@ struct ReportFile: DerivedConnection {
     ) throws(StorageError) -> UInt64? {
         var round: Round
         if let begun = self.round { round = begun } else { round = try begin(changes, reader) }
+        if self.round == nil, !round.tables.isEmpty {
+            // The scrub reports the damage, but the node may stop before it gets there.
+            let tables = ReportChange.tables + [.evictedSession]
+            isSourceDamaged = (try? reader.verifySums(of: tables)) == nil
+        }
         if round.keys.isEmpty { try compare(&round, reader) }
         if !round.keys.isEmpty { try read(&round.keys, reader, rows: rows) }
         guard round.keys.isEmpty, round.tables.isEmpty else {
@@ -125,6 +132,8 @@ struct ReportFile: DerivedConnection {
 
     /// Stores the rows that are still to be read, if they are known. Close the connection next.
     func saveBacklog(_ changes: ChangedRows, _ reader: StateReader) throws(StorageError) {
+        // No backlog could name the rows that an operator puts back while the node is stopped.
+        guard !isSourceDamaged, !reader.isTolerant else { return }
         let round: Round
         if let begun = self.round { round = begun } else { round = try begin(changes, reader) }
         let batch = changes.take()
@@ -181,6 +190,8 @@ struct ReportFile: DerivedConnection {
 
     private mutating func read(_ key: RowKey, _ reader: StateReader) throws(StorageError) {
         let value = try reader.row(key.table, major: key.major, minor: key.minor)
+        // A corrupt row keeps its earlier contribution.
+        if reader.isTolerant, value?.isEmpty == true { return }
         let numbers = [Int64(key.table.rawValue), key.major, key.minor]
         if let value {
             putSource.bind(numbers + [StateTable.crc(key.table, key.major, key.minor, value[...])])
@@ -194,6 +205,11 @@ struct ReportFile: DerivedConnection {
             totalsIndex = max(totalsIndex, UInt64(clamping: index))
         }
         for place in aggregates.indices { try aggregates[place].take(change) }
+        if case .session(_, _, let history) = change, history.lacksItems {
+            // Aggregates never read an item twice. Without its layout, the next open rebuilds the
+            // file.
+            try database.execute("UPDATE layout SET body = x''")
+        }
     }
 
     /// Moves the WAL into the file once it has grown.

@@ -20,6 +20,7 @@ public final class ReportIndexer: Sendable {
     }
 
     private let changes: ChangedRows
+    private let reader: StateReader
     private let waiters = ReportWaiters()
     private let pause = ReportPause()
     private let follower: Follower
@@ -31,6 +32,7 @@ public final class ReportIndexer: Sendable {
         onFailure: @escaping @Sendable (StorageError) -> Void
     ) {
         changes = ChangedRows(after: applied, limit: limits.changedRows)
+        self.reader = reader
         let search = SearchIndexer.Limits()
         let pace = Follower.Pace(
             rest: limits.rest, restParts: limits.restParts, failurePause: limits.failurePause,
@@ -52,6 +54,12 @@ public final class ReportIndexer: Sendable {
     public func catchUp(to index: UInt64, completion: @escaping @Sendable () -> Void) -> UInt64 {
         defer { follower.hurry() }
         return waiters.add(index, completion)
+    }
+
+    /// Skips the rows that state.db has lost for good. The next start looks for them again.
+    public func tolerateDamage() {
+        reader.tolerateDamage()
+        follower.hurry()
     }
 
     /// Ends a wait without calling its completion.

@@ -26,6 +26,7 @@ public final class SearchIndexer: Sendable {
     }
     private let follower: Follower
     private let erasures: ReportedErasures
+    private let reader: StateReader
 
     /// Starts the thread. `onFailure` is told on it when a file can't be read or written; it goes
     /// on by itself.
@@ -40,6 +41,7 @@ public final class SearchIndexer: Sendable {
             store: store, reader: reader, batchRows: limits.batchRows,
             sweep: SearchSweep(maxRest: limits.sweepRest))
         erasures = work.sweep.erasures
+        self.reader = reader
         follower = Follower(name: "search", work, pace, onFailure: onFailure)
     }
 
@@ -48,6 +50,12 @@ public final class SearchIndexer: Sendable {
 
     /// A search or an erasure needs the index, so the thread must not stop for a burst.
     public func resume() { follower.resume() }
+
+    /// Skips the rows that state.db has lost for good. The next start reads all rows again.
+    public func tolerateDamage() {
+        reader.tolerateDamage()
+        follower.hurry()
+    }
 
     /// Reports the finished erasures, whose sessions are then removed.
     public func forget(_ finished: [FinishedErasure]) { erasures.list.withLock { $0 = finished } }
@@ -86,8 +94,11 @@ struct SearchWork: Following {
         let applied = try reader.appliedIndex()
         let erased = try reader.erasureMark()
         let purged = try reader.purgeMark()
-        let begun = try store.place(
-            in: try reader.stamp(), applied: applied, erased: erased, purged: purged)
+        var stamp = try reader.stamp()
+        // This stamp matches no file after a restart, when the skipped rows may be back.
+        let incomplete = Text(stamp.string + " incomplete")
+        if reader.isTolerant, try store.progress().stamp == incomplete { stamp = incomplete }
+        let begun = try store.place(in: stamp, applied: applied, erased: erased, purged: purged)
         var place = begun
         let rows = try reader.arrivals(.history, after: place.row, limit: batchRows) { row in
             // A row that does not read is found by the scrub, not here.
@@ -105,6 +116,7 @@ struct SearchWork: Following {
         let current = try store.place(
             in: place.stamp, applied: applied, erased: erased, purged: purged)
         guard current == begun else { return nil }
+        if reader.isTolerant { place.stamp = incomplete }
         if place != begun { try store.add(batch, place) }
         return isCaughtUp ? applied : nil
     }
