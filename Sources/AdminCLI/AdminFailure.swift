@@ -14,6 +14,8 @@ struct AdminFailure: Error, CustomStringConvertible {
     var errorCode: String?
     /// The path of the refused field in the request's body, if the node named one.
     var field: String?
+    /// The kind of rule that the field broke.
+    var rule: String?
 
     /// A failure in these words.
     init(_ description: String, code: Int32) {
@@ -33,6 +35,7 @@ struct AdminFailure: Error, CustomStringConvertible {
         reason = said + name
         errorCode = problem?["code"]?.string
         field = problem?["field"]?.string
+        rule = problem?["rule"]?.string
     }
 
     /// The exit code for a status.

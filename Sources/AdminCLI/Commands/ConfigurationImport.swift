@@ -257,8 +257,11 @@ final class ConfigurationImport {
     ) {
         guard let entries = new?.value.elements else { return }
         func name(_ entry: JSONValue) -> JSONValue? {
-            guard let key else { return entry }
-            return entry[key]
+            // The node drops blanks around a name.
+            let words = key.map { entry[$0] } ?? entry
+            return words?.string.map {
+                .text(Text($0.split(separator: " ").joined(separator: " ")))
+            }
         }
         let kept = entries.compactMap(name) + entries.compactMap { $0["previousName"] }
         for gone in (old?.elements ?? []).compactMap(name) where !kept.contains(gone) {

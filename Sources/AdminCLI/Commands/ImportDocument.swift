@@ -80,12 +80,25 @@ struct ImportDocument {
     /// A node's refusal of an item, at the field that the refusal names.
     func failure(_ refusal: AdminFailure, of item: Item) -> AdminFailure {
         guard let reason = refusal.reason else { return refusal }
-        var place = item.path
+        var (place, value) = (item.path, Optional(item.value))
         for part in (refusal.field ?? "").replacing("[", with: ".[").split(separator: ".") {
             let names = [String(part), Self.namesInFile[String(part)]].compactMap { $0 }
             let paths = names.map { place + ($0.hasPrefix("[") ? "" : ".") + $0 }
-            guard let path = paths.first(where: file.contains) else { break }
-            place = path
+            guard let at = paths.firstIndex(where: file.contains) else { break }
+            place = paths[at]
+            let index = part.hasPrefix("[") ? Int(part.dropFirst().dropLast()) : nil
+            value = index.map { value?.elements?.dropFirst($0).first } ?? value?[names[at]]
+        }
+        // The node names only the list if one of its words is not among the allowed ones.
+        let allowed = reason.split { ", ".contains($0) }.map {
+            $0.hasSuffix(".") ? $0.dropLast() : $0
+        }
+        if refusal.rule == "choice",
+            let wrong = value?.elements?.firstIndex(where: {
+                $0.string.map { !allowed.contains($0[...]) } ?? false
+            })
+        {
+            place += "[\(wrong)]"
         }
         let text = reason.replacing("poolId", with: "pool").replacing("linkId", with: "link")
         return failure(at: place, text, code: refusal.code)

@@ -159,6 +159,7 @@ def test_expired_sessions_clicks_and_files_are_losses_too(new_cluster, tmp_path)
     (("menu", "published", "steps", 0, "id"), 0.125, "must be a string"),
     (("customerSchema", "fields", 1, "type"), "Number", "must be one of: text"),
     (("customerSchema", "fields", 2, "key"), "not used", "must start with a letter"),
+    (("members", 0, "permissions", 1), "Transfer", "can contain only view"),
     (("members", 0, "inScope"), "yes", "inScope"),
     (("desk", "cannedReplies", 1, "text"), "t" * 4097, "at most 4096 bytes"),
 ], ids=lambda each: ".".join(map(str, each)) if isinstance(each, tuple) else "")
