@@ -53,11 +53,12 @@ extension APIServer {
     ) {
         guard !span.isEmpty else { return completion(0) }
         let (limit, now) = (Self.expiringPerStep, logTime.milliseconds)
-        read(call) { (reader) throws(StorageError) -> (count: Int64, next: Int64?) in
+        read(call, skipsLost: true) {
+            (reader) throws(StorageError) -> (count: Int64, next: Int64?) in
             let rows = try reader.scan(.session, after: (after, 0), limit: limit)
             var count: Int64 = 0
             for row in rows {
-                // The checksum held, so a row that cannot be decoded is from a newer release.
+                // Retention also skips a row that is lost, or is from a newer release.
                 guard let session = try? Session(SessionID(row.major), row: row.value) else {
                     continue
                 }

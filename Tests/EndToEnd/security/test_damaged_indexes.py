@@ -59,6 +59,7 @@ def test_indexes_are_built_around_corrupt_rows_and_catch_up_once_those_are_back(
     alone.restart(lambda: drop_indexes(node))
     wait_until("others are listed", lambda: is_listed(alone, alone.other, alone.others), 30)
     wait_until("others are found", lambda: found(alone, "Line") == {alone.others}, 30)
+    alone.desk.admin.post(f"{alone.other.project}/data-loss", {"sessionRetentionSeconds": 86400})
 
     def mend():
         execute(node, MEND, int(alone.earlier), "Line 1")
