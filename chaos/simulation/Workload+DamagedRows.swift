@@ -37,12 +37,26 @@ extension Workload {
     private func loseWrite(after former: EvictedSession, at member: SimulatedCluster.Member) throws
     {
         let isMissing = cluster.chance.happens(permille: 300)
+        if isMissing, cluster.ids.count == 1 { try rebuild(former.id, at: member) }
         member.disk.damaged[former.id] = .some(isMissing ? nil : former)
         let loss = isMissing ? "rows" : "last write"
         cluster.note { "node \(member.id) loses the \(loss) of session \(former.id)" }
         guard isMissing else { return }
         let session = try Session(former.id, row: former.row)
         try parkUpdate(of: Chat(project: session.project, user: session.user))
+    }
+
+    /// A single node's operator replaces a session. The checkers of sales need the outcomes.
+    private func rebuild(_ id: SessionID, at member: SimulatedCluster.Member) throws {
+        guard let row = member.disk.evicted([id]).first?.row,
+            let state = member.process?.replica.state.routing
+        else { return }
+        let lost = try Session(id, row: row)
+        var remains = SessionRemains(user: lost.user)
+        (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
+        guard !lost.hasOutcomes, let rows = state.substitute(for: id, from: remains) else { return }
+        cluster.note { "node \(member.id) rebuilds session \(id)" }
+        _ = try cluster.submit(.eviction(.rebuild(rows)), at: member.id) { _ in }
     }
 
     private func parkUpdate(of chat: Chat) throws {
