@@ -15,9 +15,7 @@ extension RoutingState {
         let press = MenuPress(prompt: numbers[0], choice: numbers[1], at: now.time)
         guard var session = known, hasMenu(chat.project), session.menuPlace?.prompt == press.prompt
         else {
-            // Once an agent has completed the session, the same press is a new request.
-            let isServed = level >= .fifth && known?.state == .completed && known?.isOfBot == false
-            if !isServed, known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
+            if known?.lastMenuPress?.isRepeated(by: press) == true { return .repeated }
             guard level >= .fifth, user.rawValue > 0 else { return .outdated }
             return pressOldButton(press, keys: Array(numbers[2...]), chat, known, presser, in: slot)
         }

@@ -153,6 +153,8 @@ extension RoutingState {
     mutating func complete(_ session: inout Session, by agent: AgentID?, in slot: Int) {
         let wasWithBot = session.state == .bot
         closeOpen(&session, in: slot)
+        // From now on, the press that brought a person is a new request and no double tap.
+        if level >= .fifth, !wasWithBot { session.menuProgress = nil }
         let item: HistoryItem.What = agent.map { .completed(by: $0) } ?? .autoCompleted
         record(wasWithBot ? .botEnded(by: agent) : item, in: &session)
         scheduleRating(of: &session, in: slot)

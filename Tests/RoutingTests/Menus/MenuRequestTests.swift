@@ -245,6 +245,17 @@ import Wire
         #expect(shop.session.state == .assigned)
     }
 
+    @Test func `A double tap ends a returned session once`() {
+        var shop = MenuShop()
+        shop.write()
+        shop.tap("Person")
+        let (id, version) = (shop.session.id, shop.session.version)
+        shop.world.done(.bot(.returnToBot(id, by: shop.ana, version: version)))
+        let hours = shop.data("Hours")
+        #expect([hours, hours].map { shop.press($0) } == [.accepted, .repeated])
+        #expect(shop.session.state == .completed)
+    }
+
     @Test(arguments: ["menu", "button", "requestAgent"])
     func `A request for a person ends an answer and a snooze`(way: String) throws {
         var shop = MenuShop()
