@@ -53,6 +53,8 @@ import Wire
         session.outcomes = [.sample]
         session.translatedThrough = 7
         session.writtenIndex = 32
+        session.deletedMessages.noteMessage(38)
+        _ = session.deletedMessages.insert(37)
         (session.refusedCalls, session.hasStaleContactButton) = ([33], true)
         session.undelivered = UndeliveredReplies(
             messages: [OutboxID(34)], index: 35, author: AgentID(36))
