@@ -70,6 +70,7 @@ def test_a_manager_dismisses_the_reply_from_the_live_board(office, action):
     telegram_fails(office)
     ana, path = office.api_of("Ana"), f"/api/v1/sessions/{session['id']}"
     ana.post(f"{path}/reply", {"text": REPLY})
+    # The failure usually arrives in the same burst of notifications as the assignment.
     ana.post(f"{path}/{action}", {"version": session["version"]})
     expect(desk.locator(".toast", has_text=f"Reply not delivered: {MARTA}")).to_be_visible()
     tab(desk).click()

@@ -74,10 +74,10 @@ export async function notify(kind, session) {
 const isRead = ({ id }) => [reading, localStorage.getItem(READING)].includes(id);
 
 /** Notifies on the channels that the agent wants for an event, unless the session is being read. */
-export function announce(event, session, title) {
+export function announce(event, session, title, { hasToast = true } = {}) {
     if (!state.me || isRead(session)) return;
     if (wants(event, 'sound')) soundOnce(event);
-    if (wants(event, 'toast') && !document.hidden) add('toast', event, session, title);
+    if (hasToast && wants(event, 'toast') && !document.hidden) add('toast', event, session, title);
     const isElsewhere = reading === null && localStorage.getItem(READING) === null;
     if (wants(event, 'desktop') && isElsewhere) add('desktop', event, session, title);
 }
@@ -103,12 +103,13 @@ function announceUndelivered() {
         const { index, author, agent } = session.undelivered;
         const isOwn = [author.id, agent?.id].includes(state.me.agent.id);
         if (!isOwn || Number(index) <= state.missesAfter) continue;
-        // The agent has finished with this session, and is about to leave it if it is still open.
-        if (hasEnded(session) && (isRead(session) || !wants(SHARED.undelivered, 'toast'))) {
-            const title = t('notify.title.undelivered', { name: session.customer.name });
-            SHOW.toast({ title, hash: `#/undelivered/${session.id}` });
+        const title = t('notify.title.undelivered', { name: session.customer.name });
+        // It has a toast of its own, because in a burst the session's assignment would replace it.
+        // An agent who has finished with the session is about to leave it if it is still open.
+        if (hasEnded(session) || (!isRead(session) && wants(SHARED.undelivered, 'toast'))) {
+            SHOW.toast({ title, hash: `#/${areaOf('undelivered', session)}/${session.id}` });
         }
-        notify('undelivered', session);
+        announce(SHARED.undelivered, session, title, { hasToast: false });
     }
 }
 
