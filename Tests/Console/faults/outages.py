@@ -39,6 +39,8 @@ class Wire:
         expect(self.page.locator(".banner")).to_be_visible()
 
     def mend(self):
+        # Going offline would also abort the modules that the page is still loading.
+        expect(self.page.locator(".desk-loading")).to_have_count(0)
         self.is_cut = False
         # The page gives up a connection that is pending, and opens another at once.
         self.page.context.set_offline(True)
