@@ -78,6 +78,11 @@ struct DigestWatch: Sendable {
         newestHeard = max(newestHeard ?? report.index, report.index)
     }
 
+    /// Whether a peer has sent a digest that has not been compared yet.
+    func hasReport(from peer: NodeID) -> Bool {
+        peers.contains { $0.id == peer && $0.waiting != nil }
+    }
+
     /// Compares what can be compared by now; gives our digests where a peer's differed.
     mutating func compare(applied: LogIndex) -> [(peer: NodeID, mine: Report)] {
         var found: [(peer: NodeID, mine: Report)] = []

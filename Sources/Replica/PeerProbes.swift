@@ -124,12 +124,22 @@ extension Replica {
     mutating func sendProbes() {
         guard let deadline = probes.nextDeadline, deadline <= now else { return }
         for peer in probes.takeDue(at: now, interval: probeInterval) {
+            // A follower otherwise hears only leaders, and the nodes that could tell it about a
+            // majority stop doing so once the wrong nodes have stopped.
+            if isSuspended { sendDigest(to: peer) }
             outgoing.append((peer, .probe(token: PeerProbes.token(at: now))))
         }
         measured()
     }
 
+    private mutating func sendDigest(to peer: NodeID) {
+        outgoing.append((peer, .report(DigestWatch.Report(index: mark.index, digest: mark.digest))))
+        // A report alone also says that the disk has space.
+        if room != .ok { outgoing.append((peer, .room(room))) }
+    }
+
     mutating func answerProbe(_ token: UInt64, from peer: NodeID) {
+        if watch.hasReport(from: peer) { sendDigest(to: peer) }
         let microseconds = UInt32(clamping: Int64(raft.lastWriteDuration / .microseconds(1)))
         let reply = PeerMessage.probeReply(
             token: token, wall: wall, writeMicroseconds: microseconds, applied: mark.index,
