@@ -46,7 +46,8 @@ extension Workload {
         try parkUpdate(of: Chat(project: session.project, user: session.user))
     }
 
-    /// A single node's operator replaces a session. The checkers of sales need the outcomes.
+    /// A single node's operator replaces a session. A substitute has no outcomes or links, which
+    /// the checkers of sales and conversions need.
     private func rebuild(_ id: SessionID, at member: SimulatedCluster.Member) throws {
         guard let row = member.disk.evicted([id]).first?.row,
             let state = member.process?.replica.state.routing
@@ -54,7 +55,9 @@ extension Workload {
         let lost = try Session(id, row: row)
         var remains = SessionRemains(user: lost.user)
         (remains.previous, remains.historyCount) = (lost.previous, lost.historyCount)
-        guard !lost.hasOutcomes, let rows = state.substitute(for: id, from: remains) else { return }
+        guard !lost.hasOutcomes, lost.firstTouch == nil,
+            let rows = state.substitute(for: id, from: remains)
+        else { return }
         cluster.note { "node \(member.id) rebuilds session \(id)" }
         _ = try cluster.submit(.eviction(.rebuild(rows)), at: member.id) { _ in }
     }
