@@ -11,14 +11,12 @@ HERE = pathlib.Path(__file__).parent
 sys.path[:0] = [str(HERE), str(HERE.parent)]
 
 import builds  # noqa: E402
-from driver.configuration import make_cluster  # noqa: E402
-from driver.processes import Cluster  # noqa: E402
+from clusters import cluster_maker  # noqa: E402
 from driver.standin import StandIn  # noqa: E402
 from driver.waiting import free_ports  # noqa: E402
 from office import Office  # noqa: E402
 
 RUNS = itertools.count(1)
-QUICK_LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
 
 
 def pytest_configure(config):
@@ -46,21 +44,10 @@ def standin(tmp_path_factory):
 @pytest.fixture
 def new_cluster(tmp_path_factory, standin):
     """Makes clusters that are not started yet. `changes` is merged into their configuration."""
-    made = []
-
-    def make(nodes=1, **changes):
-        ports = free_ports(3 * nodes)
-        directory = tmp_path_factory.mktemp("cluster")
-        changes["limits"] = {**QUICK_LIMITS, **changes.get("limits", {})}
-        make_cluster(
-            directory, [ports[n::nodes] for n in range(nodes)], telegram=standin.url,
-            changes=changes)
-        made.append(Cluster(directory, bound=True))
-        return made[-1]
-
-    yield make
-    for cluster in made:
-        cluster.kill()
+    with cluster_maker(tmp_path_factory) as make:
+        yield lambda nodes=1, quick_elections=False, **changes: make(
+            nodes, start=False, quick_elections=quick_elections, changes=changes,
+            telegram=standin.url)
 
 
 @pytest.fixture

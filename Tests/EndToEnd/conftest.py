@@ -10,20 +10,12 @@ import pytest
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
 sys.path.insert(0, str(ROOT / "Tests" / "EndToEnd" / "support"))
 sys.path.insert(0, str(ROOT / "chaos" / "failover"))
-sys.path.append(str(ROOT / "chaos"))
 
 import builds  # noqa: E402
+from clusters import cluster_maker  # noqa: E402
 from desk import Desk, keep_consoles_open  # noqa: E402
-from driver.configuration import make_cluster  # noqa: E402
-from driver.processes import Cluster  # noqa: E402
 from driver.standin import StandIn  # noqa: E402
 from driver.waiting import free_ports  # noqa: E402
-from storm import shim  # noqa: E402
-
-# The node of each cluster whose disk is slow, so that it applies what the others have long
-# acknowledged: a test that counts on luck there fails every time. See `make lagging`.
-LAGGING_NODE = int(os.environ.get("LAGGING_NODE", 0))
-LAG_SECONDS = 0.06
 
 
 def pytest_configure(config):
@@ -50,63 +42,49 @@ def standin(tmp_path_factory):
         yield standin
 
 
-def make_clusters(tmp_path_factory):
-    """Makes and starts clusters, and kills them in the end."""
-    made = []
-
-    def make(nodes=3, start=True, **settings):
-        ports = free_ports(3 * nodes)
-        directory = tmp_path_factory.mktemp("cluster")
-        # Every node keeps a quarter of this as a reserve, and there are many nodes. A desk has many
-        # passwords; at their usual price they would be most of what these tests take.
-        changes = dict(settings.pop("changes", None) or {})
-        changes["limits"] = {
-            "diskReserveMiB": 16, "passwordCost": 10, **changes.get("limits", {})}
-        make_cluster(directory, list(zip(*[iter(ports)] * 3)), changes=changes, **settings)
-        cluster = Cluster(directory, bound=True)
-        made.append(cluster)
-        if LAGGING_NODE and nodes >= 3:
-            disk = shim.Shim(shim.build("shim.c", directory), directory / "lagging.control")
-            disk.slow_syncs(LAG_SECONDS)
-            cluster[LAGGING_NODE].environment = disk.environment
-        if start:
-            cluster.start()
-        return cluster
-
-    yield make
-    for cluster in made:
-        cluster.kill()
-
-
 @pytest.fixture
 def new_cluster(tmp_path_factory):
     """Makes clusters for one test."""
-    yield from make_clusters(tmp_path_factory)
+    with cluster_maker(tmp_path_factory) as make:
+        yield make
 
 
 @pytest.fixture(scope="module")
 def module_cluster(tmp_path_factory):
     """Makes clusters for a module."""
-    yield from make_clusters(tmp_path_factory)
+    with cluster_maker(tmp_path_factory) as make:
+        yield make
+
+
+def share_cluster(tmp_path_factory, standin, nodes):
+    with cluster_maker(tmp_path_factory) as make:
+        shared = make(nodes, telegram=standin.url)
+        skipped = shared.skipped
+        yield shared
+        # Whatever the tests did: every node still runs, and all agree.
+        assert shared.running() == shared.nodes
+        assert len({status["digest"] for status in shared.wait_level()}) == 1
+        assert shared.skipped == skipped, "a test moved a shared clock"
 
 
 @pytest.fixture(scope="session")
 def cluster(tmp_path_factory, standin):
-    """Three nodes that every test may use and none may hurt."""
-    for make in make_clusters(tmp_path_factory):
-        shared = make(telegram=standin.url)
-        yield shared
-        # Whatever the tests did: every node still runs, and all agree.
-        assert len(shared.running()) == 3
-        assert len({status["digest"] for status in shared.wait_level()}) == 1
+    """One node, or three in `make lagging`, that every test may use and none may hurt."""
+    yield from share_cluster(tmp_path_factory, standin, None)
 
 
-def make_desks(cluster, standin):
-    """Makes desks on the shared cluster, and closes their consoles in the end."""
+@pytest.fixture(scope="session")
+def three_nodes(tmp_path_factory, standin):
+    """Like `cluster`, for tests of what passes between nodes."""
+    yield from share_cluster(tmp_path_factory, standin, 3)
+
+
+def make_desks(request, standin):
+    """Makes desks on a shared cluster, by default `cluster`. Closes their consoles in the end."""
     desks = []
 
-    def make(*names, **settings):
-        desk = Desk(cluster, standin, names, **settings)
+    def make(*names, on=None, **settings):
+        desk = Desk(on or request.getfixturevalue("cluster"), standin, names, **settings)
         desks.append(desk)
         return desk
 
@@ -116,15 +94,15 @@ def make_desks(cluster, standin):
 
 
 @pytest.fixture
-def new_desk(cluster, standin):
+def new_desk(request, standin):
     """Makes desks (a project of its own, with agents) for one test."""
-    yield from make_desks(cluster, standin)
+    yield from make_desks(request, standin)
 
 
 @pytest.fixture(scope="module")
-def shared_desk(cluster, standin):
+def shared_desk(request, standin):
     """Makes desks for a module whose tests differ by their customers alone: passwords take time."""
-    yield from make_desks(cluster, standin)
+    yield from make_desks(request, standin)
 
 
 @pytest.fixture(scope="session")

@@ -29,7 +29,7 @@ from .membership import Members
 from .menu_bot import MENU
 from .pages import Pages
 from .proxies import Proxies
-from .shim import Shim, build, compiler, faketime
+from .shim import Shim, build, compiler
 from .storm import Storm, gaps_after_kills, long_gaps, longest_gap, slow_recoveries
 from .supervisor import Supervisor
 from .workload import Workload
@@ -46,7 +46,7 @@ JUDGING_BYTES = 8 << 30
 # Why a fault is left out, by the ability that it needs.
 REQUIREMENTS = {
     "delay": "needs root to install a C compiler",
-    "shim": "needs root to install libfaketime and a C compiler",
+    "shim": "needs root to install a C compiler",
     "members": "needs root to create network namespaces",
     "disks": "needs root and loop devices to mount small file systems",
 }
@@ -323,7 +323,7 @@ def choose_faults(arguments):
 def abilities(network):
     """What faults may need and can be had here."""
     able = {"delay"} if network == "proxies" else set()
-    if compiler() and faketime():
+    if compiler():
         able.add("shim")
     if compiler() and network == "namespaces":
         able.add("delay")

@@ -1,27 +1,19 @@
-"""What is loaded into a node to break its disk (shim.c) and its wall clock (libfaketime), and the
-storm's small C programs, compiled when needed."""
+"""What is loaded into a node to break its disk and move its clocks (shim.c), and the storm's small
+C programs, compiled when needed."""
 
 import mmap
 import pathlib
 import shutil
-import struct
 import subprocess
 
-from driver.privileges import NeedsRoot
-
 HERE = pathlib.Path(__file__).resolve().parent
-_FATAL, _DELAY, _ERRORS, _SYNCS = 0, 8, 16, 24
-_BYTES = 32
+_FATAL, _DELAY, _ERRORS, _SYNCS, _WALL, _SKIPPED, _HURRIED = range(7)
+_BYTES = 56
 
 
 def compiler():
     """A C compiler, or None: the Swift toolchain brings clang."""
     return next(filter(None, map(shutil.which, ("cc", "gcc", "clang"))), None)
-
-
-def faketime():
-    """The path of libfaketime for programs with threads, or None."""
-    return next(pathlib.Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"), None)
 
 
 def build(source, directory):
@@ -38,25 +30,17 @@ class Shim:
     """What one node's shim is told; it holds over the node's restarts."""
 
     def __init__(self, library, path):
-        if not faketime():
-            raise NeedsRoot("to install libfaketime (cluster/prepare chaos)")
         pathlib.Path(path).write_bytes(bytes(_BYTES))
         with open(path, "r+b") as file:
-            self._map = mmap.mmap(file.fileno(), _BYTES)
-        self._clock = pathlib.Path(f"{path}.clock")
-        self.set_clock(0)
-        self.environment = {
-            "LD_PRELOAD": f"{library} {faketime()}", "STORM_CONTROL": str(path),
-            "FAKETIME_TIMESTAMP_FILE": str(self._clock), "FAKETIME_NO_CACHE": "1",
-            # Neither the monotonic clock is touched, nor waits that go by it, nor files' times.
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
-            "NO_FAKE_STAT": "1"}
+            # Each field is read and written whole, so the node never sees half a change.
+            self._fields = memoryview(mmap.mmap(file.fileno(), _BYTES)).cast("q")
+        self.environment = {"LD_PRELOAD": str(library), "STORM_CONTROL": str(path)}
 
     def _set(self, place, value):
-        self._map[place:place + 8] = struct.pack("<q", value)
+        self._fields[place] = value
 
     def _get(self, place):
-        return struct.unpack("<q", self._map[place:place + 8])[0]
+        return self._fields[place]
 
     @property
     def syncs(self):
@@ -65,10 +49,15 @@ class Shim:
 
     def set_clock(self, seconds):
         """Puts the wall clock off by this much."""
-        # It is read at each look at the clock, and so must never be half written.
-        written = self._clock.with_suffix(".new")
-        written.write_text(f"{seconds:+.3f}\n")
-        written.replace(self._clock)
+        self._set(_WALL, round(seconds * 1e9))
+
+    def skip(self, seconds: float) -> None:
+        """Moves both clocks forward, so that the timers of this period are due at once."""
+        self._set(_SKIPPED, self._get(_SKIPPED) + round(seconds * 1e9))
+
+    def hurry(self, seconds: float) -> None:
+        """Like `skip`, but leaves the wall clock alone."""
+        self._set(_HURRIED, self._get(_HURRIED) + round(seconds * 1e9))
 
     def kill_at_sync(self, count):
         """Kills the process in place of its sync of this number, counted from now; 0 heals."""

@@ -170,6 +170,15 @@ class Node:
             f"node {self.number} applies {index}",
             lambda: int(self.status()["applied"]) >= int(index))
 
+    def wait_settled(self, index: int) -> None:
+        """Waits until a log index is in all of the node's files, and its log lines are written."""
+        def is_settled() -> bool:
+            status = get_json(self.operations, "/status?hurry=1")
+            # Releases before 0.4.0 report neither their indexes nor their log lines.
+            done = [status["applied"], status["stateWritten"], *status.get("indexed", {}).values()]
+            return min(map(int, done)) >= index and not status.get("queuedLogLines")
+        wait_until(f"node {self.number} has settled at {index}", is_settled)
+
     def wait_logged(self, text: str) -> None:
         """Waits for a text in the node's log, which is written after the event that it reports."""
         wait_until(f"node {self.number} logs {text!r}", lambda: text in self.log.read_text())
@@ -203,9 +212,13 @@ class Cluster:
         """Makes and starts a node that asks the present ones for the members; gives it."""
         through = [node.configuration["peer"]["listen"] for node in self.running()]
         node = Node(make_joiner(self.directory, number, ports, through), self.nodes[0].bound)
-        self.nodes.append(node)
+        self.add(node)
         node.start()
         return node
+
+    def add(self, node: Node) -> None:
+        """Counts a further node as part of the cluster."""
+        self.nodes.append(node)
 
     @property
     def admin_password(self):

@@ -6,7 +6,7 @@ CANCEL = "/api/v1/me/requests/cancel"
 
 
 def test_a_cancellation_is_final_across_a_leaders_death_and_a_restart(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana", "Wei"])
     user = new_user()
     desk.open_console("Ana")

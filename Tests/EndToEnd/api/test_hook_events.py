@@ -15,7 +15,7 @@ EVENTS = ["session.opened", "session.assigned", "session.unassigned", "session.c
 
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
-    return module_cluster(telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
+    return module_cluster(nodes=3, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
 
 
 @pytest.fixture

@@ -112,7 +112,7 @@ def test_an_index_that_is_behind_is_never_passed_off_as_whole(new_cluster):
 
 
 def test_statistics_are_right_after_a_snapshot(new_cluster):
-    cluster = new_cluster(changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=3, changes={"limits": {"trailingEntries": 100}})
     desk = Desk(cluster, None, ["Ana"], permissions=ALL)
     leader = cluster.wait_leader()
     away = next(node for node in cluster.nodes if node is not leader)

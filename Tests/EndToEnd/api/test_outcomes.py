@@ -17,7 +17,7 @@ SALE = {"type": "sale", "amount": "19.9", "currency": "usd"}
 
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
-    return module_cluster(telegram=standin.url, changes={
+    return module_cluster(nodes=3, telegram=standin.url, changes={
         "hooks": {"allowPrivate": True}, "limits": {"evictionSeconds": 1}})
 
 

@@ -20,7 +20,7 @@ VALUES = {"city": '<b>"Zürich"</b>', "seats": 12.5, "since": "2024-02-29", "pla
 
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
-    return module_cluster(telegram=standin.url, changes={
+    return module_cluster(nodes=3, telegram=standin.url, changes={
         "hooks": {"allowPrivate": True}, "limits": {"evictionSeconds": 1}})
 
 

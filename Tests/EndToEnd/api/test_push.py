@@ -235,7 +235,7 @@ def test_a_device_needs_level_4_and_a_public_endpoint(new_cluster, service, leve
 
 def test_devices_and_waiting_notifications_survive_key_rotation_and_failover(
         new_cluster, standin, service, hooks):
-    cluster = new_cluster(telegram=standin.url, changes={"hooks": hooks})
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes={"hooks": hooks})
     cluster.wait_level()
     desk = Desk(cluster, standin, ["Ana"], project=PROJECT)
     [key] = {desk.browser("Ana", number).get(PUSH)["publicKey"] for number in (1, 2, 3)}

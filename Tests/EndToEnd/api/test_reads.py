@@ -4,21 +4,21 @@ import signal
 import threading
 
 import pytest
-from desk import STEADY_LEADER, Desk, new_user
+from desk import Desk, new_user
 from driver.api import ApiError
 from driver.waiting import wait_until
 
 AT_LEAST = "Roundhouse-At-Least"
 # For a leader that must still accept a request after its followers have stopped.
 slow_to_step_down = pytest.mark.parametrize(
-    "patient", [STEADY_LEADER["limits"]], indirect=True, ids=["steady"])
+    "patient", [{"electionTimeoutMilliseconds": 1500}], indirect=True, ids=["steady"])
 
 
 @pytest.fixture
 def patient(new_cluster, request):
     """A cluster that any test may hurt, with an agent and short waits for the cluster."""
     limits = {"commandSeconds": 2, **getattr(request, "param", {})}
-    cluster = new_cluster(changes={"limits": limits})
+    cluster = new_cluster(nodes=3, changes={"limits": limits})
     desk = Desk(cluster, None, ["Ana"])
     # How new an answer must be is what each of these tests says itself.
     desk.admin = desk.admin.without_index()

@@ -21,7 +21,7 @@ IN_FLIGHT = 8
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
     return module_cluster(
-        telegram=standin.url, changes={**NODE_SETTINGS, "limits": {"evictionSeconds": 1}})
+        nodes=3, telegram=standin.url, changes={**NODE_SETTINGS, "limits": {"evictionSeconds": 1}})
 
 
 class Shop:

@@ -81,7 +81,7 @@ def wait_logged(node, text):
 
 
 def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
-    cluster = new_cluster(start=False, tls=True)
+    cluster = new_cluster(nodes=3, start=False, tls=True)
     one, two, three = cluster.nodes
     names = {node.number: f"node{node.number}.test:{peer_port(node)}" for node in cluster.nodes}
     for node in cluster.nodes:
@@ -130,7 +130,7 @@ def test_a_cluster_of_names_that_appear_late_and_move(new_cluster, hosts):
 
 @pytest.mark.timeout(120)
 def test_every_member_moves_although_one_is_down(new_cluster, hosts):
-    cluster = new_cluster(changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=3, changes={"limits": {"trailingEntries": 100}})
     one, two, three = cluster.nodes
     wait_until("level 3", lambda: all(node.status()["level"] >= 3 for node in cluster.nodes))
     desk = Desk(cluster, None, ["Ana"])
@@ -197,7 +197,7 @@ def test_level_2_stores_nothing_that_the_first_release_cannot_use(new_cluster, h
 
 
 def test_without_tls_a_name_must_resolve_to_loopback(new_cluster, hosts):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     one, two, _ = cluster.nodes
     hosts.set("open.test", "0.0.0.0")
     address = f"open.test:{peer_port(one)}"

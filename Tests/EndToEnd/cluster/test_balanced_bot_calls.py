@@ -58,7 +58,7 @@ def stop(server):
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_calls_are_neither_logged_nor_repeated(new_cluster, kind):
-    balancer = KINDS[kind](new_cluster(start=False))
+    balancer = KINDS[kind](new_cluster(nodes=3, start=False))
     received = []
 
     def call(method, path, body=None):

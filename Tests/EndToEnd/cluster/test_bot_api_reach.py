@@ -5,7 +5,6 @@ import json
 import socket
 
 import pytest
-from desk import STEADY_LEADER
 from driver.api import request
 from driver.waiting import free_ports, wait_until
 from intake import Intake
@@ -51,7 +50,7 @@ def configure(node, **telegram):
 @pytest.fixture
 def routed(new_cluster, standin):
     """A polled bot, and each node's route."""
-    cluster = new_cluster(start=False, changes=STEADY_LEADER)
+    cluster = new_cluster(nodes=3, start=False)
     with contextlib.ExitStack() as stack:
         routes = {}
         for node in cluster.nodes:
@@ -108,7 +107,7 @@ def test_trouble_that_every_node_would_have_moves_nothing(routed):
 @pytest.mark.parametrize("fault", ["tls", "proxy"])
 def test_a_reply_and_a_new_secret_reach_telegram_through_another_leader(
         new_cluster, standin, fault):
-    cluster = new_cluster(start=False, telegram=standin.url, changes=STEADY_LEADER)
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     broken = cluster[1]
     if fault == "tls":
         configure(broken, apiURL=standin.url.replace("http:", "https:"), proxy="none")

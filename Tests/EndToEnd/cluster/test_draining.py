@@ -111,7 +111,7 @@ def test_a_single_node_serves_while_it_drains_and_finishes_its_work(new_cluster,
 
 
 def test_work_moves_to_a_node_that_is_not_draining(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=LONG_DRAIN)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=LONG_DRAIN)
     desk = Desk(cluster, standin, ["Ana"], project={"mode": "onlineFirst"})
     leader = cluster.wait_leader()
     also_draining, successor = (node for node in cluster.nodes if node is not leader)
@@ -148,7 +148,7 @@ def test_work_moves_to_a_node_that_is_not_draining(new_cluster, standin):
 
 
 def test_the_leader_finishes_a_webhook_move_that_telegram_refused(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"])
     leader = cluster.wait_leader()
     node = cluster[leader.number % 3 + 1]

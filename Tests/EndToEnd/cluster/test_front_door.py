@@ -59,7 +59,7 @@ def texts(desk, user, node):
 @pytest.mark.parametrize("victim_leads", [False, True], ids=["a follower", "the leader"])
 def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
         new_cluster, standin, victim_leads):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     foreign = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     leader = cluster.leader().number
@@ -114,7 +114,7 @@ def test_the_webhooks_node_dies_and_intake_goes_on_within_15_seconds(
 
 
 def test_a_node_that_is_away_for_a_moment_keeps_its_webhook(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     leader = cluster.leader().number
     victim = leader % 3 + 1
@@ -128,7 +128,7 @@ def test_a_node_that_is_away_for_a_moment_keeps_its_webhook(new_cluster, standin
 
 
 def test_a_call_that_telegram_refuses_is_made_again(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     leader = cluster.leader().number
     victim = leader % 3 + 1
@@ -144,7 +144,7 @@ def test_a_call_that_telegram_refuses_is_made_again(new_cluster, standin):
 
 def test_a_move_that_telegram_refused_goes_on_though_the_node_is_back_and_another_leads(
         new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=WATCHING)
     leader = cluster.leader()
     victim = leader.number % 3 + 1

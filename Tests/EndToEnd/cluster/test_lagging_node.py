@@ -21,7 +21,7 @@ PASSWORD = "a password for one test"
 @pytest.fixture(scope="module")
 def cluster(module_cluster, tmp_path_factory):
     """Three nodes: `quick` leads, and `slow` has a slow disk."""
-    cluster = module_cluster()
+    cluster = module_cluster(nodes=3)
     folder = tmp_path_factory.mktemp("shim")
     disk = Shim(build("shim.c", folder), folder / "control")
     cluster.quick = cluster.wait_leader()
@@ -115,7 +115,7 @@ def test_a_new_cookie_opens_the_feed_and_who_left_meanwhile_is_no_ghost(cluster,
 
 
 def test_a_node_that_is_cut_off_says_that_it_cannot_tell(new_cluster):
-    cluster = new_cluster(changes={"limits": {"commandSeconds": 2}})
+    cluster = new_cluster(nodes=3, changes={"limits": {"commandSeconds": 2}})
     known = administrator(cluster[1].url, cluster.admin_password)
     unknown = Api(cluster[1].url, cookie=f"roundhouse={secrets.token_urlsafe(32)}")
     assert unknown.attempt("GET", "/api/v1/me").status == 401
@@ -129,7 +129,7 @@ def test_a_node_that_is_cut_off_says_that_it_cannot_tell(new_cluster):
 
 
 def test_only_so_many_strangers_wait_and_they_keep_no_agent_from_it(new_cluster):
-    cluster = new_cluster(changes={"limits": {"commandSeconds": 30}})
+    cluster = new_cluster(nodes=3, changes={"limits": {"commandSeconds": 30}})
     known = administrator(cluster[1].url, cluster.admin_password)
     unknown = Api(cluster[1].url, cookie=f"roundhouse={secrets.token_urlsafe(32)}")
     for number in (2, 3):

@@ -275,7 +275,7 @@ def test_conversations_in_progress_go_on(old_node, tmp_path, raised):
 
 
 def test_a_cluster_is_upgraded_node_by_node_and_then_raised(new_cluster):
-    cluster = new_cluster(changes={"newestLevel": 1})
+    cluster = new_cluster(nodes=3, changes={"newestLevel": 1})
     desk = Desk(cluster, None, ["Ana"])
     assert {node.status()["level"] for node in cluster.nodes} == {1}
     for number in (1, 2, 3):
@@ -312,7 +312,7 @@ def test_a_new_cluster_is_at_the_newest_level(cluster):
 
 
 def test_a_release_that_is_too_old_for_the_cluster_stops_and_says_so(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     wait_until("the rows tell the level", lambda: cluster[3].status()["statePendingRows"] == 0)
     # Its own rows tell it.

@@ -68,7 +68,7 @@ def start(*nodes):
 
 @pytest.mark.parametrize("level", [None, 2], ids=["newest level", "level 2"])
 def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster, level):
-    cluster = new_cluster(changes={"newestLevel": level} if level else None)
+    cluster = new_cluster(nodes=3, changes={"newestLevel": level} if level else None)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     updates = only_two_have_updates(desk)
@@ -94,7 +94,7 @@ def test_an_emptied_node_elects_no_stale_leader_and_rejoins(new_cluster, level):
 
 
 def test_a_replaced_directory_that_comes_back_does_not_vote(new_cluster, tmp_path):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     two.kill()
@@ -113,7 +113,7 @@ def test_a_replaced_directory_that_comes_back_does_not_vote(new_cluster, tmp_pat
 
 
 def test_a_directory_that_was_only_unmounted_still_counts(new_cluster, tmp_path):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, _ = cluster.nodes
     updates = only_two_have_updates(desk)
@@ -129,7 +129,7 @@ def test_a_directory_that_was_only_unmounted_still_counts(new_cluster, tmp_path)
 
 
 def test_an_older_copy_is_detected_by_a_peer_that_saw_the_original(new_cluster, tmp_path):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     two.stop()
@@ -154,7 +154,7 @@ def test_an_older_copy_is_detected_by_a_peer_that_saw_the_original(new_cluster, 
 
 
 def test_the_only_good_copy_is_kept_when_no_peer_could_detect_a_restore(new_cluster, tmp_path):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     three.stop()
@@ -187,7 +187,7 @@ def test_the_only_good_copy_is_kept_when_no_peer_could_detect_a_restore(new_clus
 
 
 def test_a_first_start_waits_for_every_founder(new_cluster):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     one, two, _ = cluster.nodes
     start(one, two)
     assert_no_leader(one, two)
@@ -199,7 +199,7 @@ def test_a_first_start_waits_for_every_founder(new_cluster):
 
 
 def test_founders_that_missed_the_first_start_found_no_second_cluster(new_cluster, tmp_path):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     one, two, three = cluster.nodes
     for node in (one, two):
         node.start(flags=["--allow-missing-founders"])
@@ -238,7 +238,7 @@ def test_every_node_of_a_grown_cluster_rejoins_with_its_own_configuration(new_cl
 
 
 def test_a_voter_that_missed_a_change_of_members_votes_for_the_newcomer(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     one, two, three = cluster.nodes
     one.stop()
@@ -258,7 +258,7 @@ def test_a_voter_that_missed_a_change_of_members_votes_for_the_newcomer(new_clus
 
 def test_an_emptied_joiner_rejoins_although_its_join_list_is_dead(new_cluster):
     """The leader has a lower ID, so the emptied node would normally be the one to dial."""
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     four = cluster.join(4, free_ports(3))
     members(cluster[1], "add", 4, four.configuration["peer"]["listen"], "--wait")

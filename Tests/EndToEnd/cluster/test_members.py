@@ -131,7 +131,7 @@ def test_one_three_five_and_back_while_traffic_flows(new_cluster):
 
 @pytest.mark.timeout(300)
 def test_a_rolling_restart_loses_no_request(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana", "Wei"])
     traffic = Traffic(cluster, desk)
     for node in cluster.nodes:
@@ -157,7 +157,7 @@ def test_a_rolling_restart_loses_no_request(new_cluster):
 
 
 def test_members_and_transfer_at_any_node(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     leader = cluster.wait_leader()
     follower = next(node for node in cluster.nodes if node.number != leader.number)
     listed = done(members(follower, "list")).splitlines()
@@ -201,7 +201,7 @@ def test_only_the_cluster_key_opens_the_operations_listener(new_cluster, tmp_pat
 
 @pytest.mark.alone
 def test_a_node_that_is_asked_to_go_passes_its_clicks_on_first(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], links=("ad",))
     leader = cluster.wait_leader()
     going = next(node for node in reversed(cluster.nodes) if node is not leader)
@@ -221,7 +221,7 @@ def test_a_node_that_is_asked_to_go_passes_its_clicks_on_first(new_cluster, stan
 
 @pytest.mark.parametrize("lowest", [True, False])
 def test_a_removed_node_stays_out_and_a_stranger_waits(new_cluster, standin, lowest):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     leader = cluster.wait_leader()
     if lowest and leader.number == 1:
         # Nobody dials the lowest number once it is out: it must ask by itself.
@@ -284,7 +284,7 @@ def test_the_join_command(new_cluster):
 
 
 def test_recovery_from_a_lost_quorum(new_cluster, standin):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, standin, ["Ana"])
     kept = desk.write(new_user(), "Kept")
     cluster.wait_level()
@@ -319,7 +319,7 @@ def test_recovery_from_a_lost_quorum(new_cluster, standin):
 
 
 def test_recovery_of_a_founder_that_has_only_its_log(new_cluster, standin):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     survivor = cluster[1]
     assert roundhouse("recover", "--config", survivor.path).returncode == 74
     cluster.start()

@@ -114,7 +114,7 @@ def test_a_lone_node_that_gets_a_peer_section_later(new_cluster):
 
 
 def test_another_members_address_is_refused_in_every_spelling(new_cluster, hosts):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     for node in cluster.nodes:
         node.environment = hosts.environment
     cluster.start()

@@ -21,7 +21,7 @@ BROWSER = {"User-Agent": "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/201001
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own with one agent."""
-    desk = Desk(new_cluster(), None, ["Ana"], permissions=ALL, links=["spring"])
+    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=ALL, links=["spring"])
     yield desk
     desk.close()
     desk.cluster.kill()

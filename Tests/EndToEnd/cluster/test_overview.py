@@ -8,7 +8,7 @@ TRANSFER = "/api/v1/cluster/transfer"
 
 def test_every_node_describes_the_cluster_and_a_restarted_one_learns_the_elections(
         new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Mia"], permissions=("manage",))
 
     def overview(number):

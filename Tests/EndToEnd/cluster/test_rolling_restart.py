@@ -3,7 +3,7 @@
 import signal
 
 import pytest
-from desk import STEADY_LEADER, Desk
+from desk import Desk
 from driver.api import request
 from driver.waiting import wait_until
 from load_balancers import KINDS
@@ -36,7 +36,7 @@ def open_browser(chromium, desk, session):
 def test_no_request_fails(new_cluster, standin, chromium, kind, drain_seconds):
     # An unplanned election could leave a reply `uncertain`.
     cluster = new_cluster(
-        start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds, **STEADY_LEADER})
+        nodes=3, start=False, telegram=standin.url, changes={"drainSeconds": drain_seconds})
     balancer = KINDS[kind](cluster)
     cluster.start()
     with balancer.running():

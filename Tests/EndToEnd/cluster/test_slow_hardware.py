@@ -38,7 +38,7 @@ def term(nodes):
 
 @pytest.mark.parametrize("seconds, slow_survivors", [(0.16, 2), (1, 2), (1, 1)])
 def test_slow_disks_elect_a_leader(new_cluster, tmp_path, seconds, slow_survivors):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     library = build("shim.c", tmp_path)
     shims = {node.number: Shim(library, tmp_path / f"{node.number}") for node in cluster.nodes}
     for node in cluster.nodes:

@@ -50,7 +50,7 @@ def holds_no_files(node: Node) -> bool:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_upgrade_from_the_previous_release(new_cluster, standin, tmp_path, kind):
-    cluster = new_cluster(start=False, telegram=standin.url)
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     balancer = KINDS[kind](cluster)
     with previous_release():
         cluster.start()
@@ -85,7 +85,7 @@ def test_upgrade_from_the_previous_release(new_cluster, standin, tmp_path, kind)
 
 @pytest.mark.parametrize("upgraded_leads", [False, True], ids=["old leader", "new leader"])
 def test_an_upgraded_node_drains_among_old_ones(new_cluster, standin, upgraded_leads):
-    cluster = new_cluster(start=False, telegram=standin.url)
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     upgraded = cluster[1]
     upgraded.start()
     with previous_release():
@@ -103,7 +103,7 @@ def test_an_upgraded_node_drains_among_old_ones(new_cluster, standin, upgraded_l
 
 
 def test_a_lost_disk_is_survived_before_the_raise_and_rollback_works(new_cluster):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     with previous_release():
         cluster.start()
     desk = Desk(cluster, None, ["Ana"])

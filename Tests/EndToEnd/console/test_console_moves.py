@@ -17,7 +17,7 @@ JSON = {"Content-Type": "application/json"}
 @pytest.fixture
 def desk(new_cluster, standin):
     """A cluster of three whose first node has another host's name for browsers than the others."""
-    cluster = new_cluster(telegram=standin.url, start=False)
+    cluster = new_cluster(nodes=3, telegram=standin.url, start=False)
     for place, node in enumerate(cluster.nodes):
         if node.number == 1:
             continue

@@ -27,7 +27,7 @@ PROXIED = {"trustedProxies": ["127.0.0.1"], "hooks": {"allowPrivate": True}}
 @pytest.fixture(scope="module")
 def office(module_cluster):
     """Eight agents on three nodes, with password hashes slow enough to overlap."""
-    cluster = module_cluster(changes={**PROXIED, "limits": {"passwordCost": 14}})
+    cluster = module_cluster(nodes=3, changes={**PROXIED, "limits": {"passwordCost": 14}})
     return Desk(cluster, None, NAMES)
 
 

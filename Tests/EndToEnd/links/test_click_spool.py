@@ -17,7 +17,7 @@ CLICKS = 600
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own with a link."""
-    desk = Desk(new_cluster(), None, ["Ana"], permissions=("view", "reply"), links=["spring"])
+    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=("view", "reply"), links=["spring"])
     yield desk
     desk.close()
     desk.cluster.kill()

@@ -33,7 +33,7 @@ def configure(desk, tracker):
 
 
 def test_an_ad_click_becomes_revenue_a_postback_and_a_broadcast(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes={"hooks": {"allowPrivate": True}})
     desk = Desk(cluster, standin, ["Ana"], links=["ad"])
     with contextlib.closing(AdPlatform()) as tracker, contextlib.closing(desk):
         project = configure(desk, tracker)

@@ -360,7 +360,7 @@ def test_a_file_that_is_refused_keeps_no_room(desk):
 @pytest.fixture
 def own(new_cluster, standin):
     """A desk on a cluster that may be hurt, and a node that follows."""
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana"], permissions=ALL)
     leader = cluster.wait_leader().number
     yield desk, leader, next(n for n in (1, 2, 3) if n != leader)

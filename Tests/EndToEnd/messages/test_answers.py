@@ -233,7 +233,7 @@ def test_what_is_being_sent_when_the_leader_goes_in_order_is_known_as_sent(
         new_cluster, tmp_path, way):
     [port] = free_ports(1)
     with StandIn(port, tmp_path / "standin.log") as standin:
-        cluster = new_cluster(telegram=standin.url)
+        cluster = new_cluster(nodes=3, telegram=standin.url)
         desk, leader, others, session = held_by_the_leader(cluster, standin, 1200)
         if way == "stops":
             leader.stop()
@@ -262,7 +262,7 @@ def deaf_server():
 
 def test_what_has_no_connection_yet_when_the_leader_stops_is_for_the_next_one(new_cluster):
     with deaf_server() as url:
-        desk = Desk(new_cluster(telegram=url), None, ["Ana"], permissions=ALL)
+        desk = Desk(new_cluster(nodes=3, telegram=url), None, ["Ana"], permissions=ALL)
         leader = desk.cluster.wait_leader()
         other = next(node.number for node in desk.cluster.nodes if node is not leader)
         user = new_user()
@@ -280,7 +280,7 @@ def test_what_has_no_connection_yet_when_the_leader_stops_is_for_the_next_one(ne
 def test_what_was_being_sent_when_the_leader_died_is_uncertain(new_cluster, tmp_path):
     [port] = free_ports(1)
     with StandIn(port, tmp_path / "standin.log") as standin:
-        cluster = new_cluster(telegram=standin.url)
+        cluster = new_cluster(nodes=3, telegram=standin.url)
         desk, leader, others, session = held_by_the_leader(cluster, standin, 8000)
         leader.kill()
         wait_until("uncertain", lambda: [

@@ -64,7 +64,7 @@ class Mailing:
 
 @pytest.fixture(scope="module")
 def evicting(module_cluster, standin):
-    return module_cluster(telegram=standin.url, changes={"limits": {"evictionSeconds": 1}})
+    return module_cluster(nodes=3, telegram=standin.url, changes={"limits": {"evictionSeconds": 1}})
 
 
 @pytest.fixture

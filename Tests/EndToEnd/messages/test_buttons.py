@@ -218,7 +218,7 @@ def test_commands_follow_the_menu_and_give_way_to_the_bots_own(node, standin):
 
 
 def test_a_new_leader_sends_pictures_and_removes_the_commands(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     shop = Shop(cluster, standin)
     picture = store_picture(shop.admin, shop.id, "shop.png")
     shop.publish(buttons("main", "Hello", ("More", "more")), end("more", "Map", picture=picture),

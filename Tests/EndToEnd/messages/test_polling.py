@@ -106,7 +106,7 @@ def test_a_foreign_webhook_is_removed_only_on_confirmation(single, standin):
 
 
 def test_a_new_leader_loses_and_doubles_nothing(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     bot = Intake(cluster, standin)
     bot.admin.post(f"{bot.path}/polling", {})
     bot.fail("getUpdates", 502, description="Bad Gateway")

@@ -378,7 +378,7 @@ def test_calls_share_the_budget_and_a_reply_goes_ahead(cluster, standin):
 
 
 def test_calls_and_their_history_outlast_the_leader(new_cluster, standin):
-    program = Program(new_cluster(telegram=standin.url), standin)
+    program = Program(new_cluster(nodes=3, telegram=standin.url), standin)
     user, leader = program.customer(), program.cluster.wait_leader()
     program.cluster.wait_level()
     node, other = (leader.number % 3 + 1, (leader.number + 1) % 3 + 1)

@@ -22,7 +22,7 @@ def standin_alone(tmp_path_factory):
 @pytest.fixture
 def desk(new_cluster, standin_alone):
     """One agent who sees everything, on a cluster of its own."""
-    desk = Desk(new_cluster(telegram=standin_alone.url), standin_alone, ["Ana"], permissions=ALL,
+    desk = Desk(new_cluster(nodes=3, telegram=standin_alone.url), standin_alone, ["Ana"], permissions=ALL,
                 limits={"openLimit": 0, "newPerMinute": 0})
     yield desk
     desk.close()

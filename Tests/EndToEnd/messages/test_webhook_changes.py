@@ -66,7 +66,7 @@ def test_a_rate_limit_says_how_long_to_wait(bot):
 
 
 def test_a_new_secret_survives_an_outage_and_a_new_leader(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     bot = Intake(cluster, standin)
     leader = cluster.leader()
     bot.url = cluster[leader.number % 3 + 1].url + bot.desk.path

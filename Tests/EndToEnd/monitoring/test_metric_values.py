@@ -26,7 +26,7 @@ LABELLED_PROJECTS = 200
 @pytest.fixture(scope="module")
 def cluster(module_cluster, standin):
     """Not the shared cluster, which may have more projects than labels."""
-    return module_cluster(telegram=standin.url)
+    return module_cluster(nodes=3, telegram=standin.url)
 
 
 def scrape(node):
@@ -120,7 +120,7 @@ def test_responses_are_counted_with_their_status(cluster, new_desk):
 
 
 def test_elections_commands_and_a_dead_follower(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     first = cluster.wait_leader()
     second, third = [node for node in cluster.nodes if node is not first]

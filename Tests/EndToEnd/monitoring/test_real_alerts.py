@@ -12,7 +12,7 @@ import subprocess
 import pytest
 from clicks import BROWSER
 from command import admin_json
-from desk import STEADY_LEADER, Desk, new_user
+from desk import Desk, new_user
 from driver.api import request
 from driver.configuration import make_certificates
 from driver.privileges import NeedsRoot
@@ -37,8 +37,8 @@ class World:
         self.disks = Disks(directory, (1, 2, 3), 1 << 30)
         stack.callback(self.disks.close)
         self.cluster = new_cluster(
-            start=False, tls=True, telegram=self.standin.url,
-            changes={"hooks": {"allowPrivate": True}, **STEADY_LEADER})
+            nodes=3, start=False, tls=True, telegram=self.standin.url,
+            changes={"hooks": {"allowPrivate": True}})
         stack.callback(self.cluster.kill)
         library = build("shim.c", directory)
         self.clocks = {number: Shim(library, directory / f"shim{number}") for number in (1, 2, 3)}

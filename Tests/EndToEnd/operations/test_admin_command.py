@@ -300,7 +300,7 @@ def test_a_configuration_goes_to_another_cluster_and_comes_twice_for_nothing(
 
 
 def test_a_backup_is_made_of_a_running_node_and_becomes_a_new_cluster(new_cluster, tmp_path):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply", "transfer"))
     users = [new_user() for _ in range(20)]
     for user in users:

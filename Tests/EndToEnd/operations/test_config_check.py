@@ -47,7 +47,7 @@ def assert_both_refuse(node, named):
 def node(new_cluster, certificates):
     """One of three nodes that have never run, with all kinds of certificates."""
     pair = (certificates / "good.pem", certificates / "good.key")
-    return new_cluster(start=False, tls=True, certificate=pair, telegram="https://127.0.0.1:1")[1]
+    return new_cluster(nodes=3, start=False, tls=True, certificate=pair, telegram="https://127.0.0.1:1")[1]
 
 
 @pytest.mark.parametrize("setting", [

@@ -64,7 +64,7 @@ def test_the_status_command_shows_a_table(cluster):
 
 
 def test_the_status_command_shows_how_far_a_node_lags(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"])
     leader = cluster.wait_leader()
     cluster.wait_level()

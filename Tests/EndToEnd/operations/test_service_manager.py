@@ -61,7 +61,7 @@ def test_start_reload_and_stop_are_reported(new_cluster, new_manager, tmp_path_f
 
 
 def test_the_first_node_starts_alone_and_a_later_one_when_it_is_ready(new_cluster, new_manager):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     first, second = new_manager(), new_manager()
     cluster[1].start(first.environment)
     assert any("needs every founder" in line for line in first.read_through("READY=1"))

@@ -86,7 +86,7 @@ class Shop:
 def balancer(module_cluster):
     [port] = free_ports(1)
     cluster = module_cluster(
-        start=False, telegram=f"http://127.0.0.1:{port}", changes={"hooks": {"allowPrivate": True}})
+        nodes=3, start=False, telegram=f"http://127.0.0.1:{port}", changes={"hooks": {"allowPrivate": True}})
     balancer = Nginx(cluster)
     balancer.standin = StandIn(port, cluster.directory / "standin.log")
     balancer.standin.command += ["--webhook-ca", str(balancer.folder / "ca.pem")]

@@ -100,7 +100,7 @@ def texts(updates):
 
 @pytest.fixture(scope="module")
 def nodes(module_cluster, standin):
-    return module_cluster(telegram=standin.url, changes=SETTINGS)
+    return module_cluster(nodes=3, telegram=standin.url, changes=SETTINGS)
 
 
 @pytest.fixture

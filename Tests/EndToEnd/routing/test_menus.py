@@ -244,7 +244,7 @@ def test_nobody_gets_stuck_and_a_what_if_replays_it(desk):
 
 
 def test_a_menu_goes_on_after_the_leader_is_killed(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = with_menu(Desk(cluster, standin, ["Ana"]))
     customer = Customer(desk)
     customer.presses("Order")

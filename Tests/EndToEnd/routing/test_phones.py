@@ -22,7 +22,7 @@ ALLOWED = {"pushNotifications": True, "phoneAvailabilitySeconds": 3600}
 def phones(module_cluster, standin):
     """A cluster, and a push service that it may call."""
     with PushService() as service:
-        yield module_cluster(telegram=standin.url, changes=SETTINGS), service
+        yield module_cluster(nodes=3, telegram=standin.url, changes=SETTINGS), service
 
 
 def take_phone(api, service):

@@ -113,7 +113,7 @@ def test_the_setting_is_checked_merged_and_imported(node, tmp_path):
 
 
 def test_a_scheduled_question_and_a_comment_survive_the_leader(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = make_desk(cluster, standin)
     (user, session), (later, scheduled) = answered(desk), answered(desk)
     complete(desk, session)

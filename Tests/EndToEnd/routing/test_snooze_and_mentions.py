@@ -52,7 +52,7 @@ def test_a_snooze_frees_capacity_until_the_customer_writes(new_desk):
 
 
 def test_a_snooze_and_a_mention_survive_the_leader(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = Desk(cluster, standin, ["Ana", "Wei"], permissions=("view", "reply"))
     leader = cluster.wait_leader()
     other = next(number for number in (1, 2, 3) if cluster[number] is not leader)

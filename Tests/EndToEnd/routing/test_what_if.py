@@ -186,7 +186,7 @@ def test_who_does_not_manage_the_project_may_not_ask(new_desk):
 
 def test_a_journal_goes_on_after_a_crash_and_begins_anew_when_it_is_lost(
         new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk = with_journals(Desk(cluster, standin, ["Ana", "Wei"]))
     desk.open_consoles()
     users = [new_user() for _ in range(4)]

@@ -315,7 +315,7 @@ def expire_in_deleted_project(customer):
 @pytest.mark.parametrize("remove", [erase, expire, expire_in_deleted_project])
 def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, remove):
     cluster = new_cluster(
-        telegram=standin.url, changes={**AT_ONCE, "hooks": {"allowPrivate": True}})
+        nodes=3, telegram=standin.url, changes={**AT_ONCE, "hooks": {"allowPrivate": True}})
     desk = make_desk(cluster, standin)
     desk.open_console("Ana")
     customer, kept = Customer(desk), {"another project's message": new_marker()}
@@ -347,7 +347,7 @@ def test_every_kind_of_customer_data_leaves_every_file(new_cluster, standin, rem
 
 
 def test_discarded_updates_are_never_stored(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url)
+    cluster = new_cluster(nodes=3, telegram=standin.url)
     desk, markers = make_desk(cluster, standin), {}
     desk.open_console("Ana")
     for name, send in DISCARDED.items():

@@ -121,7 +121,7 @@ def test_a_single_node_replaces_lost_history_items_when_told_to(alone):
 
 
 def test_a_gap_in_a_history_is_repaired_instead_of_served(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]

@@ -89,7 +89,7 @@ def outdate(desk, node):
 
 
 def test_a_stale_row_on_a_follower_reaches_no_other_node(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     leader = cluster.wait_leader()
     follower = next(node for node in reversed(cluster.nodes) if node is not leader)
@@ -151,7 +151,7 @@ def test_the_table_sums_are_compared_again_right_after_another_restoration(new_c
 @pytest.mark.parametrize("table", [SESSIONS, TAGS])
 def test_a_leader_that_misses_a_row_hands_over_and_polled_updates_arrive(
         new_cluster, standin, table):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]
@@ -171,7 +171,7 @@ def test_a_leader_that_misses_a_row_hands_over_and_polled_updates_arrive(
 
 
 def test_a_damaged_copy_is_not_sent_as_a_snapshot(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     session = converse(Customer(desk), "Line 1")["id"]
     # A node asks its peers in the order of their IDs.
@@ -189,7 +189,7 @@ def test_a_damaged_copy_is_not_sent_as_a_snapshot(new_cluster, standin):
 
 
 def test_an_erasure_does_not_rely_on_a_leader_that_misses_a_click(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     customer = Customer(desk)
     session = converse(customer, "Line 1")["id"]

@@ -14,7 +14,7 @@ FILES = ("state.db", "search.db", "reports.db", "journal.db", "log.db", "spool.d
 @pytest.fixture(scope="module")
 def desk(module_cluster):
     """A cluster of its own, with a project whose agent sees everything."""
-    cluster = module_cluster(changes=AT_ONCE)
+    cluster = module_cluster(nodes=3, changes=AT_ONCE)
     desk = Desk(
         cluster, None, ["Ana"], permissions=("view", "reply", "transfer"), links=("poster",))
     desk.admin.put(f"/api/v1/projects/{desk.id}/desk", {"tags": ["vip"]})
@@ -176,7 +176,7 @@ def test_erasing_somebody_again_brings_no_number_into_the_log(desk):
 
 
 def test_a_click_that_comes_after_its_customer_was_erased_has_no_visitor_in_any_log(new_cluster):
-    cluster = new_cluster(changes=AT_ONCE)
+    cluster = new_cluster(nodes=3, changes=AT_ONCE)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply"), links=("poster",))
     cluster.wait_level()
     # The third node is alone when it is clicked, and gone when the customer comes.

@@ -103,7 +103,7 @@ def test_a_console_that_missed_the_completion_of_an_evicted_session_reloads(new_
 
 
 def test_customers_and_agents_go_on_with_evicted_sessions_after_a_failover(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes=EAGER)
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes=EAGER)
     desk = tagged_desk(cluster, standin)
     back, again, undone, sharing = customers = [Customer(desk) for _ in range(4)]
     sessions = {customer: converse(customer, "Hello") for customer in customers[:3]}

@@ -8,7 +8,6 @@ import re
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from desk import STEADY_LEADER
 from driver.api import Api, Seen
 from driver.seeding import administrator
 from driver.waiting import wait_until
@@ -49,7 +48,7 @@ def invite(admin, agent):
 
 
 def test_the_welcome_link_is_printed_until_one_visitor_uses_it(new_cluster):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     for node in cluster.nodes:
         configure(node, {"login": "chief"})
     # The account exists before the last node lets the cluster leave feature level 1.
@@ -99,7 +98,7 @@ def test_without_bootstrap_the_link_creates_the_administrator(new_cluster):
 
 
 def test_a_follower_creates_the_administrator_of_its_bootstrap_setting(new_cluster):
-    cluster = new_cluster(start=False, changes=STEADY_LEADER)
+    cluster = new_cluster(nodes=3, start=False)
     for node in cluster.nodes[:2]:
         configure(node, None)
         node.start(flags=["--allow-missing-founders"])

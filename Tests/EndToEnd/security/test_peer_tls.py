@@ -110,7 +110,7 @@ def test_certs_names_what_is_wrong(tmp_path):
 @pytest.fixture
 def guarded(new_cluster):
     """Three nodes with certificates for each other, all connected: ready is who has a leader."""
-    cluster = new_cluster(tls=True)
+    cluster = new_cluster(nodes=3, tls=True)
     wait_until("each node reaches the others", lambda: all(
         len(node.status()["reachablePeers"]) == 2 for node in cluster.nodes))
     return cluster

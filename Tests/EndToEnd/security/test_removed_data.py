@@ -119,7 +119,7 @@ def test_an_erased_person_leaves_the_updates_of_others(new_cluster, standin):
 
 def test_a_snapshot_that_was_sent_leaves_the_senders_disk(new_cluster):
     limits = {**AT_ONCE["limits"], "trailingEntries": 100}
-    cluster = new_cluster(changes={"limits": limits})
+    cluster = new_cluster(nodes=3, changes={"limits": limits})
     desk, markers = make_desk(cluster), {"message": new_marker()}
     customer = Customer(desk)
     customer.sends(text=markers["message"])

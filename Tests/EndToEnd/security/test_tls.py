@@ -85,7 +85,7 @@ def test_nothing_goes_to_a_host_that_is_not_verified(
 
 def test_the_public_listener_speaks_https(new_cluster, certificates, trusting):
     pair = (certificates / "good.pem", certificates / "good.key")
-    cluster = new_cluster(certificate=pair)
+    cluster = new_cluster(nodes=3, certificate=pair)
     desk = Desk(cluster, None, ["Ana"], permissions=ALL, tls=trusting, links=["spring"])
     cookie = desk.browsers["Ana"].cookie
     assert cookie.startswith("__Host-roundhouse=")

@@ -180,7 +180,7 @@ def test_the_manuals_encrypted_copy_restores_a_lost_machine(new_cluster, tmp_pat
 
 
 def test_a_node_that_has_not_joined_has_no_backup(new_cluster, tmp_path):
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     cluster[1].start()
     for node in (cluster[1], cluster.join(4, free_ports(3))):
         wait_until("the node serves", node.status)

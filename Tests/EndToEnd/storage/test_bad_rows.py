@@ -17,7 +17,7 @@ SHORT = {"limits": {"trailingEntries": TRAIL}}
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own with some history."""
-    desk = Desk(new_cluster(), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=3), None, ["Ana"], permissions=ALL)
     for _ in range(12):
         desk.write(new_user(), "Keep this")
     desk.cluster.wait_level()

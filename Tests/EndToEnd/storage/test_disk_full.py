@@ -43,7 +43,7 @@ def disks(tmp_path_factory):
 @pytest.fixture(scope="module")
 def desk(disks, module_cluster):
     """A cluster of its own on small disks."""
-    cluster = module_cluster(start=False, changes={"limits": {"diskReserveMiB": MARK_MIB}})
+    cluster = module_cluster(nodes=3, start=False, changes={"limits": {"diskReserveMiB": MARK_MIB}})
     for node in cluster.nodes:
         node.data = disks.data(node.number)
         node.configuration["dataDirectory"] = str(node.data)

@@ -24,7 +24,7 @@ def library(tmp_path_factory):
 @pytest.fixture
 def desk(library, new_cluster, tmp_path):
     """Three nodes, each under a shim of its own."""
-    cluster = new_cluster(start=False)
+    cluster = new_cluster(nodes=3, start=False)
     for node in cluster.nodes:
         node.shim = Shim(library, tmp_path / f"control{node.number}")
         node.start(environment=node.shim.environment)

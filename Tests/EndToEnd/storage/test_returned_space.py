@@ -25,7 +25,7 @@ def gauge(node, name):
 
 
 def test_retention_frees_disk_space_on_every_node_and_in_backups(new_cluster):
-    cluster = new_cluster()
+    cluster = new_cluster(nodes=3)
     desk = Desk(cluster, None, ["Ana"], permissions=("view", "reply"))
     kept = new_user()
     desk.write(kept, "This session stays open")

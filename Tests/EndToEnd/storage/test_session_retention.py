@@ -94,7 +94,7 @@ def full_conversation(desk, user):
 
 
 def test_a_session_is_deleted_everywhere_and_its_customer_starts_again(new_cluster, standin):
-    cluster = new_cluster(telegram=standin.url, changes={"limits": {"trailingEntries": 100}})
+    cluster = new_cluster(nodes=3, telegram=standin.url, changes={"limits": {"trailingEntries": 100}})
     desk = Desk(cluster, standin, ["Ana"], permissions=ALL, links=["ad"], limits=NO_LIMITS)
     feed = desk.open_console("Ana")
     project, user = f"/api/v1/projects/{desk.id}", new_user()

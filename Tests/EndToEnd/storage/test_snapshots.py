@@ -22,7 +22,7 @@ SMALL = {"limits": {"trailingEntries": TRAIL}}
 @pytest.fixture
 def desk(new_cluster):
     """A cluster of its own that keeps a short log."""
-    desk = Desk(new_cluster(changes=SMALL), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=3, changes=SMALL), None, ["Ana"], permissions=ALL)
     yield desk
     desk.close()
     desk.cluster.kill()
@@ -153,7 +153,7 @@ def test_a_node_that_is_killed_at_any_sync_of_an_installation_comes_level(desk, 
 @pytest.mark.alone
 def test_a_transfer_that_breaks_goes_on_where_it_was(new_cluster):
     limits = {**SMALL["limits"], "snapshotMiBPerSecond": 1}
-    desk = Desk(new_cluster(changes={"limits": limits}), None, ["Ana"], permissions=ALL)
+    desk = Desk(new_cluster(nodes=3, changes={"limits": limits}), None, ["Ana"], permissions=ALL)
     leader = desk.cluster.wait_leader()
     away, other = (node for node in desk.cluster.nodes if node is not leader)
     away.kill()

@@ -65,7 +65,7 @@ def test_a_setting_takes_its_edges_and_nothing_beyond(new_cluster, key, lowest, 
 
 
 def test_who_misses_no_more_than_the_shortest_trail_needs_no_snapshot(new_cluster):
-    cluster = new_cluster(changes=with_limits(trailingEntries=100))
+    cluster = new_cluster(nodes=3, changes=with_limits(trailingEntries=100))
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
     away = next(node for node in cluster.nodes if node is not leader)
@@ -89,7 +89,7 @@ def test_who_misses_no_more_than_the_shortest_trail_needs_no_snapshot(new_cluste
 
 
 def test_a_node_that_is_behind_is_not_ready_before_it_has_caught_up(new_cluster):
-    cluster = new_cluster(changes=with_limits(trailingEntries=100, snapshotMiBPerSecond=1))
+    cluster = new_cluster(nodes=3, changes=with_limits(trailingEntries=100, snapshotMiBPerSecond=1))
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
     away = next(node for node in cluster.nodes if node is not leader)
@@ -130,7 +130,7 @@ def test_the_smallest_trail_of_bytes_cuts_before_the_entries_do(new_cluster):
 @pytest.mark.parametrize("rate", [1, 10_000])
 def test_a_snapshot_is_sent_no_faster_than_allowed(new_cluster, rate):
     limits = with_limits(trailingEntries=100, snapshotMiBPerSecond=rate)
-    cluster = new_cluster(changes=limits)
+    cluster = new_cluster(nodes=3, changes=limits)
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
     desk.admin = desk.admin.at(leader.url)
@@ -164,7 +164,7 @@ def moment(line):
 
 @pytest.mark.parametrize("is_cut", [False, True])
 def test_a_node_without_its_directory_rejoins_from_the_log_or_a_snapshot(new_cluster, is_cut):
-    cluster = new_cluster(changes=with_limits(trailingEntries=100))
+    cluster = new_cluster(nodes=3, changes=with_limits(trailingEntries=100))
     desk = new_desk(cluster)
     leader = cluster.wait_leader()
     for _ in range(300 if is_cut else 20):

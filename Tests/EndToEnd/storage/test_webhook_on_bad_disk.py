@@ -19,7 +19,7 @@ def wait_moved(bot):
 
 
 def test_the_webhook_leaves_a_full_disk(disks, new_cluster, standin):  # noqa: F811
-    cluster = new_cluster(start=False, telegram=standin.url)
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     for node in cluster.nodes:
         node.configuration["dataDirectory"] = str(disks.data(node.number))
         node.path.write_text(json.dumps(node.configuration))
@@ -40,7 +40,7 @@ def test_the_webhook_leaves_a_full_disk(disks, new_cluster, standin):  # noqa: F
 
 
 def test_the_webhook_leaves_a_disk_that_hangs(new_cluster, standin, tmp_path):
-    cluster = new_cluster(start=False, telegram=standin.url)
+    cluster = new_cluster(nodes=3, start=False, telegram=standin.url)
     slow = cluster[2]
     disk = shim.Shim(shim.build("shim.c", tmp_path), tmp_path / "disk.control")
     slow.environment = disk.environment

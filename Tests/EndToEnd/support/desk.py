@@ -11,9 +11,6 @@ from driver.seeding import SECRET, administrator, seed, sign_in_all, wait_receiv
 from driver.waiting import wait_until
 from driver.websocket import LiveFeed
 
-# Node settings for a test that needs one leader to last through stalls of a busy machine.
-STEADY_LEADER = {"limits": {"electionTimeoutMilliseconds": 1500}}
-
 _numbers = itertools.count(1)
 _desks = weakref.WeakSet()
 
@@ -48,6 +45,8 @@ class Desk:
         self.ids = {name: agent["id"] for name, agent in zip(names, self.seeded.agents)}
         self.feeds = {}
         _desks.add(self)
+        if hasattr(cluster, "before_step"):
+            cluster.before_step.append(self.keep_consoles_open)
         if standin:
             standin.post("/standin/bots", {"token": self.token, "username": self.bot})
         self.wait_known()
@@ -70,6 +69,12 @@ class Desk:
         """Closes every console."""
         for feed in self.feeds.values():
             feed.close()
+
+    def keep_consoles_open(self):
+        """A node closes a console after 35 seconds of silence."""
+        for feed in self.feeds.values():
+            with contextlib.suppress(OSError):
+                feed.socket.keep_alive()
 
     def browser(self, name, node=1):
         """An agent's browser at a node."""
@@ -137,11 +142,9 @@ class Desk:
 
 
 def keep_consoles_open():
-    """A node closes a console after 35 seconds of silence, and a module's desk can last longer."""
+    """Call it between tests, because a module's desk outlasts the silence that a node allows."""
     for desk in _desks:
-        for feed in desk.feeds.values():
-            with contextlib.suppress(OSError):
-                feed.socket.keep_alive()
+        desk.keep_consoles_open()
 
 
 def new_update_id():

@@ -1,0 +1,198 @@
+"""The clusters of the end-to-end and console tests: real processes whose clocks a test can move."""
+
+import contextlib
+import functools
+import hashlib
+import os
+import pathlib
+import tempfile
+
+from builds import ROOT
+from driver.configuration import make_cluster
+from driver.processes import START_SECONDS, Cluster, get_json
+from driver.waiting import free_ports, pause, wait_until
+from storm import shim
+
+# `make lagging` names the node whose disk is slow. It applies what the others have long
+# acknowledged, so a test that counts on luck there fails every time.
+LAGGING_NODE = int(os.environ.get("LAGGING_NODE", "0"))
+LAG_SECONDS = 0.06
+# Every node allocates a quarter of the reserve. At their usual cost, passwords would be most of
+# the tests' work.
+LIMITS = {"diskReserveMiB": 16, "passwordCost": 10}
+# One leader lasts through the stalls of a busy machine.
+STEADY_LEADER = {"electionTimeoutMilliseconds": 1500}
+# Time is skipped in steps. With peers, a step is short enough for heartbeats to keep the leader.
+STEP_SECONDS, SINGLE_NODE_STEP_SECONDS = 0.5, 1
+
+
+@functools.cache
+def shim_library():
+    """The compiled shim, which all test processes share."""
+    digest = hashlib.sha256((shim.HERE / "shim.c").read_bytes()).hexdigest()[:16]
+    library = ROOT / ".build" / "shim" / f"{digest}.so"
+    if not library.exists():
+        library.parent.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(dir=library.parent) as folder:
+            shim.build("shim.c", folder).replace(library)
+    return library
+
+
+class LocalCluster(Cluster):
+    """A cluster whose nodes each have a `shim`, which breaks their disk and moves their clocks.
+
+    If `is_any_size`, the test does not depend on the number of nodes. Every node number then means
+    the only node, except in `make lagging`, where there are three.
+    """
+
+    def __init__(self, directory, is_any_size=False):
+        super().__init__(directory, bound=True)
+        self.is_any_size = is_any_size
+        # The seconds skipped so far, and what to call before each step.
+        self.skipped = 0.0
+        self.before_step = []
+        for node in self.nodes:
+            self._add_shim(node)
+
+    def _add_shim(self, node):
+        node.shim = shim.Shim(shim_library(), node.path.with_suffix(".shim"))
+        node.shim.skip(self.skipped)
+        node.environment = dict(node.shim.environment)
+
+    def __getitem__(self, number):
+        if self.is_any_size and len(self.nodes) == 1:
+            return self.nodes[0]
+        return super().__getitem__(number)
+
+    def add(self, node):
+        self._add_shim(node)
+        super().add(node)
+
+    def start(self):
+        """Starts every node and waits until all are ready. A new cluster's pauses are skipped."""
+        is_new = not any(node.data.exists() for node in self.nodes)
+        for node in self.nodes:
+            node.start()
+        if is_new:
+            wait_until("an election", self._hurry_to_election, START_SECONDS, every=0.02)
+        for node in self.nodes:
+            node.wait_ready()
+
+    def _hurry_to_election(self):
+        if any(not node.pid() for node in self.nodes):
+            return True
+        if max(int(node.status()["term"]) for node in self.nodes) > 0:
+            return True
+        for node in self.nodes:
+            node.shim.hurry(STEP_SECONDS / 2)
+        return False
+
+    def settle(self):
+        """Waits until the running nodes have done everything that follows from earlier requests.
+
+        Their clicks are in the Raft log, the log is applied, its changes are in `state.db`, the
+        search index, the reports and the journal, and their log lines are written. Timers and
+        calls to other services are not awaited.
+        """
+        nodes = self._responsive()
+        wait_until("the spools are empty", lambda: all(
+            node.status()["spooledClicks"] == 0 for node in nodes))
+        index = max(int(node.status()["commit"]) for node in nodes)
+        for node in nodes:
+            node.wait_settled(index)
+
+    def advance(self, seconds, step=None):
+        """Skips this much time on every node, and lets the timers that become due fire.
+
+        A call that a node is making to another service meanwhile can time out, so wait for it
+        first. A `step` longer than the default saves work, but the nodes see it as a stall.
+        """
+        step = step or self._step
+        while seconds > 0:
+            for prepare in self.before_step:
+                prepare()
+            taken = min(step, seconds)
+            for node in self._responsive() if taken > STEP_SECONDS else ():
+                _finish_writing(node)
+            for node in self.nodes:
+                node.shim.skip(taken)
+            self.skipped += taken
+            seconds -= taken
+            for node in self._responsive():
+                _finish_writing(node)
+
+    def advance_until(self, what, condition, within=60, step=None):
+        """Like `wait_until`, but skips a step between polls, up to `within` seconds in all."""
+        step = step or self._step
+        end = self.skipped + within
+
+        def poll():
+            with contextlib.suppress(OSError):
+                if value := condition():
+                    return value
+            if self.skipped < end:
+                self.advance(min(step, end - self.skipped), step)
+            else:
+                pause(0.05)
+            return None
+
+        return wait_until(what, poll, 30 + within / step * 0.1, every=0.02)
+
+    @property
+    def _step(self):
+        return STEP_SECONDS if len(self.nodes) > 1 else SINGLE_NODE_STEP_SECONDS
+
+    def _responsive(self):
+        return [node for node in self.running() if not _is_frozen(node)]
+
+
+def _finish_writing(node):
+    """Gives the node time to sync its log: skipped time would make the disk look stuck.
+
+    The request also ends the event loop's wait, so that the due timers fire.
+    """
+    def is_durable():
+        try:
+            status = get_json(node.operations, "/status", timeout=20)
+        except OSError:
+            return True
+        return int(status["durable"]) >= int(status["last"])
+
+    # A test may have made the disk hang.
+    with contextlib.suppress(TimeoutError):
+        wait_until("the log is synced", is_durable, seconds=1, every=0.002)
+
+
+def _is_frozen(node):
+    with contextlib.suppress(OSError):
+        return pathlib.Path(f"/proc/{node.pid()}/stat").read_text().rsplit(") ")[-1][0] == "T"
+    return True
+
+
+@contextlib.contextmanager
+def cluster_maker(tmp_path_factory):
+    """Yields a function that makes clusters, and kills them afterwards."""
+    made = []
+
+    def make(nodes=None, start=True, quick_elections=False, changes=None, **settings):
+        """Leave out `nodes` unless the cluster is the subject. `quick_elections` keeps the
+        production election timeout. The other arguments are those of `make_cluster`."""
+        count = nodes or (3 if LAGGING_NODE else 1)
+        changes = dict(changes or {})
+        changes["limits"] = {
+            **LIMITS, **({} if quick_elections else STEADY_LEADER), **changes.get("limits", {})}
+        directory = tmp_path_factory.mktemp("cluster")
+        make_cluster(directory, [free_ports(3) for _ in range(count)], changes=changes, **settings)
+        cluster = LocalCluster(directory, is_any_size=nodes is None)
+        made.append(cluster)
+        if LAGGING_NODE and count >= 3:
+            cluster[LAGGING_NODE].shim.slow_syncs(LAG_SECONDS)
+        if start:
+            cluster.start()
+        return cluster
+
+    try:
+        yield make
+    finally:
+        for cluster in made:
+            cluster.kill()
