@@ -51,6 +51,7 @@ class LocalCluster(Cluster):
         # The seconds skipped so far, and what to call before each step.
         self.skipped = 0.0
         self.before_step = []
+        self._hung = []
         for node in self.nodes:
             self._add_shim(node)
 
@@ -87,6 +88,11 @@ class LocalCluster(Cluster):
             node.shim.hurry(STEP_SECONDS / 2)
         return False
 
+    def hang_disk(self, node):
+        """Blocks the node's syncs for the rest of the test. `advance` does not wait for them."""
+        node.shim.slow_syncs(3600)
+        self._hung.append(node)
+
     def settle(self):
         """Waits until the running nodes have done everything that follows from earlier requests.
 
@@ -119,7 +125,7 @@ class LocalCluster(Cluster):
             self.skipped += taken
             seconds -= taken
             for node in self._responsive():
-                _finish_writing(node)
+                _finish_writing(node, seconds=0 if node in self._hung else 1)
 
     def advance_until(self, what, condition, within=60, step=None):
         """Like `wait_until`, but skips a step between polls, up to `within` seconds in all."""
@@ -146,7 +152,7 @@ class LocalCluster(Cluster):
         return [node for node in self.running() if not _is_frozen(node)]
 
 
-def _finish_writing(node):
+def _finish_writing(node, seconds=1):
     """Gives the node time to sync its log: skipped time would make the disk look stuck.
 
     The request also ends the event loop's wait, so that the due timers fire.
@@ -160,7 +166,7 @@ def _finish_writing(node):
 
     # A test may have made the disk hang.
     with contextlib.suppress(TimeoutError):
-        wait_until("the log is synced", is_durable, seconds=1, every=0.002)
+        wait_until("the log is synced", is_durable, seconds, every=0.002)
 
 
 def _is_frozen(node):
