@@ -10,6 +10,7 @@ import tempfile
 from builds import ROOT
 from driver.configuration import make_cluster
 from driver.processes import START_SECONDS, Cluster, get_json
+from driver.standin import StandIn
 from driver.waiting import free_ports, pause, wait_until
 from storm import shim
 
@@ -52,6 +53,8 @@ class LocalCluster(Cluster):
         self.skipped = 0.0
         self.before_step = []
         self._hung = []
+        # The fake Telegram server that shares this cluster's clock, if there is one.
+        self.standin = None
         for node in self.nodes:
             self._add_shim(node)
 
@@ -126,6 +129,9 @@ class LocalCluster(Cluster):
             seconds -= taken
             for node in self._responsive():
                 _finish_writing(node, seconds=0 if node in self._hung else 1)
+            if self.standin:
+                # Its due timers fire, and it responds to the calls that it has received.
+                self.standin.get("/standin/stats")
 
     def advance_until(self, what, condition, within=60, step=None):
         """Like `wait_until`, but skips a step between polls, up to `within` seconds in all."""
@@ -175,14 +181,25 @@ def _is_frozen(node):
     return True
 
 
+def _standin_on_clock_of(node, port):
+    standin = StandIn(port, node.path.with_name("standin.log"))
+    standin.command[:0] = ["env", *map("=".join, node.shim.environment.items())]
+    return standin
+
+
 @contextlib.contextmanager
 def cluster_maker(tmp_path_factory):
     """Yields a function that makes clusters, and kills them afterwards."""
-    made = []
+    made, standins = [], contextlib.ExitStack()
 
-    def make(nodes=None, start=True, quick_elections=False, changes=None, **settings):
+    def make(nodes=None, start=True, quick_elections=False, changes=None, own_telegram=False,
+             **settings):
         """Leave out `nodes` unless the cluster is the subject. `quick_elections` keeps the
-        production election timeout. The other arguments are those of `make_cluster`."""
+        production election timeout. `own_telegram` starts `cluster.standin`, whose time is skipped
+        with the nodes'. The other arguments are those of `make_cluster`."""
+        if own_telegram:
+            [port] = free_ports(1)
+            settings.setdefault("telegram", f"http://127.0.0.1:{port}")
         count = nodes or (3 if LAGGING_NODE else 1)
         changes = dict(changes or {})
         changes["limits"] = {
@@ -191,6 +208,8 @@ def cluster_maker(tmp_path_factory):
         make_cluster(directory, [free_ports(3) for _ in range(count)], changes=changes, **settings)
         cluster = LocalCluster(directory, is_any_size=nodes is None)
         made.append(cluster)
+        if own_telegram:
+            cluster.standin = standins.enter_context(_standin_on_clock_of(cluster[1], port))
         if LAGGING_NODE and count >= 3:
             cluster[LAGGING_NODE].shim.slow_syncs(LAG_SECONDS)
         if start:
@@ -202,3 +221,4 @@ def cluster_maker(tmp_path_factory):
     finally:
         for cluster in made:
             cluster.kill()
+        standins.close()

@@ -5,6 +5,7 @@ import json
 from desk import Desk, new_user
 from driver.api import request
 from driver.waiting import wait_until
+from hurrying import hurry_until
 
 NEEDED = {"message", "edited_message", "callback_query", "my_chat_member", "message_reaction"}
 
@@ -32,7 +33,7 @@ class Intake:
                 {"Content-Type": "application/json"}, json.dumps(arguments).encode())
             return response.status != 429 and response.json()
 
-        return wait_until(f"Telegram accepts {method}", call, every=0.2)
+        return hurry_until(self.desk, f"Telegram accepts {method}", call)
 
     def info(self):
         return self.telegram("getWebhookInfo")["result"]
@@ -69,7 +70,7 @@ class Intake:
         return wait_until(f"the checkup says {verdict}: {words}", found, every=0.1)
 
     def wait_synced(self):
-        wait_until("Telegram has the settings", lambda: not self.view()["syncPending"], every=0.1)
+        hurry_until(self.desk, "Telegram has the settings", lambda: not self.view()["syncPending"])
 
     def write(self, count=1):
         for _ in range(count):
@@ -85,7 +86,7 @@ class Intake:
 
     def expect_all(self):
         """Every message arrives once and in order, and Telegram keeps none."""
-        wait_until("Telegram's queue is empty",
-                   lambda: self.info()["pending_update_count"] == 0, every=0.1)
+        hurry_until(self.desk, "Telegram's queue is empty",
+                    lambda: self.info()["pending_update_count"] == 0)
         wait_until("the messages arrive", lambda: len(self.received()) >= len(self.written))
         assert self.received() == self.written
