@@ -182,6 +182,9 @@ def main():
     parser.add_argument("--jobs", type=int, default=2, help="mutations at a time (2)")
     parser.add_argument("--check", action="store_true", help="only see whether all apply")
     parser.add_argument("--clean", action="store_true", help="begin with fresh copies")
+    parser.add_argument(
+        "--record", type=pathlib.Path,
+        help="add the names of found mutations to this file, and skip those that it lists")
     options = parser.parse_args()
     try:
         chosen = mutations(options.names)
@@ -212,11 +215,17 @@ def main():
         finally:
             trees.put(tree)
 
-    found = 0
+    recorded = options.record.read_text().split() if options.record and options.record.exists() \
+        else []
+    left = [mutation for mutation in chosen if mutation.name not in recorded]
+    found = len(chosen) - len(left)
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        for mutation, result in pool.map(check, chosen):
+        for mutation, result in pool.map(check, left):
             seed = result["seed"]
             found += seed is not None
+            if options.record and seed is not None:
+                with options.record.open("a") as record:
+                    print(mutation.name, file=record)
             verdict = f"found by seed {seed}" if seed is not None else "NOT FOUND"
             print(
                 f"{mutation.title}\n    {mutation.name}: {verdict} of {mutation.seeds} "
