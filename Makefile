@@ -16,7 +16,7 @@ SWIFT_PATHS := Package.swift Sources Tests chaos
 
 .PHONY: help run build check test lagging sim mutations failover chaos bench scale catchup crowd
 .PHONY: bench-console bench-desk bench-reports limits upgrade-test fuzz lint format clean venv
-.PHONY: bench-compare bench-program bench-broadcast soak sizing test-long
+.PHONY: bench-compare bench-program bench-broadcast soak sizing test-long release-check
 .PHONY: install uninstall package package-test tarball-test kubernetes-test
 
 define HELP
@@ -30,14 +30,16 @@ Develop
   make format           format the Swift sources
   make lint             run swift format and TidyTests, plus ruff, mypy and Biome for new files
   make test             run all tests; the last line gives the totals
+  make test MIDNIGHT=5  the same under a faked clock that reaches midnight UTC after 5 minutes
   make test-long        the same, with more cases in the random tests
+  make release-check    run every check of a release; resumes after an interruption
 
 Test under faults
   make sim              simulate clusters under faults: SEEDS=500 runs of SECONDS=30 each
   make mutations        check that the simulation finds each deliberately injected bug
   make chaos            inject faults for MINUTES=2 with SEED=1; see docs/internals/chaos.md
   make failover         kill the leader KILLS=5 times under load and verify the results
-  make lagging          run the end-to-end tests three times, with each node lagging in turn
+  make lagging          run the end-to-end tests on three nodes, with each node lagging in turn
   make upgrade-test     upgrade each earlier release node by node under traffic, and roll back
   make fuzz             fuzz the parsers for FUZZ_SECONDS=60
 
@@ -111,10 +113,13 @@ check:
 
 test:
 	@cluster/prepare build
-	@python3 Tests/run.py
+	@python3 Tests/run.py $(if $(MIDNIGHT),--midnight '$(MIDNIGHT)')
 
 test-long:
 	@ROUNDHOUSE_LONG=1 $(MAKE) --no-print-directory test
+
+release-check:
+	@python3 Tests/release_check.py
 
 sim:
 	@cluster/prepare build
@@ -123,7 +128,7 @@ sim:
 
 mutations:
 	@cluster/prepare build
-	@python3 chaos/mutations/run.py
+	@python3 chaos/mutations/run.py $(if $(RECORD),--record '$(RECORD)')
 
 lagging: build venv
 	@for node in 1 2 3; do \

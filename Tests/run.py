@@ -4,6 +4,7 @@ Full output goes to .build/test-logs; the terminal shows one line per stage and,
 failed, its reasons. The linters and TidyTests are not run here but by `make lint`.
 """
 
+import argparse
 import collections
 import concurrent.futures
 import os
@@ -16,6 +17,7 @@ import time
 import xml.etree.ElementTree as ElementTree
 
 import builds
+import durations
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LOGS = ROOT / ".build" / "test-logs"
@@ -29,6 +31,9 @@ BYTECODE = {"PYTHONPYCACHEPREFIX": str(ROOT / ".build" / "pycache"), "PYTHONDONT
 # The stages use the programs of the stage "build" and do not build them again.
 BINARIES = {"ROUNDHOUSE_BIN": str(PROGRAMS),
             builds.BUILT: "roundhouse,telegram-standin,http-probe,state-filler"}
+# What `--midnight` adds to the environment of the stages after the build.
+FAKED_CLOCK: dict[str, str] = {}
+DAY_SECONDS = 86_400
 # A command with this prefix gets only the processor time that the other stages leave.
 # Linux first shares that time among sessions (autogroups), and each node and browser has its own.
 # So the command needs a session with the least weight. Ctrl-C does not reach it there.
@@ -42,7 +47,7 @@ OTHER_FOLDERS = ["Tests/Chaos", "Tests/Packaging"]
 CONSOLE = ["Tests/Console"]
 ENGINES = "Tests/Console/engines"
 # The Swift tests that only compute: they pass however long they wait for a processor.
-UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests|ReportBacklogTests)"
+UNTIMED_SWIFT = r"^(Raft|Replica|Routing)Tests\.(?!ModeratorTests)"
 SHOWN_FAILURE_LINES = 60
 # `make test-long` adds the tests marked `long`, and more random cases.
 IS_LONG = os.environ.get("ROUNDHOUSE_LONG") == "1"
@@ -74,7 +79,7 @@ class Stage:
         if self.report:
             self.report.unlink(missing_ok=True)
         log = LOGS / (self.name.replace(" ", "-") + ".log")
-        environment = dict(os.environ, **BINARIES, **BYTECODE)
+        environment = dict(os.environ, **BINARIES, **BYTECODE, **FAKED_CLOCK)
         with open(log, "wb") as sink:
             # Through env, so that a program that is missing is a failure like any other.
             process = subprocess.Popen(
@@ -156,11 +161,11 @@ def pytest_stage(name, options, folders):
         report)
 
 
-def build_stage(name, *options, prefix=()):
-    """Builds the programs, and with them what the options say."""
+def build_stage():
+    """Builds the programs and the Swift tests at once: the programs alone leave a core idle."""
     # The tests' index for editors costs more and must stay: the package manager finds tests by it.
     arguments = builds.ARGUMENTS[PROGRAMS]
-    return Stage(name, [*QUICK_MALLOC, *prefix, "swift", "build", *arguments, *options])
+    return Stage("build", [*QUICK_MALLOC, "swift", "build", *arguments, "--build-tests"])
 
 
 def swift_stage(name, *options, prefix=()):
@@ -212,18 +217,9 @@ def rounds_after_build(timed_files):
         [*QUICK_MALLOC, *IDLE, PROGRAMS / "roundhouse-sim",
          "--seeds", str(SIMULATED_SEEDS), "--seconds", str(SIMULATED_SECONDS), "--jobs", "2"],
         is_test=True)
-    build = build_stage("build of tests", "--build-tests", prefix=IDLE)
-
-    def idle_lane():
-        yield build
-        # After a build that failed, the tests of the one before would pass.
-        if not build.failed:
-            yield untimed
-        yield simulation
-
     # The end-to-end tests depend on timing, so only stages of idle priority run beside them.
-    yield [[end_to_end, console, engines, alone], idle_lane()]
-    yield [[chaos], [conformance], [others], [] if build.failed else [units]]
+    yield [[end_to_end, console, engines, alone], [untimed, simulation]]
+    yield [[chaos], [conformance], [others], [units]]
 
 
 def run_side_by_side(lanes):
@@ -233,9 +229,19 @@ def run_side_by_side(lanes):
     return [stage for lane in done for stage in lane]
 
 
-def run_everything():
+def fake_midnight(minutes: float) -> None:
+    """Moves the wall clock of later stages forward, so that midnight UTC is this far away."""
+    sys.path += [str(ROOT / "cluster"), str(ROOT / "chaos")]
+    from clusters import shim_library
+
+    ahead = int(-time.time() - minutes * 60) % DAY_SECONDS
+    FAKED_CLOCK.update(LD_PRELOAD=str(shim_library()), STORM_WALL_SECONDS=str(ahead))
+    print(time.strftime("the faked clock reads %F %T UTC", time.gmtime(time.time() + ahead)))
+
+
+def run_everything(midnight):
     """Runs every stage that can run, and gives them."""
-    build, packages = build_stage("build"), Stage("packages", ["make", "venv"])
+    build, packages = build_stage(), Stage("packages", ["make", "venv"])
     # No search, which would not be the same twice: the fuzzer builds, and its first inputs pass.
     fuzzer = Stage(
         "fuzzer", [*IDLE, "chaos/fuzz/run", "-runs=0", ".build/fuzz/seeds"], is_test=True)
@@ -244,6 +250,8 @@ def run_everything():
     beside = [packages, pytest_stage("tooling", [], ["Tests/Tooling"]), collection]
     done = run_side_by_side([[build], beside, [fuzzer]])
     if not build.failed and not packages.failed:
+        if midnight is not None:
+            fake_midnight(midnight)
         for lanes in rounds_after_build(listed_files(collection) or END_TO_END):
             done += run_side_by_side(lanes)
     return done
@@ -253,9 +261,18 @@ def main():
     """Runs the stages and gives the exit status."""
     # Ctrl-C ends the runner at once, and with it the stages of idle priority.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
+    parser = argparse.ArgumentParser(description="Runs every test of the project.")
+    parser.add_argument(
+        "--midnight", type=float, metavar="MINUTES",
+        help="fake the clock, so that midnight UTC passes this long after the build")
+    options = parser.parse_args()
     LOGS.mkdir(parents=True, exist_ok=True)
     begun = time.monotonic()
-    done = run_everything()
+    done = run_everything(options.midnight)
+    # Swift starts all its tests at once, so their wall times say nothing.
+    reports = [stage.report for stage in done if "pytest" in stage.command and stage.report]
+    table = LOGS / "durations.tsv"
+    print(*durations.record(reports, table), f"all durations: {table.relative_to(ROOT)}", sep="\n")
     minutes, seconds = divmod(int(time.monotonic() - begun), 60)
     print(f"took {minutes} min {seconds} s")
     print(summary(done), flush=True)
