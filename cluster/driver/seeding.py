@@ -75,6 +75,8 @@ def wait_receiving(seeded, urls, logins=None):
     wanted = {a["id"] for a in seeded.agents if logins is None or a["login"] in logins}
 
     def receive(api):
+        if len(wanted) == 1:
+            return api.get(f"/api/v1/agents/{min(wanted)}")["presence"] == "receiving"
         return wanted <= {
             a["id"] for a in api.get("/api/v1/agents")["items"] if a["presence"] == "receiving"}
 

@@ -97,7 +97,9 @@ class WebSocket:
             head = struct.pack(">BBH", 0x80 | opcode, 0x80 | 126, length)
         else:
             head = struct.pack(">BBQ", 0x80 | opcode, 0x80 | 127, length)
-        masked = bytes(byte ^ mask[n % 4] for n, byte in enumerate(payload))
+        masks = (mask * (length // 4 + 1))[:length]
+        masked = (int.from_bytes(payload, "big") ^ int.from_bytes(masks, "big")).to_bytes(
+            length, "big")
         self.socket.sendall(head + mask + masked)
 
     def keep_alive(self) -> None:

@@ -49,7 +49,7 @@ def case(*names: str, is_last: bool = False) -> Callable[[CaseFunction], CaseFun
 
 def described() -> dict[str, Route]:
     """The operations of docs/openapi.yaml by id."""
-    document = yaml.safe_load((ROOT / "docs" / "openapi.yaml").read_text())
+    document = yaml.load((ROOT / "docs" / "openapi.yaml").read_text(), yaml.CSafeLoader)
     routes = {}
     for path, item in document["paths"].items():
         for method in set(METHODS) & set(item):

@@ -101,8 +101,7 @@ class Desk:
 
     def presence(self, name):
         """What the cluster says of an agent."""
-        items = self.admin.get("/api/v1/agents")["items"]
-        return next(a["presence"] for a in items if a["id"] == self.ids[name])
+        return self.admin.get(f"/api/v1/agents/{self.ids[name]}")["presence"]
 
     def post_update(self, body, node=1, secret=SECRET, path=None, headers=None):
         """Sends a webhook to a node; any status is an answer."""
@@ -121,15 +120,18 @@ class Desk:
 
     def session_of(self, user, node=1, name=None, now=True):
         """The newest session of a customer, as a watching agent sees it; None without one."""
-        sessions = [s for s in self.all_sessions(node, name, now)
-                    if s["customer"]["id"] == str(user)]
-        return max(sessions, key=lambda s: int(s["id"])) if sessions else None
+        api, query = self._reader(node, name, now)
+        sessions = api.sessions("all", project=self.id, **query)
+        return next((s for s in sessions if s["customer"]["id"] == str(user)), None)
+
+    def _reader(self, node, name, now):
+        api = self.browser(name or next(iter(self.browsers)), node)
+        return (api, {"fresh": 1}) if now else (api.without_index(), {})
 
     def all_sessions(self, node=1, name=None, now=True):
         """Every session of the project that an agent (the first by default) may see. What other
         nodes have acknowledged is in it, unless `now` is false: then it is what the node knows."""
-        api = self.browser(name or next(iter(self.browsers)), node)
-        api, query = (api, {"fresh": 1}) if now else (api.without_index(), {})
+        api, query = self._reader(node, name, now)
         found = {}
         for which in ("mine", "waiting", "completed", "all"):
             for session in api.sessions(which, project=self.id, **query):

@@ -1,9 +1,11 @@
 """A receiver of hooks: a real HTTP server that notes what comes and answers as it is told."""
 
+import contextlib
 import hashlib
 import hmac
 import http.server
 import json
+import socket
 import threading
 import time
 
@@ -62,6 +64,9 @@ class Receiver:
 
     def close(self):
         """Listens no more."""
+        # This wakes the server's thread, which would notice the end only at its next poll.
+        with contextlib.suppress(OSError):
+            socket.socket.shutdown(self.server.socket, socket.SHUT_RDWR)
         self.server.shutdown()
         self.server.server_close()
 

@@ -4,10 +4,12 @@ It verifies each request's VAPID token with `cryptography` and decrypts its body
 """
 
 import base64
+import contextlib
 import dataclasses
 import http.server
 import json
 import secrets
+import socket
 import threading
 import time
 
@@ -127,6 +129,9 @@ class PushService:
         return subscription
 
     def close(self):
+        # This wakes the server's thread, which would notice the end only at its next poll.
+        with contextlib.suppress(OSError):
+            socket.socket.shutdown(self.server.socket, socket.SHUT_RDWR)
         self.server.shutdown()
         self.server.server_close()
 
